@@ -197,7 +197,8 @@ def _timeline(timeline: Timeline) -> DisplayPart:
 
 def _events_table(events: Sequence[TimelineEvent], council: str | None, matters: Mapping[str, int]) -> DisplayTable:
     """Events under their meetings. A page is cited only where it changes, and `council` is not repeated."""
-    rows, meetings = [], []
+    rows = []
+    meetings = []
     last_cited = None
     for event in events:
         bodies = dict.fromkeys(name for name in (event.committee, event.council) if name != council)

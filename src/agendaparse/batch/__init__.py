@@ -106,7 +106,8 @@ def run_batch(
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
     _check_helpers(engine, progress)
     names = _as_names(sources)
-    loaded, settings = _load_profile(profile), settings_of(model_options)
+    loaded = _load_profile(profile)
+    settings = settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=how_to_install_ocr())
     listed = list(lines)

@@ -88,7 +88,8 @@ def _send_heartbeat(results: BinaryIO, started: float, heartbeat: Heartbeat) -> 
 
 def main() -> None:
     """Serve calls until the parent is gone."""
-    calls, results = sys.stdin.buffer, os.fdopen(os.dup(1), "wb")
+    calls = sys.stdin.buffer
+    results = os.fdopen(os.dup(1), "wb")
     os.dup2(2, 1)  # keep output from libraries out of the message stream
     with contextlib.suppress(ValueError):
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C

@@ -10,7 +10,8 @@ from agendaparse.runtime.ocr_monitor import OcrMonitor, OcrProgress
 
 MAX_SECONDS_PER_IMAGE = 60.0  # on average; a page takes two or three on an idle machine
 MB_PER_JOB = 512  # of the memory limit; a page needs about 100 MB, and a large plan several times that
-MIN_RESERVE, MAX_RESERVE = 0.2, 0.5  # the share of the time limit that is kept for the stages after OCR
+MIN_RESERVE = 0.2  # the least share of the time limit that is kept for the stages after OCR
+MAX_RESERVE = 0.5
 LATER_STAGES = 3.0  # their usual time, in multiples of the time for reading the typed pages
 
 

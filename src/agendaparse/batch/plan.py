@@ -206,7 +206,8 @@ class KnownFiles:
         self._version = version
         self._redo = redo
         self._retry = retry
-        self._marks, self._council = marks or {}, canonical_name(council)
+        self._marks = marks or {}
+        self._council = canonical_name(council)
         self._catalogue: Catalogue | None = None
         self._unchanged: dict[bytes, bytes] = {}  # location, size and time → id
         self._duplicates: dict[bytes, str] = {}  # the same → content
@@ -242,7 +243,8 @@ class KnownFiles:
         if row["pack"] is None:
             self.unread[row["source"]] = row["id"]
             return
-        location, own = _stat_key(row["source"]), (time_added(row), bytes.fromhex(row["id"]))
+        location = _stat_key(row["source"])
+        own = (time_added(row), bytes.fromhex(row["id"]))
         if (other := self._latest.setdefault(location, own)) != own:
             self._latest[location] = max(own, other)
             self._replaced.add(min(own, other)[1])

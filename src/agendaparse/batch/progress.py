@@ -225,7 +225,8 @@ def suitable() -> Progress:
 
 
 def _duration(seconds: float) -> str:
-    minutes, hours = int(seconds // 60) % 60, int(seconds // 3600)
+    minutes = int(seconds // 60) % 60
+    hours = int(seconds // 3600)
     if hours:
         return f"{hours} h {minutes:02} min"
     return f"{minutes} min" if minutes else f"{int(seconds)} s"

@@ -174,7 +174,8 @@ class BatchRun:
         self._engine = engine
         self._progress = progress
         self._size = chunk
-        self._summary, self._unmatched = Summary(), UnmatchedEntries()
+        self._summary = Summary()
+        self._unmatched = UnmatchedEntries()
         self._known = KnownFiles(setup.version)
         self._warned: set[str] = set()
         self._failed: set[str] = set()
@@ -226,7 +227,8 @@ class BatchRun:
                     self._run_jobs(iter(()))  # those that now wait for answers
             finally:
                 self._finish()
-            self._summary.skipped, self._summary.corrections_missing = plan.skipped, plan.corrections_missing
+            self._summary.skipped = plan.skipped
+            self._summary.corrections_missing = plan.corrections_missing
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
@@ -450,7 +452,8 @@ class BatchRun:
             self._engine.interrupt()
             self._collect()
         for chunk in [self._current, *self._full, *self._replacements.values()]:
-            chunk.expected, chunk.pending = 0, 0
+            chunk.expected = 0
+            chunk.pending = 0
             self._commit_when_done(chunk)
         while self._commits:
             self._collect()

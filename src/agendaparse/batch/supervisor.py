@@ -83,7 +83,8 @@ class Supervisor:
             Killed: The call exceeded its budget, or the process died.
             Exception: Whatever the function raised.
         """
-        self._interrupted, self._interruptible = False, interruptible
+        self._interrupted = False
+        self._interruptible = interruptible
         if self._process is None or self._process.poll() is not None or self._calls >= self._recycle:
             self._restart()
         process = self._process

@@ -117,7 +117,8 @@ def score(
         for verdict in verdicts:
             typer.echo(escape_controls(f"{verdict.state:<10} {verdict.change.action:<8} {verdict.change.path}"))
             if verdict.change.action == "correct" and verdict.state in ("wrong", "otherwise"):
-                now, right = as_text(verdict.now), as_text(verdict.change.value)
+                now = as_text(verdict.now)
+                right = as_text(verdict.change.value)
                 typer.echo(escape_controls(f"{'':<19} parsed {now!r}, expected {right!r}"))
         count = sum(verdict.state == "right" for verdict in verdicts)
         typer.echo(f"{count} of {len(verdicts)} parsed correctly")

@@ -196,6 +196,7 @@ def _diagnostic(verdict: Verdict) -> Diagnostic:
         finding = "was corrected, but its record was not found, or several records match"
     else:
         code = "correction-outdated"
-        read, right = as_text(change.read), as_text(change.value)
+        read = as_text(change.read)
+        right = as_text(change.value)
         finding = f"is now parsed as {as_text(verdict.now)!r}; {read!r} was corrected to {right!r}"
     return Diagnostic(code=code, message=f"{change.path} {finding}.", where=change.where)

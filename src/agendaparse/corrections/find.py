@@ -280,7 +280,8 @@ def insert_in_order(rows: list[Json], added: Json) -> None:
 
 def _start(record: Json) -> tuple[int, float] | None:
     where = record.get("where") or [{}]
-    page, box = where[0].get("page"), where[0].get("bbox")
+    page = where[0].get("page")
+    box = where[0].get("bbox")
     return (page, box[1]) if page and box else None
 
 

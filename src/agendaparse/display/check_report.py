@@ -161,7 +161,8 @@ class CheckReport(Result):
     @property
     def headline(self) -> str:
         """How many papers need review, in a sentence."""
-        flagged, total = len(self.needing_review), len(self.papers) - len(self.not_assessed)
+        flagged = len(self.needing_review)
+        total = len(self.papers) - len(self.not_assessed)
         verb = "needs" if flagged == 1 else "need"
         return f"{flagged:,} of {total:,} {plural('paper', total)} {verb} review."
 

@@ -74,7 +74,8 @@ def status_line(describe: Callable[[], str]) -> Iterator[None]:
     def line() -> str:
         return f"{escape_controls(describe())} ({time.monotonic() - start:.0f} s)"
 
-    start, console = time.monotonic(), Console(stderr=True, markup=False, emoji=False, highlight=False)
+    start = time.monotonic()
+    console = Console(stderr=True, markup=False, emoji=False, highlight=False)
     with Live(get_renderable=line, console=console, transient=True, refresh_per_second=1):
         yield
 

@@ -42,7 +42,8 @@ class Drawing(Axes):
             pyplot.close(self._own_figure)  # or the program's next chart would be drawn on it
 
     def _repr_png_(self) -> tuple[bytes, dict[str, int]]:
-        file, figure = BytesIO(), self._own_figure
+        file = BytesIO()
+        figure = self._own_figure
         figure.savefig(file, format="png", dpi=PIXEL_RATIO * figure.dpi)
         if figure.canvas.manager is not None and "inline" in matplotlib.get_backend():
             from matplotlib import pyplot

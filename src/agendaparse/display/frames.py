@@ -65,9 +65,11 @@ def _series(values: list[Any], kind: Any) -> pd.Series:
 def _evidence(kind: type, records: Sequence[Any]) -> dict[str, pd.Series]:
     """The columns that say where each record starts, under the names that an archive's tables use."""
     if "where" in field_types(kind):
-        types, rows = _PLACE, [_place(record.where) for record in records]
+        types = _PLACE
+        rows = [_place(record.where) for record in records]
     elif "citation" in field_types(kind):
-        types, rows = _CITATION, [_citation(record.citation) for record in records]
+        types = _CITATION
+        rows = [_citation(record.citation) for record in records]
     else:
         return {}
     return {name: _series([row[name] for row in rows], types[name]) for name in types}

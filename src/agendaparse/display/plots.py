@@ -146,7 +146,8 @@ def plot_status_timeline(
             note = f"{undated:,} undated {plural('paper', undated)} left out"
     dated = sorted(_dated_tables(history), key=itemgetter(0))
     by_date = groupby(dated, key=itemgetter(0))
-    pairs, repeats = [], []
+    pairs = []
+    repeats = []
     for date, dated_tables in by_date:
         tables, left_out = _counted_once([table for _, table in dated_tables])
         pairs.append((date, RagTable(rows=tuple(row for table in tables for row in table.rows))))
@@ -247,7 +248,8 @@ def _papers_with_tables(archive: PackCollection) -> list[AgendaPack]:
 
 def _joined_by_paper(papers: Sequence[AgendaPack]) -> tuple[list[RagTable], list[list[RowIndex]]]:
     """A table of all the indicators of each paper, and the further rows of each repeated indicator."""
-    joined, repeats = [], []
+    joined = []
+    repeats = []
     for paper in papers:
         tables, left_out = _counted_once(paper.rag_tables)
         joined.append(RagTable(title=paper_label(paper), rows=tuple(row for table in tables for row in table.rows)))

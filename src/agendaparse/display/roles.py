@@ -108,7 +108,8 @@ class Roles:
         lines += [_wrapped("no start", text) for text in self._rejected_starts(page)]
         lines += [_wrapped("readings", text) for text in self._readings(page)]
         for explained in self.on(page):
-            role, block = explained.role, explained.block
+            role = explained.role
+            block = explained.block
             lines.append(
                 f"{explained.number:>4}  {role.term if role else _kind(block):<16} {_text(block, LINE_WIDTH - 24)}"
             )

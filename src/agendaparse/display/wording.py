@@ -58,7 +58,8 @@ def declarer(declaration: Declaration) -> str:
 
 def interest_details(declaration: Declaration) -> tuple[str | None, str | None, str | None]:
     """The class of an interest, its items and whether the member left."""
-    kind, items = declaration.kind, declaration.items
+    kind = declaration.kind
+    items = declaration.items
     numbers = f"{plural('item', len(items))} {', '.join(items)}" if items else None
     return kind and kind.replace("_", "-"), numbers, _WITHDREW[declaration.withdrew]
 

@@ -25,7 +25,8 @@ T = TypeVar("T")
 
 SAME_ROW = 0.5  # in line heights: the largest vertical offset between the cells of one row
 FIRST_LINE_PT = 14.0  # the height assumed for the first line of a paragraph, table or table cell
-GRID_COLUMN_PT, GRID_LINE_PT = 100.0, 10.0  # the grid on which text without geometry is placed
+GRID_COLUMN_PT = 100.0  # the width of a column of the grid on which text without geometry is placed
+GRID_LINE_PT = 10.0  # the height of a line of that grid
 
 
 class Placed(Protocol):
@@ -90,7 +91,8 @@ def grid_cells(blocks: Iterable[tuple[Block, Position]]) -> Iterator[TextCell]:
     for _, row in groupby(blocks, key=lambda pair: (id(pair[1].table), pair[1].row) if pair[1].table else id(pair[0])):
         depth: Counter[int] = Counter()
         for block, position in row:
-            x, y = GRID_COLUMN_PT * position.column, top + GRID_LINE_PT * depth[position.column]
+            x = GRID_COLUMN_PT * position.column
+            y = top + GRID_LINE_PT * depth[position.column]
             depth[position.column] += 1
             yield TextCell(block.text, 0, Box(x, y, x + GRID_COLUMN_PT / 2, y + GRID_LINE_PT), block)
         top += GRID_LINE_PT * max(depth.values())

@@ -66,7 +66,8 @@ def list_fields(source: Pdf, target: Pdf) -> None:
         return
     if "/AcroForm" not in target.Root:
         target.Root.AcroForm = Dictionary(DR=Dictionary(Font=Dictionary()))
-    original, form = child(source.Root, "/AcroForm"), target.Root.AcroForm
+    original = child(source.Root, "/AcroForm")
+    form = target.Root.AcroForm
     form.Fields = Array(widgets)
     if original.get("/NeedAppearances"):
         form.NeedAppearances = True

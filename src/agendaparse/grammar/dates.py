@@ -219,11 +219,14 @@ def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
     found: list[DateText] = []
     following: DateText | None = None  # the next date, if its year can apply to this one
     for match in reversed(_date_matches(text)):
-        year, year_from = full_year(match["year"]), "printed"
+        year = full_year(match["year"])
+        year_from = "printed"
         if year is None and following is not None and _LIST_LINK.fullmatch(text, match.end(), following.start):
-            year, year_from = following.date.year, "list"
+            year = following.date.year
+            year_from = "list"
         if year is None:
-            year, year_from = default_year, "default"
+            year = default_year
+            year_from = "default"
         date = None if year is None else _build_date(match, year, year_from)
         following = None if year_from == "default" else date
         if date is not None:
@@ -327,7 +330,8 @@ def _build_time(match: regex.Match[str]) -> datetime.time | None:
     """Convert a match of `_TIME`; None if there is no such time."""
     if match["word"] is not None:
         return look_up(TIME_WORDS, " ".join(match["word"].split()))
-    hour, minute = parse_int(match["hour"]) or 0, parse_int(match["minute"] or "0")
+    hour = parse_int(match["hour"]) or 0
+    minute = parse_int(match["minute"] or "0")
     if match["meridiem"] is not None:
         after_noon = look_up(MERIDIEMS, "".join(c for c in match["meridiem"] if c.isalpha()))
         if hour > 23 or (hour == 0 and after_noon):

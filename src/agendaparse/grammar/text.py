@@ -251,7 +251,8 @@ def _join_two(before: str, after: str, soft: bool, known_words: Collection[str])
 def _was_broken(head: str, tail: str, known_words: Collection[str]) -> bool:
     """Whether the hyphen between two halves of a word was only added for the line break."""
     if known_words:
-        joined, compound = (head + tail).lower(), f"{head}-{tail}".lower()
+        joined = (head + tail).lower()
+        compound = f"{head}-{tail}".lower()
         if compound in known_words:
             return False
         if joined in known_words:
@@ -278,7 +279,8 @@ def _continues_url(last: str, first: str) -> bool:
 
 def _continues_domain(last: str, first: str) -> bool:
     """Whether the first word of a line completes the domain of the e-mail address that ends the line above."""
-    start, rest = _EMAIL_START.search(last), _DOMAIN_REST.match(first)
+    start = _EMAIL_START.search(last)
+    rest = _DOMAIN_REST.match(first)
     if start is None or rest is None:
         return False
     domain = start.group().partition("@")[2]

@@ -42,7 +42,8 @@ def make_block(
     block.tag = tag
     if _are_plain(runs):  # most blocks
         block.style = style = runs[0].style
-        block.bold, block.italic = style.bold, style.italic
+        block.bold = style.bold
+        block.italic = style.italic
     else:
         _set_mixed_style(block, runs)
     return block
@@ -54,7 +55,8 @@ def _label_and_text(lines: Sequence[Line], label: str | None) -> tuple[str | Non
     if label is not None:
         texts[0] = texts[0].removeprefix(label).lstrip()
     elif len(first) > 1 and is_label(first[0].text):
-        label, texts[0] = first[0].text, " ".join([segment.text for segment in first[1:]])
+        label = first[0].text
+        texts[0] = " ".join([segment.text for segment in first[1:]])
     text = _join_texts(texts)
     return split_label(text) if label is None else (label, text)
 

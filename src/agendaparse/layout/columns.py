@@ -105,7 +105,8 @@ def _two_column_bands(lines: Sequence[Line], edge: float) -> Iterator[tuple[int,
         kept = rows[low:high]
         if _is_prose([row.left for row in kept]) and _is_prose([row.right for row in kept]):
             yield start + low, start + high, kept
-        rows, start = [], i + 1
+        rows = []
+        start = i + 1
 
 
 def _split_at_gutter(line: Line, edge: float) -> _SplitLine | None:

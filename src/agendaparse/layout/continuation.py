@@ -159,7 +159,8 @@ def _has_one_weight(segment: Segment) -> bool:
 
 def _is_aligned(segment: Segment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether a segment is under a paragraph and shares its left edge, centre or right edge, indents aside."""
-    box, last = segment.box, paragraph.segments[-1].box
+    box = segment.box
+    last = paragraph.segments[-1].box
     if box.overlap_x(last) <= 0 and box.overlap_x(paragraph.segments[0].box) <= 0:
         return False
     shift = box.x0 - paragraph.left
@@ -243,7 +244,8 @@ def _is_mid_sentence(label: str, rest: str, paragraph: OpenParagraph) -> bool:
 
 
 def _is_mid_sentence_dash(rest: str, paragraph: OpenParagraph) -> bool:
-    last, label = paragraph.segments[-1], paragraph.label
+    last = paragraph.segments[-1]
+    label = paragraph.label
     if rest[:1].isdecimal():  # "aged 18 / – 25", unless the paragraph is another point of a list
         return (label or paragraph.segments[0]).text[0] not in DASH_BULLETS and is_range(last.text, rest)
     if not last.text[-1:].isalnum():
@@ -301,7 +303,8 @@ def _is_next_row_of_names(segment: Segment, paragraph: OpenParagraph, started: S
 
 def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether the last line of a paragraph was broken by the software and not by its author."""
-    segment, last = line.segment, paragraph.segments[-1]
+    segment = line.segment
+    last = paragraph.segments[-1]
     if paragraph.next_left is not None and _is_side_heading(segment, paragraph, paragraph.next_left):
         return not _next_word_fits(last, segment, paragraph.next_left - limit.LABEL_COLUMN_GAP_PT)
     if (paragraph.next_left or line.next_left) and _is_wrapped_label(last, segment):
@@ -357,7 +360,8 @@ def _starts_afresh(above: str, text: str) -> bool:
 
 
 def _was_wrapped_in_print(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
-    segment, last = line.segment, paragraph.segments[-1]
+    segment = line.segment
+    last = paragraph.segments[-1]
     if (line.next_left is None or paragraph.next_left is None) and _continues_sentence(last, segment, margins):
         return True
     if _is_centred(line, paragraph) and not _next_word_fits(last, segment, last.box.x0 + margins.right - margins.left):
@@ -371,7 +375,8 @@ def _was_wrapped_in_print(line: NextSegment, paragraph: OpenParagraph, margins: 
 
 def _right_margin(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> float:
     """How far right the last line of a paragraph could have run."""
-    segment, last = line.segment, paragraph.segments[-1]
+    segment = line.segment
+    last = paragraph.segments[-1]
     # A trailing space shows a line that was too long. Large type is then compared only with lines of its own size.
     right = margins.right_of(paragraph.left, round(line.size) if ends_with_space(last) else None) or last.box.x1
     values_left = paragraph.next_left
@@ -411,7 +416,8 @@ def _is_standalone(line: NextSegment, paragraph: OpenParagraph) -> bool:
 
 
 def _is_centred(line: NextSegment, paragraph: OpenParagraph) -> bool:
-    box, last = line.segment.box, paragraph.segments[-1].box
+    box = line.segment.box
+    last = paragraph.segments[-1].box
     return _is_standalone(line, paragraph) and not _same_edge(box.x0, last.x0) and _same_edge(box.mid_x, last.mid_x)
 
 

@@ -12,13 +12,16 @@ from operator import attrgetter
 
 from agendaparse.document import Box, Page, Run, Shape
 
-MAX_THICKNESS_PT, MIN_LENGTH_PT = 2.0, 2.0
-SAME_HEIGHT_PT, MAX_BREAK_PT = 0.3, 1.5  # between two rules that look like one
+MAX_THICKNESS_PT = 2.0
+MIN_LENGTH_PT = 2.0
+SAME_HEIGHT_PT = 0.3  # two rules look like one if their heights differ by no more than this
+MAX_BREAK_PT = 1.5  # and the gap between them is no wider than this
 # Height of a rule above the baseline: an underline is between the first two, a strike-through between the last two.
 LOWEST_UNDERLINE = -0.28
 HIGHEST_UNDERLINE = 0.13
 HIGHEST_STRIKE = 0.5
-MIN_OVERLAP, MIN_OVERLAP_SHARE = 0.5, 0.6  # a rule touches a run by this length, or by this share of a short run
+MIN_OVERLAP = 0.5  # a rule touches a run if they overlap by this many font sizes
+MIN_OVERLAP_SHARE = 0.6  # or by this share of a short run
 MAX_OVERHANG = 0.6  # of a rule beyond its words
 MIN_COVERED_SHARE = 0.8
 SAME_BASELINE_PT = 1.5
@@ -66,7 +69,8 @@ def _horizontal_rules(shapes: list[Shape]) -> list[Box]:
 
 def _decorate_run(run: Run, rules: list[Box], level_runs: list[Run]) -> list[Run]:
     """Apply the rules at the height of a run. Return the runs that are split from it."""
-    size, width = run.style.size, run.box.width
+    size = run.style.size
+    width = run.box.width
     if width <= 0:
         return []
     min_overlap = min(MIN_OVERLAP * size, MIN_OVERLAP_SHARE * width)
@@ -102,7 +106,8 @@ def _ends_with_words(rule: Box, run: Run, level_runs: list[Run]) -> bool:
 
 def _split_at_strikes(run: Run, rules: list[Box]) -> list[Run]:
     """Split a run at the word boundaries nearest to the ends of each rule. It keeps the first part; return the rest."""
-    box, text = run.box, run.text
+    box = run.box
+    text = run.text
     character_width = box.width / max(len(text), 1)
     struck = [False] * len(text)
     for rule in rules:

@@ -41,7 +41,8 @@ def mark_headings(pages: Iterable[list[Item]], *, drawn: bool = True) -> None:
             block.level = min(level, 6)
     if not drawn:
         for block in (block for blocks in blocks_by_page for block in blocks if block.kind == "heading"):
-            block.bold, block.level = True, 1
+            block.bold = True
+            block.level = 1
 
 
 def mark_centred(items: Iterable[Item], width: float) -> None:

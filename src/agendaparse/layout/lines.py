@@ -21,18 +21,22 @@ ROWS_TRIED = 3  # a run can only share a baseline with the last few rows
 
 SMALL_SHARE = 0.8  # a run below this share of its neighbour's size may be a superscript
 SMALL_ORDINAL_SHARE = 0.96  # browsers set "st" and "th" only a little smaller than their line
-MIN_RISE_PT, MAX_RISE = 0.5, 0.6  # of a superscript above its line
+MIN_RISE_PT = 0.5  # of a superscript above its line
+MAX_RISE = 0.6  # in font sizes
 MAX_SUPERSCRIPT_GAP = 0.4  # between a superscript and the word before it
-MAX_FOOTNOTE_GAP, MAX_FOOTNOTE_OVERLAP_PT = 0.8, 1.0  # between a footnote's number and its first word
+MAX_FOOTNOTE_GAP = 0.8  # in font sizes, between a footnote's number and its first word
+MAX_FOOTNOTE_OVERLAP_PT = 1.0
 
-WORD_GAP, SUPERSCRIPT_WORD_GAP = 0.17, 0.35  # a wider gap between runs is a space
+WORD_GAP = 0.17  # a wider gap between runs is a space
+SUPERSCRIPT_WORD_GAP = 0.35
 SPACE_WIDTH = 0.25
 WIDE_GAP = 1.25  # a wider gap ends a segment: it is a tab or a column
 MIN_EM_PT = 6.0  # gaps in smaller type are measured as if it had this size
 TAB_GAP = 0.45  # a gap this wide ends a segment if another line has a tab stop there
 TAB_GAP_SPACES = 1.5  # the same in word spaces, for a line that is drawn word by word
 AT_TAB_STOP_PT = 1.0  # how far from a tab stop a run may start
-EVEN_PT, EVEN_SHARE = 1.5, 0.4  # how much equal gaps may differ: in points, and as a share of the usual gap
+EVEN_PT = 1.5  # how much equal gaps may differ
+EVEN_SHARE = 0.4  # the same, as a share of the usual gap
 
 _ORDINAL_SUFFIXES = frozenset(("st", "nd", "rd", "th"))
 _SINGLE_WORD = re.compile(r"(?:\W )?\S+")  # with an optional bullet

@@ -127,7 +127,8 @@ class Margins:
         return above.box.x1 > FULL_LINE_SHARE * self.right and split_label(below.text)[0] is None
 
     def _record_extent(self, segment: Segment) -> None:
-        edge, x1 = _edge(segment.box.x0), segment.box.x1
+        edge = _edge(segment.box.x0)
+        x1 = segment.box.x1
         if self._right_by_edge.get(edge, 0.0) < x1:
             self._right_by_edge[edge] = x1
         sized = edge, round(size_of(segment))

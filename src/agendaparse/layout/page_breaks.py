@@ -92,9 +92,11 @@ def join_blocks(above: Block, below: Block) -> Block:
         text = f"{above.text} {below.text}".strip()
         source_lines = source_lines_of([above, below])
         return replace(above, text=text, pages=(*above.pages, *below.pages), source_lines=source_lines)
-    kind, level = above.kind, above.level
+    kind = above.kind
+    level = above.level
     if kind == "heading" != below.kind:
-        kind, level = "paragraph" if above.label is None else "list_item", 0
+        kind = "paragraph" if above.label is None else "list_item"
+        level = 0
     joined = make_block([*above.lines, *below.lines], label=above.label, kind=kind, level=level, tag=above.tag)
     return replace(joined, links=tuple(dict.fromkeys((*above.links, *below.links))))
 

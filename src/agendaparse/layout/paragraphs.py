@@ -76,7 +76,8 @@ class OpenParagraph:
     def add(self, line: NextSegment) -> None:
         """Append a line. The second line sets the left edge, because the first may be indented or hang."""
         x0 = line.segment.box.x0
-        self.leading, self.baseline = line.baseline - self.baseline, line.baseline
+        self.leading = line.baseline - self.baseline
+        self.baseline = line.baseline
         if len(self.segments) == 1:
             self.left = x0 if self.label is None and self.has_inline_label else min(self.left, x0)
         self.segments.append(line.segment)

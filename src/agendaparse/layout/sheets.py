@@ -35,7 +35,8 @@ def find_halves(document: Document) -> dict[int, list[Page]]:
     found: dict[int, list[Page]] = {}
     for number, halves in divided.items():
         left, right = (lines_of(half.runs, number) for half in halves)
-        first, second = _page_number(left, halves[0].height), _page_number(right, halves[1].height)
+        first = _page_number(left, halves[0].height)
+        second = _page_number(right, halves[1].height)
         if first and second and (first + second) % 2:  # one is odd and one is even, also in a booklet
             found[number] = halves if first < second else halves[::-1]
         elif number - 1 in found or _are_pages_of_prose(left, right, halves[0].width / 2):
@@ -111,7 +112,8 @@ def _are_pages_of_prose(left: Sequence[Line], right: Sequence[Line], offset: flo
         return False
     if not any(abs(other - offset - edge) <= ALIGNED_PT for edge in _edges(left) for other in _edges(right)):
         return False
-    rows, starts = _paragraph_tops(left), _paragraph_tops(right)
+    rows = _paragraph_tops(left)
+    starts = _paragraph_tops(right)
     level = sum(any(abs(top - row) <= ALIGNED_PT for row in rows) for top in starts)
     return level <= MAX_SAME_ROW_SHARE * len(starts)
 

@@ -50,7 +50,8 @@ def _is_justified(line: Line, next_line: Line, margins: Margins) -> bool:
 def _ends_paragraph(line: Line, previous: Line, next_line: Line | None, margins: Margins) -> bool:
     """Whether a line with a short gap is the last of the paragraph above it: "Proposed: AB    Seconded: CD"."""
     before, after = line.segments
-    above, size = previous.segments[-1], size_of(before)
+    above = previous.segments[-1]
+    size = size_of(before)
     if ": " not in before.text or ": " not in after.text or after.box.x0 - before.box.x1 > MAX_TYPED_GAP_EM * size:
         return False
     columns = next_line.segments[1:] if next_line else []

@@ -54,7 +54,8 @@ MAX_COLUMN_LEADING_EM = 2.2  # a line further from the others belongs to no colu
 MAX_CAPTION_GAP_PT = 36.0  # from a caption to its table
 
 # Headers, footers and stamps
-HEADER_SHARE, FOOTER_SHARE = 0.13, 0.87  # of the page height: furniture is above the first or below the second
+HEADER_SHARE = 0.13  # furniture is above this share of the page height
+FOOTER_SHARE = 0.87  # or below this share
 SIDE_SHARE = 0.12  # of the page width: rotated stamps are within it
 TEXT_MARGIN_PT = 38.0  # the least depth of the header and footer on a page of plain text: three lines
 TOP_MARGIN_SHARE = 0.065  # of the page height: a running head that occurs only once starts above it

@@ -81,10 +81,12 @@ class _Rounds:
         return not is_supporting or any(found.keys() & {"link", "item number", "reference"} for found in clues.values())
 
     def _match_rest(self, *, reports_only: bool) -> None:
-        level, clues = 0, self._all_clues(reports_only)
+        level = 0
+        clues = self._all_clues(reports_only)
         while clues and level < len(THRESHOLDS):
             if self._accept(clues, *THRESHOLDS[level]):
-                level, clues = 0, self._all_clues(reports_only)
+                level = 0
+                clues = self._all_clues(reports_only)
             else:
                 level += 1
 

@@ -380,14 +380,16 @@ def _particulars(a: _Content, b: _Content) -> list[str]:
 
 
 def _compare(copy: _Content, preferred: _Content) -> Copy:
-    editions, reason = (copy.edition, preferred.edition), why_preferred(preferred.edition, copy.edition)
+    editions = (copy.edition, preferred.edition)
+    reason = why_preferred(preferred.edition, copy.edition)
     if copy.edition.text == preferred.edition.text and _results(copy) == _results(preferred):
         return Copy(*editions, reason)
     is_minutes = copy.edition.kind == "minutes"
     is_extract = is_minutes and copy.share_in(preferred) < MIN_OVERLAP
     if copy.translates(preferred):
         return Copy(*editions, reason, differs=["All: in the other language"], is_kept=is_extract)
-    changes, overlap = _changes(copy, preferred), copy.text_in(preferred)
+    changes = _changes(copy, preferred)
+    overlap = copy.text_in(preferred)
     if not is_minutes:
         found = list(changes.values()) or _particulars(copy, preferred)
         is_kept = reason is None and bool(found)

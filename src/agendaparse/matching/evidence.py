@@ -309,7 +309,8 @@ class Scorer:
     def _presents(self, item: Item, minutes: Minutes, headings: Sequence[Terms]) -> float:
         """How well an item fits some earlier minutes: it is about minutes, and names their body or their date."""
         text = f"{item.title or ''} {item.description}"
-        terms, body = terms_of(text), terms_of(minutes.committee) - self._common - {"committee"}
+        terms = terms_of(text)
+        body = terms_of(minutes.committee) - self._common - {"committee"}
         is_own = same_body(minutes.committee, self._meeting.committee)
         names_body = not is_own and bool(body) and body <= terms
         if not (ABOUT_MINUTES.search(item.title or "") or (names_body and ABOUT_MINUTES.search(text))):
@@ -341,10 +342,12 @@ def planned_title_score(planned: str, titles: tuple[str | None, ...], common: Te
     own, others = references_in([planned]), references_in(titles)
     if own and others:
         return 1.0 if own & others else 0.0
-    whole, head = terms_of(planned) - common, terms_of(_NOTE.split(planned)[0]) - common
+    whole = terms_of(planned) - common
+    head = terms_of(_NOTE.split(planned)[0]) - common
     scores = [0.0]
     for title in (terms_of(item_title) - common for item_title in titles):
-        extra, missing = whole - title, title - whole
+        extra = whole - title
+        missing = title - whole
         if extra - words_only(extra) and missing - words_only(missing):
             return 0.0
         is_specific = bool(words_only(whole & title) - STAGE_WORDS - ROUTINE_WORDS)

@@ -277,7 +277,8 @@ def _is_reworded(first: Words, second: Words) -> bool:
         return False
     if first <= second or second <= first:
         return True
-    added, removed = _subject(first - second), _subject(second - first)
+    added = _subject(first - second)
+    removed = _subject(second - first)
     if not added or not removed:
         return len(_subject(first & second)) > len(added | removed)
     if any(added | removed <= words for words in _INTERCHANGEABLE):

@@ -202,7 +202,8 @@ def _follows_subheading(item: MinuteItem, words: str) -> bool:
 
 def _full_numbers(minutes: Minutes) -> list[str]:
     """The number of each item as it is cited: "4a" for "(a)" under item 4."""
-    numbers, parent = [], ""
+    numbers = []
+    parent = ""
     for item in minutes.items:
         key = number_key(item.number or "")
         if not item.level:

@@ -186,7 +186,8 @@ class ItemList:
     def add(self, number: str | None, title: str | None, *, key: str | None = None, after: Item | None = None) -> Item:
         """Add an item after another one, or at the end."""
         name = key or number_key(number or "") or " ".join(folded_words(title or "")[:MAX_KEY_WORDS]) or "untitled"
-        key, count = name, 1
+        key = name
+        count = 1
         while key in self._keys:
             count += 1
             key = f"{name} ({count})"
@@ -340,7 +341,8 @@ def _taken_together(
     matched = {match.item for match in aligned.values()}
     free = [item for item in items if item not in matched and item.entries]
     for index, match in list(aligned.items()) if free else ():
-        entry, start = entries[index], items.index(match.item)
+        entry = entries[index]
+        start = items.index(match.item)
         following = items[start + 1 : start + len(entry.printed)]  # minutes "22-24" are three items
         stated = set(map(number_key, entry.stated))
         rest = terms_of(entry.title) - terms_of(match.item.title)

@@ -47,7 +47,8 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     merged, ordered = _merged(own, diagnostics)
     for files in others:
         other, more = _merged(files, diagnostics)
-        merged, ordered = with_other_meeting(merged, other), ordered + more
+        merged = with_other_meeting(merged, other)
+        ordered = ordered + more
     from_files = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
     merged = merged.model_copy(update={"source": _merged_source(ordered), "diagnostics": (*diagnostics, *from_files)})
     return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
@@ -167,7 +168,8 @@ def _without_copies(files: Sequence[MeetingFile], kind: Kind, diagnostics: list[
     }
     kept_as = {edition: edition for edition in records}
     for copy in find_copies(list(records)):
-        kept, other = records[copy.preferred], records[copy.edition]
+        kept = records[copy.preferred]
+        other = records[copy.edition]
         if copy.conflicts:
             diagnostics.append(merge_diagnostic("editions-conflict", copy.warning(), kept, other))
         if copy.is_kept:

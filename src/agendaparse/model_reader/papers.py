@@ -14,7 +14,8 @@ R = TypeVar("R", Minutes, Report)
 
 def by_paper(pack: AgendaPack) -> list[AgendaPack]:
     """A pack for each section, with its minutes or reports. That of the front sheet has the meeting and the agenda."""
-    minutes, reports = _by_section(pack, pack.minutes), _by_section(pack, pack.reports)
+    minutes = _by_section(pack, pack.minutes)
+    reports = _by_section(pack, pack.reports)
     front = front_index(pack)
     return [
         AgendaPack(

@@ -102,7 +102,8 @@ def _span(selector: Selector, text: NumberedText, shift: int) -> Span | None:
     last = first if selector.end is None or first is None else _best_occurrence(closing, text, shift, earliest=first)
     if first is None or last is None:
         return None
-    start, end = text.bounds[first][0], text.bounds[last + len(words_of(closing.exact)) - 1][1]
+    start = text.bounds[first][0]
+    end = text.bounds[last + len(words_of(closing.exact)) - 1][1]
     leading = _LEADING_PUNCTUATION.match(selector.start.exact)
     trailing = _TRAILING_PUNCTUATION.match(closing.exact)
     start -= _agreeing(leading[0][::-1] if leading else "", text.text[max(0, start - 4) : start][::-1])

@@ -101,7 +101,8 @@ class Reply:
         It then counts fewer tokens than the text has, and that count is its context or half of it. A low count alone
         proves nothing, because some servers leave out the tokens that they had cached.
         """
-        count, slack = self.input_tokens + CONTEXT_SLACK_TOKENS, 2 * CONTEXT_SLACK_TOKENS
+        count = self.input_tokens + CONTEXT_SLACK_TOKENS
+        slack = 2 * CONTEXT_SLACK_TOKENS
         is_context = count >= MIN_CONTEXT_TOKENS and any(count % step <= slack for step in (1_000, 1_024))
         return is_context and self.input_tokens < MIN_TOKENS_PER_PIECE * len(_PIECE.findall(prompt))
 
@@ -139,7 +140,8 @@ class Failure:
     @property
     def cause(self) -> Cause:
         """The likeliest cause."""
-        status, text = self.status, self.text
+        status = self.status
+        text = self.text
         if status in (400, 403) and _FILTER.search(text):
             return "filter"
         if status in (401, 403) or _KEY.search(text):

@@ -188,7 +188,8 @@ def _runs(entries: Iterable[NumberedEntry]) -> Iterator[list[NumberedEntry]]:
     for entry in entries:
         if size >= PAGE_CHARS:
             yield run
-            run, size = [], 0
+            run = []
+            size = 0
         run.append(entry)
         size += len(entry.text)
     yield run

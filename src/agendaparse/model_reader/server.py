@@ -120,7 +120,8 @@ class Server:
             NoReplyError: This request failed.
             ModelError: Every request would fail.
         """
-        choices, is_about_options = self._choices, True
+        choices = self._choices
+        is_about_options = True
         while isinstance(result := self._send_with_retries(request, choices[0]), Failure):
             if not (choices := _left_after(result, choices)):
                 raise self._error(result)
@@ -175,7 +176,8 @@ class Server:
 
         schema = {"name": "answer", "strict": True, "schema": request.schema}
         values: dict[str, Any] = self._values | {"response_format": {"type": "json_schema", "json_schema": schema}}
-        self._is_loading, deadline = False, time.monotonic() + self._timeout
+        self._is_loading = False
+        deadline = time.monotonic() + self._timeout
         try:
             with self._client.chat.completions.with_streaming_response.create(
                 model=self._model,
@@ -208,7 +210,8 @@ class Server:
 
     def _error(self, failure: Failure) -> ModelError | NoReplyError:
         """The error for a failure: `ModelError` if every request would get it."""
-        host, status = self._host, failure.status
+        host = self._host
+        status = failure.status
         words = " ".join(self._without_key(failure.message).split())[:MAX_MESSAGE_CHARS]
         detail = f"HTTP {status}: {words}"
         match failure.cause:
@@ -283,9 +286,11 @@ def _preference(options: Options) -> list[bool]:
 def _delay_after(failure: Failure, attempt: int) -> float | None:
     """The seconds to wait before a request is sent again; None if that would not help."""
     if failure.cause == "rate":
-        retries, first_delay = RATE_RETRIES, RATE_RETRY_SECONDS
+        retries = RATE_RETRIES
+        first_delay = RATE_RETRY_SECONDS
     elif failure.cause == "crowded" or (failure.cause == "other" and failure.status in (0, 408, 409, *range(500, 600))):
-        retries, first_delay = RETRIES, RETRY_SECONDS
+        retries = RETRIES
+        first_delay = RETRY_SECONDS
     else:
         return None
     # A stated delay may have been rounded down.

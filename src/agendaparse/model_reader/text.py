@@ -151,7 +151,8 @@ class NumberedText:
     @classmethod
     def from_request(cls, rendered: str) -> NumberedText:
         """Read the entries back from what `render` wrote, without their blocks."""
-        entries, page = [], None
+        entries = []
+        page = None
         for marker, following in pairwise([*_MARKER.finditer(rendered), None]):
             if marker is not None and marker["page"]:
                 page = int(marker["page"])
@@ -177,7 +178,8 @@ class NumberedText:
 
     def end_of(self, word: int) -> Position:
         """The character after the word with this index."""
-        (entry, offset), (first, end) = self.start_of(word), self.bounds[word]
+        (entry, offset) = self.start_of(word)
+        (first, end) = self.bounds[word]
         return Position(entry, offset + end - first)
 
     def span(self, start: int, end: int) -> Span | None:
@@ -197,7 +199,8 @@ class NumberedText:
 def render(entries: Sequence[NumberedEntry]) -> str:
     """Write entries for a request: one to a line, the cells of a table row on one line, and a marker for each page."""
     parts: list[str] = []
-    page, previous = None, None
+    page = None
+    previous = None
     for entry in entries:
         if previous is not None and entry.number != previous + 1:
             parts.append(f"\n{_GAP}")

@@ -125,7 +125,8 @@ class SectionIndex:
         start = self._later_packs.get(file_of(record))
         if start is None or (not isinstance(record, WorkPlan) and record.agenda_item):
             return False
-        lines, first_lines = line_span(record.where), line_span(start.where)
+        lines = line_span(record.where)
+        first_lines = line_span(start.where)
         if lines and first_lines:
             return lines[0] >= first_lines[0]
         section = self.section_of(record)

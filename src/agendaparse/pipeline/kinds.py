@@ -95,7 +95,8 @@ class KindEvidence:
     @property
     def close_runner_up(self) -> SectionKind | None:
         """Another kind whose structure the paper has too, and which scores nearly as high."""
-        best, other = self.choice.best, self.choice.runner_up
+        best = self.choice.best
+        other = self.choice.runner_up
         if other is None or other.score < CLOSE_SCORE_RATIO * best.score or self._support(other.value) < BASE_SUPPORT:
             return None
         kinds = {best.value, other.value}

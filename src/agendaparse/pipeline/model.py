@@ -277,7 +277,8 @@ def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mappin
         place = paper.place
         answer = answers.get(paper.place)
         if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):
-            kinds[place], uses[place] = kind, _with_parts(uses.get(place), answer.model, ["kind"])
+            kinds[place] = kind
+            uses[place] = _with_parts(uses.get(place), answer.model, ["kind"])
             diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
     return _Starts(kinds, uses, diagnostics)
 

@@ -75,7 +75,8 @@ def words_of(page: lxml_html.HtmlElement, *, rotated: bool = True) -> Iterator[W
         slope, offset = line_properties.get("baseline", [0.0, 0.0])[:2]
         size = next((line_properties[name][0] for name in ("x_size", "x_fsize") if name in line_properties), 0.0)
         for word in line.xpath(".//*[contains(@class, 'ocrx_word') or contains(@class, 'ocr_word')]"):
-            text, properties = normalise("".join(word.itertext())), _properties(word)
+            text = normalise("".join(word.itertext()))
+            properties = _properties(word)
             box = _box(properties)
             if not text or box is None:
                 continue
@@ -146,7 +147,8 @@ def _alto_words(
     line: etree._Element, number: int, fonts: dict[str | None, tuple[float | None, str]], scale: float, lost: list[str]
 ) -> Iterator[Word]:
     """Yield the words of a line. Those without a position are appended to `lost`."""
-    top, height = parse_float(line.get("VPOS")), parse_float(line.get("HEIGHT"))
+    top = parse_float(line.get("VPOS"))
+    height = parse_float(line.get("HEIGHT"))
     for word in line.iter("{*}String"):
         text = normalise(word.get("CONTENT") or "")
         if not text:
@@ -183,7 +185,8 @@ def _add_page(document: Document, width: float, height: float, scale: float, wor
     for word in found:
         # The height of a line includes ascenders and descenders, as a font size does.
         size = max(round(word.size * scale * 2) / 2, 4.0)
-        x1, bottom = max(word.x1, word.x0 + 1), max(word.bottom, word.top + 1)
+        x1 = max(word.x1, word.x0 + 1)
+        bottom = max(word.bottom, word.top + 1)
         box = Box(word.x0 * scale, word.top * scale, x1 * scale, bottom * scale)
         text = word.text if word.text.endswith("\u00ad") else f"{word.text} "
         page.runs.append(Run(text, box, word.baseline * scale, Style("", size, word.bold, word.italic, 0)))

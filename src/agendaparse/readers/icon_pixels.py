@@ -31,7 +31,8 @@ def describe_icon(pixels: Sequence[Sequence[Pixel]], box: Box) -> tuple[int | No
         }
         for row in pixels
     ]
-    pixel_width, pixel_height = box.width / len(pixels[0]), box.height / len(pixels)
+    pixel_width = box.width / len(pixels[0])
+    pixel_height = box.height / len(pixels)
     ends = [(y, min(row), max(row) + 1) for y, row in enumerate(rows) if row]
     left = [(round(box.x0 + x0 * pixel_width, 2), round(box.top + y * pixel_height, 2)) for y, x0, _ in ends]
     right = [(round(box.x0 + x1 * pixel_width, 2), round(box.top + y * pixel_height, 2)) for y, _, x1 in reversed(ends)]

@@ -42,7 +42,8 @@ def find_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
     tabbed = (at for at, line in enumerate(lines) if "\t" in line and not _NOT_A_ROW.match(line))
     end = last_width = 0  # of the table before
     for group in group_consecutive(tabbed, lambda group, at: _continues_table(lines, group, at)):
-        rows, first = _rows(lines[group[0] : group[-1] + 1]), _cells(lines[group[0]])
+        rows = _rows(lines[group[0] : group[-1] + 1])
+        first = _cells(lines[group[0]])
         width = max(map(len, rows))
         is_near = last_width > MIN_COLUMNS and group[0] - end <= MAX_GAP_LINES
         is_body = (width > MIN_COLUMNS and _REFERENCE.fullmatch(first[0])) or (not first[0] and first[1][:1].islower())
@@ -50,7 +51,8 @@ def find_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
             width = max(width, last_width)  # the same table on the next page, where its last columns are empty
         if width >= MIN_COLUMNS or (len(rows) > 1 and not all(_LABEL_CELL.fullmatch(row[0].strip()) for row in rows)):
             check_table_size(width * len(rows))
-            end, last_width = group[-1] + 1, width
+            end = group[-1] + 1
+            last_width = width
             yield TabTable(range(group[0], end), [row + [""] * (width - len(row)) for row in rows])
 
 
@@ -61,7 +63,8 @@ def find_headed_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
         width = len(table.rows[0])
         continues = MIN_COLUMNS <= width == last_width and table.lines.start - end <= MAX_GAP_LINES
         if continues or _is_rated(table.rows) or _has_header([_cells(lines[at]) for at in table.lines if lines[at]]):
-            end, last_width = table.lines.stop, width
+            end = table.lines.stop
+            last_width = width
             yield table
 
 
@@ -118,7 +121,8 @@ def _cells(line: str) -> list[str]:
 
 def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool:
     """Whether a line with tabs is in the same table as the rows above it, with any lines between them."""
-    between, cells = lines[rows[-1] + 1 : at], _cells(lines[at])
+    between = lines[rows[-1] + 1 : at]
+    cells = _cells(lines[at])
     width = max(lines[row].count("\t") for row in (*rows[:2], rows[-1])) + 1
     if not between:
         return not _starts_part(lines, rows, at, width)
@@ -152,7 +156,8 @@ def _is_cut_reference(above: Sequence[str], row: Sequence[str]) -> bool:
 
 def _starts_header(lines: Sequence[str], at: int, width: int) -> bool:
     """Whether a line in a table starts another header, perhaps by naming the columns that the next line does not."""
-    cells, below = _cells(lines[at]), _cells("".join(lines[at + 1 : at + 2]))
+    cells = _cells(lines[at])
+    below = _cells("".join(lines[at + 1 : at + 2]))
     if not any(map(all, zip(cells, below, strict=False))) and not cells[0] and _is_header(below):
         return True
     return _is_header(cells) and (len(cells) != width or width > MIN_COLUMNS)

@@ -143,7 +143,8 @@ def _item_and_title(bookmark: str, titles: Mapping[str, str], *, counts_files: b
     listed_as = by_title.get(fold(bookmark))
     if match is None:
         return listed_as, bookmark
-    number, title = match["number"], match["title"]
+    number = match["number"]
+    title = match["title"]
     words = subject_words(title)
     named = [item for item, listed in titles.items() if words and subject_words(listed) == words]
     key = number_key(_as_printed(number) or "")

@@ -108,7 +108,8 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
                 length = 0
                 first_row = row
             lines.append(line)
-            length, last_row = length + len(line) + 1, row
+            length = length + len(line) + 1
+            last_row = row
     if lines:
         yield "\n".join([*repeated, *lines]), evidence_of_rows(block, first_row, last_row + 1)
 
@@ -124,7 +125,8 @@ def _group_spans(spans: Iterable[_Span], max_chars: int) -> Iterator[list[_Span]
             if len(carried) == len(group) or _length(carried) + len(span.text) > max_chars:
                 carried = []
             yield group[: len(group) - len(carried)]
-            group, length = carried, _length(carried)
+            group = carried
+            length = _length(carried)
         group.append(span)
         length += _length([span])
     if group:

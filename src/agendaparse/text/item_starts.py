@@ -105,7 +105,8 @@ def _find(
     item: Item, lines: Sequence[_SectionLine], first_line: int, after: TextPosition
 ) -> tuple[int, TextPosition] | None:
     """The index of the line that matches the item's heading best, and the start of the heading in it."""
-    number, title = _lower_case_words(item.number or ""), _lower_case_words(_opening_text(item))
+    number = _lower_case_words(item.number or "")
+    title = _lower_case_words(_opening_text(item))
     evidence = item.where[0] if item.where else None
     best: tuple[_Match, int, TextPosition] | None = None
     for index in range(first_line, len(lines)):

@@ -48,7 +48,8 @@ Parser = Callable[..., AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
-_VOTE_LINKS_SINCE, _BASIS_SINCE = 4, 5  # minor versions of the JSON
+_VOTE_LINKS_SINCE = 4  # minor versions of the JSON
+_BASIS_SINCE = 5
 
 
 @checks_types("profile")
@@ -123,7 +124,8 @@ class _FileChecker:
 
     def in_path(self, path: Path, visits: FolderVisits | None = None) -> Iterator[CheckedPaper]:
         """Check an archive, a folder, a zip file or a file. Only a path that was found in a folder has `visits`."""
-        named, visits = visits is None, visits or FolderVisits(path)
+        named = visits is None
+        visits = visits or FolderVisits(path)
         try:
             if (path / ARCHIVE_DESCRIPTOR).is_file() and (path / "manifests").is_dir():
                 yield from open_archive(path).check().papers

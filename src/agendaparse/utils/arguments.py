@@ -90,7 +90,8 @@ def _type_of(function: Callable[..., object], name: str) -> object:
 
 
 def _fits(value: object, annotation: Any) -> bool:
-    origin, arguments = get_origin(annotation), get_args(annotation)
+    origin = get_origin(annotation)
+    arguments = get_args(annotation)
     if origin in (Union, types.UnionType):
         return any(_fits(value, option) for option in arguments)
     if origin is Literal:  # among several words, the function reports an unknown one and lists the others

@@ -52,9 +52,11 @@ def proxy_for(url: str, *, use_all_proxy: bool = False) -> Proxy | None:
     Raises:
         UsageError: The variable is not an address.
     """
-    target, proxies = urlsplit(url), getproxies()
+    target = urlsplit(url)
+    proxies = getproxies()
     key = "all" if use_all_proxy and target.scheme not in proxies else target.scheme
-    host, port = target.hostname or "", target.port or (443 if target.scheme == "https" else 80)
+    host = target.hostname or ""
+    port = target.port or (443 if target.scheme == "https" else 80)
     if key not in proxies or proxy_bypass(f"{host}:{port}"):
         return None
     if any(_exempts(entry, target.scheme, host, port) for entry in proxies.get("no", "").lower().split(",")):
@@ -77,7 +79,8 @@ def _parse(variable: str, value: str) -> Proxy:
     """Parse "[scheme://][user:password@]host[:port]". The login is split off first, because it may hold "/" or "#"."""
     scheme, separator, rest = value.partition("://")
     if not (separator and scheme.isalnum()):
-        scheme, rest = "http", value
+        scheme = "http"
+        rest = value
     login, _, host = rest.rpartition("@")
     user, _, password = map(unquote, login.partition(":"))
     with suppress(ValueError):

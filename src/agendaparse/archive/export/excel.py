@@ -42,7 +42,8 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS)
         from agendaparse.archive.export.sheets import write_sheets
     except ImportError as error:
         raise UsageError("Excel files need openpyxl.", remedy=how_to_install("excel")) from error
-    book, content = Workbook(write_only=True), BytesIO()
+    book = Workbook(write_only=True)
+    content = BytesIO()
     try:
         write_sheets(book, rowset, rows_per_sheet)
         book.save(content)

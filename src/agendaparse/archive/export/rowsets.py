@@ -121,7 +121,8 @@ def _without_json(files: pa.Table) -> pa.Table:
 
 def _stored(store: MemoryStore, pack: AgendaPack, path: str | None) -> Row:
     """Put a pack in the store, and return its row of `files`."""
-    sha256, name = pack.source.sha256, pack.source.name
+    sha256 = pack.source.sha256
+    name = pack.source.name
     row: Row = {"id": sha256[:ID_HASH_CHARS], "pack": sha256, "source": path or name, "name": name, "status": "parsed"}
     store.packs[json_name(sha256, "export")] = pack
     return row | {"json": json_name(sha256, "export")}

@@ -62,7 +62,8 @@ def sheet_columns(table: ArchiveTable, batches: Iterable[pa.Table]) -> list[Shee
 
 def _column_names(table: ArchiveTable) -> list[str]:
     """The table's columns, then the names. `file` keeps its place when the table grows, as formulas refer to it."""
-    names, added = list(table.names), list(lookups_of(table))
+    names = list(table.names)
+    added = list(lookups_of(table))
     following = _FIRST_AFTER_FILE.get(table.name, "first_line")
     if "file" in added and following in names:
         added.remove("file")

@@ -104,7 +104,9 @@ class Worksheet:
         if isinstance(content, Styled):
             value, style, link = content
         else:
-            value, style, link = content, _STYLES.get(type(content), _PLAIN), None
+            value = content
+            style = _STYLES.get(type(content), _PLAIN)
+            link = None
         cell = self._cells.get((index, style))
         if cell is None:
             cell = self._cells[index, style] = copy(self._template(style))

@@ -57,7 +57,8 @@ class FolderVisits:
 
     def __init__(self, root: str | Path) -> None:
         """Start a walk at a folder."""
-        self._root, self._real_root = Path(root), Path(os.path.realpath(root))
+        self._root = Path(root)
+        self._real_root = Path(os.path.realpath(root))
         self._seen = {self._real_root, *self._real_root.parents}  # a link to a folder above is a loop too
 
     def enter(self, folder: Path) -> bool:

@@ -117,7 +117,8 @@ def find_on_web(url: str, seconds: float) -> Iterator[FoundFile]:
 
 def _web_links(folder: str, depth: int, seconds: float) -> Iterator[str | FoundFile]:
     """The URLs of the files in a directory listing and its subfolders, and a problem for each listing that fails."""
-    waiting, seen = [folder], {folder}
+    waiting = [folder]
+    seen = {folder}
     while waiting:
         url = waiting.pop()
         try:

@@ -120,7 +120,8 @@ def fetch_with_url(source: str, name: str, seconds: float) -> tuple[str | Binary
     """As `fetch`, but also return the URL that a file on the web came from after redirects."""
     if "://" not in source:
         return source, None
-    content, url = _NamedBytes(), None
+    content = _NamedBytes()
+    url = None
     if is_web(source):
         url = web_client().download(source, content, seconds, MAX_FILE_BYTES)
     else:
@@ -131,7 +132,8 @@ def fetch_with_url(source: str, name: str, seconds: float) -> tuple[str | Binary
 
 
 def _read_blocks(source: str, seconds: float) -> Iterator[bytes]:
-    size, deadline = 0, time.monotonic() + seconds
+    size = 0
+    deadline = time.monotonic() + seconds
     is_remote = "://" in source.removeprefix("zip://")
     with opened(source, seconds) as file:
         while block := _read_block(file, source):

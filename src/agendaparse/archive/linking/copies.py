@@ -161,7 +161,8 @@ class Comparison:
         for row in files:
             if row["json"]:
                 _set_conflict(row, has_conflict=row["pack"] in warned)
-        changed, table = to_arrow("files", files), tables["files"]
+        changed = to_arrow("files", files)
+        table = tables["files"]
         for column in ("review_reasons", "needs_review"):
             table = with_column(table, column, changed[column])
         return {**tables, "files": table, "diagnostics": to_arrow("diagnostics", rows)}

@@ -208,7 +208,8 @@ def _add_replacements(by_pack: Mapping[str, list[StoredFile]]) -> None:
     latest: dict[str, Row] = {}
     replaces: dict[str, set[str]] = {}
     for row in sorted(rows, key=lambda row: (time_added(row), row["pack"])):
-        old, latest[row["source"]] = latest.get(row["source"], row), row
+        old = latest.get(row["source"], row)
+        latest[row["source"]] = row
         if time_added(row) > time_added(old):
             earlier = {old["pack"], *replaces.get(old["pack"], ())} - {row["pack"]}
             replaces.setdefault(row["pack"], set()).update(earlier)

@@ -77,7 +77,8 @@ class Ids:
 
 
 def _with_persons(name: str, tables: Mapping[str, pa.Table]) -> pa.Table:
-    table, people = tables[name], tables["people"].filter(pc.field("record_table") == name)
+    table = tables[name]
+    people = tables["people"].filter(pc.field("record_table") == name)
     for column, part in _PERSON_COLUMNS[name].items():
         mentions = people.filter(pc.field("part") == part if part else pc.field("part") != "substituted")
         found = pc.index_in(table["id"], value_set=mentions["record"].combine_chunks())

@@ -165,7 +165,8 @@ def _url(row: Row, pack: AgendaPack, match: Match | None) -> str | None:
 
 def _meeting_columns(meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None) -> Row:
     """The columns of `files` that come from the other papers of its meeting."""
-    file, name = member.file, meeting.name
+    file = member.file
+    name = meeting.name
     belongs = match is not None or member.certain
     columns: Row = dict.fromkeys(LINKED_COLUMNS)
     if file.own_council is None:

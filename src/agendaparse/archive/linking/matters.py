@@ -130,7 +130,8 @@ def find_matters(rows: Sequence[Row]) -> dict[str, tuple[str, str | None]]:
         if head is other or len({references[head], references[other]} - {None}) > 1:
             continue
         if reason := known or _title_evidence(earlier, later):
-            first[other], references[head] = head, references[head] or references[other]
+            first[other] = head
+            references[head] = references[head] or references[other]
             evidence.setdefault(earlier, reason)
             evidence.setdefault(later, reason)
     return {item.row["id"]: (_matter_id(root(item)), evidence.get(item)) for item in items}

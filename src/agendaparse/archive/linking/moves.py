@@ -56,7 +56,8 @@ class Moves:
         # Without a date each report keeps its own meeting, and the date of a RAG table depends on that of the meeting.
         is_uniform = context.date is not None and not (pack.meeting or pack.agenda or pack.minutes or pack.rag_tables)
         if is_uniform and changed <= _MOVED_COLUMNS and not any(row[name] for name in _ITEM_COLUMNS):
-            self.relabelled[row["id"]], self.meetings[row["pack"]] = new, meeting_rows(pack, context)
+            self.relabelled[row["id"]] = new
+            self.meetings[row["pack"]] = meeting_rows(pack, context)
         else:
             self.rebuilt[row["id"]] = new
 

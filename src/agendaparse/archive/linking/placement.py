@@ -55,7 +55,8 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
     by_folder = group_by(files, lambda file: file.folder)
     folders = {path: _Folder(inside) for path, inside in by_folder.items()}
     meetings = {row: meeting for folder in folders.values() for row, meeting in folder.meetings.items()}
-    listings, schedule = Listings(catalogue, meetings, files), Schedule(files, meetings, catalogue)
+    listings = Listings(catalogue, meetings, files)
+    schedule = Schedule(files, meetings, catalogue)
     places: dict[StoredFile, _Place] = {}
     for file in sorted(files, key=lambda file: file.is_appendix):  # an appendix follows its report
         place = _place(file, folders, listings)

@@ -193,7 +193,8 @@ class Schedule:
 
     def _last_successor(self, old: str) -> Meeting | None:
         """The end of a chain of moves; None if it is a circle."""
-        seen, new = {old}, self.successors[old]
+        seen = {old}
+        new = self.successors[old]
         while new.id in self.successors and new.id not in seen:
             seen.add(new.id)
             new = self.successors[new.id]
@@ -237,7 +238,8 @@ class Schedule:
                 key = own.id if own and key_of_day(own.id) == day else None
                 key = key or self._of_file.get((row["pack"][:ID_HASH_CHARS], day), day)
                 row["record"] = key if is_of_meeting else row.get("record")
-                row["meeting_key"], row["meeting"] = key, None if key in self.not_held else key
+                row["meeting_key"] = key
+                row["meeting"] = None if key in self.not_held else key
                 row["not_held"], row["moved_to"] = self.not_held.get(key, (None, None))
         for name in columns:
             values = pa.array([row[name] for row in rows], table.schema.field(name).type)
@@ -287,7 +289,8 @@ def _on_date(meeting: Meeting, date: dt.date | None) -> Meeting:
 
 def _named_in(file: StoredFile, change: DateChange, place: Meeting, known: Iterable[Meeting]) -> Meeting | None:
     """The meeting of a notice that has no agenda: that of its date whose committee it names, or that of its folder."""
-    terms, council = terms_of(file.row["notice"]), file.council or place.name.council
+    terms = terms_of(file.row["notice"])
+    council = file.council or place.name.council
     dates = {change.date or place.name.date, change.moved_to} - {None}
     named = {
         _on_date(meeting, change.date): len(words)

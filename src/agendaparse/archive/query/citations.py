@@ -67,7 +67,8 @@ def citation_line(cited: Citation) -> Line:
 
 def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     """Cite the page of a row. `files` is from `cited_files`."""
-    box, file = row.get("bbox"), files.get(row["pack"], PackFile())
+    box = row.get("bbox")
+    file = files.get(row["pack"], PackFile())
     return Citation(
         row["pack"],
         file.name,

@@ -55,7 +55,8 @@ DECISION_SOURCES: Final = {
 
 def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, PackFile]) -> pa.Table:
     """Build the view from the rows of `DECISION_SOURCES`, and the files that they were read from."""
-    resolutions, motions = grouped(rows["resolutions"], "minute"), grouped(rows["motions"], "minute")
+    resolutions = grouped(rows["resolutions"], "minute")
+    motions = grouped(rows["motions"], "minute")
     votes = {row["motion"]: row for row in rows["votes"]}
     # A pack that is exported without an archive has no version, so only its records show how recent it is.
     complete = {row["pack"] for row in rows["resolutions"] if row["basis"] in ("narrative", "motion")}

@@ -170,7 +170,8 @@ def _cited_parts(declaration: Row, minute: Row, parts: MinuteParts) -> list[Minu
 
 
 def _names_application(interest: str, application: Row) -> bool:
-    reference, site = application["reference"], terms_of((application["site"] or "").partition(",")[0])
+    reference = application["reference"]
+    site = terms_of((application["site"] or "").partition(",")[0])
     return bool(reference and has_reference(interest, reference)) or (len(site) > 1 and site <= terms_of(interest))
 
 
@@ -200,7 +201,8 @@ def _phrases(text: str, common: Terms) -> set[tuple[str, str]]:
 
 def _is_declared_in(question: Question, declaration: Row) -> bool:
     """Whether a declaration is printed between a question and its subheading or application."""
-    interest, name = declaration["interest"], declaration["name"]
+    interest = declaration["interest"]
+    name = declaration["name"]
     if not interest or not name or _LATER_BUSINESS.search(interest):
         return False
     return any(name in line and interest in line for line in question.section.split("\n"))

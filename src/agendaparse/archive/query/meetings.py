@@ -101,7 +101,8 @@ def find_meeting(
         )
     rows = candidates.where(meeting_key=keys[0]).rows()  # some may have another form of the name
     rows.sort(key=_order)
-    first, files = rows[0], cited_files(tables.catalogue, [row["pack"] for row in rows])
+    first = rows[0]
+    files = cited_files(tables.catalogue, [row["pack"] for row in rows])
     return ArchivedMeeting(
         first["council"],
         first["committee"],

@@ -106,7 +106,8 @@ class RowNames:
         return pa.table(columns | {name: self._names(rows, lookup) for name, lookup in self._lookups.items()})
 
     def _names(self, rows: pa.Table, lookup: Lookup) -> pa.ChunkedArray:
-        other, keys = self._tables[lookup.table], rows[lookup.key]
+        other = self._tables[lookup.table]
+        keys = rows[lookup.key]
         if lookup.table == "minutes":  # the id of anything in a minute starts with the minute's
             ids = keys.combine_chunks().dictionary_encode()  # the cells of a table all have the same one
             keys = pc.replace_substring_regex(ids.dictionary, PART_ID, r"\1").take(ids.indices)
@@ -118,7 +119,8 @@ class RowNames:
 
 def _read(reader: TableReader, table: str, columns: Collection[str]) -> pa.Table:
     """The key and some columns of all the stored rows of another table."""
-    cache, key = reader.catalogue.lookup_tables, (table, *sorted(columns))
+    cache = reader.catalogue.lookup_tables
+    key = (table, *sorted(columns))
     if key not in cache:
         other = replace(reader, name=table, condition=None, compute=None)
         if table == "files":  # a duplicate has the same `pack` under another name

@@ -26,7 +26,8 @@ class SqlConnection:
 
     def __init__(self, tables: Tables) -> None:
         """Connect with file access disabled. The tables are supplied through Arrow."""
-        self._tables, self._names = tables, frozenset({*tables, *(f"all_{name}" for name in RECORD_TABLES)})
+        self._tables = tables
+        self._names = frozenset({*tables, *(f"all_{name}" for name in RECORD_TABLES)})
         self._unregistered = set(self._names)
         # DuckDB lets a query read its temporary folder, so it gets an empty one.
         self._scratch = tempfile.TemporaryDirectory(prefix="agendaparse-")

@@ -93,7 +93,8 @@ class TableReader(ArchiveResult):
         """The Parquet files as one Arrow dataset in the current schema, without the filter."""
         if self.compute is not None:
             return ds.dataset(self.compute())
-        schema, store = self.about.schema, self.catalogue.store
+        schema = self.about.schema
+        store = self.catalogue.store
         parts = self.catalogue.parts(self.name)
         if not parts:
             return ds.dataset(schema.empty_table())
@@ -225,7 +226,8 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
             catalogue: The archive.
             only: Column → filter for the tables that have that column. Tables with none of the columns are empty.
         """
-        self.catalogue, self._only = catalogue, only
+        self.catalogue = catalogue
+        self._only = only
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
@@ -316,7 +318,8 @@ def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
 
 def _view(name: str, tables: Tables) -> pa.Table:
     """Compute one of `VIEWS`, and add the file of each row."""
-    files, rows = _files(tables.catalogue), list(VIEWS[name](tables))
+    files = _files(tables.catalogue)
+    rows = list(VIEWS[name](tables))
     for row in rows:
         file = files.get(row["pack"], PackFile())
         needs_review = row.get("needs_review") or file.needs_review
@@ -336,14 +339,16 @@ def _persons(stored: TableReader) -> pa.Table:
 
 def _meetings(documents: TableReader) -> pa.Table:
     """The view `meetings`. Versions before 0.4 did not store the state of minutes, so it comes from other tables."""
-    table, superseded = documents.to_arrow(), _superseded(documents.catalogue)
+    table = documents.to_arrow()
+    superseded = _superseded(documents.catalogue)
     not_held = table.filter(pc.field("not_held").is_valid())["meeting_key"].combine_chunks()
     table = table.filter(~pc.field("meeting_key").isin(not_held)) if len(not_held) else table
     if not len(table.filter((pc.field("source") == "minutes") & pc.field("attendance_read").is_null())):
         return combine_meetings(table, superseded)
     present = TableReader("attendance", documents.catalogue).filter(pc.field("status").isin(ATTENDING))
     read = set(pc.unique(pc.replace_substring_regex(present.to_arrow("id")["id"], RECORD_ID, r"\1")).to_pylist())
-    files, rows = _files(documents.catalogue), table.to_pylist()
+    files = _files(documents.catalogue)
+    rows = table.to_pylist()
     for row in rows:
         if row["source"] == "minutes" and row["attendance_read"] is None:
             row.update(attendance_read=row["id"] in read, needs_review=files[row["pack"]].needs_review)
@@ -384,7 +389,8 @@ def _preference(row: Mapping[str, Any], superseded: Container[str]) -> tuple[int
     """Sort key for the documents of a meeting: approved minutes, drafts, the latest agenda, supplements, reports."""
     published = row["published"].toordinal() if row["published"] else 0
     kind = ("minutes", "agenda", "report").index(row["source"])
-    is_supplement, is_superseded = bool(row["supplement"]), row["id"] in superseded
+    is_supplement = bool(row["supplement"])
+    is_superseded = row["id"] in superseded
     return kind, is_supplement, is_superseded, bool(row["draft"]), -published, -(row["items"] or 0), row["pack"]
 
 

@@ -103,7 +103,8 @@ class RowNode:
         Returns:
             The node for the new row.
         """
-        definition, context = TABLES[table], context or self.context
+        definition = TABLES[table]
+        context = context or self.context
         where = where or getattr(record, "where", ()) or self.where
         title, number = (getattr(record, name, None) or getattr(self, name) for name in ("title", "number"))
         node = RowNode(

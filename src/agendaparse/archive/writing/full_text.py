@@ -89,7 +89,8 @@ def _table_pages(
         if text := table_text([*head, *rows[first:end]]):
             where = _pages_of(block, first, end)
             yield text, where, _row_lines(table_text(head), rows[first:end], block.row_lines[first:end], where)
-        first, head = end, []
+        first = end
+        head = []
 
 
 def _row_lines(

@@ -114,7 +114,8 @@ def context_of(
     """
     name, council_from = _council_of(pack, council, source or "")
     if name and spelling and name != spelling and may_be_spelling_of(name, spelling):
-        name, council_from = spelling, "spelling"
+        name = spelling
+        council_from = "spelling"
     base = MeetingContext(name, council_from=council_from, overruled=_inferred_names(pack) if council else frozenset())
     if pack.meeting or pack.minutes:
         heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)

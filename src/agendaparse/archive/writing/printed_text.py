@@ -74,19 +74,22 @@ class PrintedText:
 
 
 def _split(block: SectionBlock) -> Iterator[tuple[str, Where]]:
-    text, evidence = block.full_text, {where.page: where for where in block.where}
+    text = block.full_text
+    evidence = {where.page: where for where in block.where}
     for (start, page), (end, _) in pairwise([(0, block.where[0].page), *block.page_breaks, (len(text), None)]):
         yield text[start:end].strip(), evidence.get(page) or Where(page=page)
 
 
 def _align(text: str, printed: str) -> Iterator[tuple[int, int, int]]:
     """Yield the offset in each text, and the length, of what they share. A part that is not found is halved."""
-    pending, cursor = [(0, len(text))], 0
+    pending = [(0, len(text))]
+    cursor = 0
     for _ in range(MAX_SEARCHES):
         if not pending:
             return
         start, end = pending.pop()
-        part, middle = text[start:end], (start + end) // 2
+        part = text[start:end]
+        middle = (start + end) // 2
         if not any(map(str.isalnum, part)):
             continue
         if (at := printed.find(part, cursor)) >= 0 or (at := printed.rfind(part)) >= 0:

@@ -68,7 +68,8 @@ def meeting_rows(pack: models.AgendaPack, context: MeetingContext) -> list[Row]:
 
 def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | None) -> Row:
     """Return the columns of `files` that come from the parsed pack, its meeting and the file's present name."""
-    source, quality = pack.source, pack.quality
+    source = pack.source
+    quality = pack.quality
     return {
         "pages": source.page_count,
         "text_layer": source.text_layer,

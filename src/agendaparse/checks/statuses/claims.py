@@ -58,7 +58,8 @@ class RowIndex:
             return self._by_line.get(where.lines[0]) or self._by_line.get(where.lines[1])
         if where.bbox is None:
             return None
-        x, y = (where.bbox[0] + where.bbox[2]) / 2, (where.bbox[1] + where.bbox[3]) / 2
+        x = (where.bbox[0] + where.bbox[2]) / 2
+        y = (where.bbox[1] + where.bbox[3]) / 2
         boxes = self._by_page.get(where.page, ())
         return next((row for (x0, top, x1, bottom), row in boxes if top <= y <= bottom and x0 <= x <= x1), None)
 

@@ -9,7 +9,8 @@ from agendaparse.document import Block, PageLayout, Shape
 from agendaparse.grammar.tables.colours import is_pale, is_signal, name_colour
 from agendaparse.grammar.tables.status_keys import defined_status
 
-MIN_ICON_PT, MAX_ICON_PT = 7.0, 72.0  # a smaller shape is a bullet, or a sample in the legend of a chart
+MIN_ICON_PT = 7.0  # a smaller shape is a bullet, or a sample in the legend of a chart
+MAX_ICON_PT = 72.0
 MAX_ICON_RATIO = 1.3  # of its longer side to its shorter; the bar of a chart has any
 
 

@@ -116,7 +116,8 @@ class EntryClassifier:
         self.entries = entries
         self.series = series
         self.numbers = {title.index: title for title in series}
-        self.first, self.last = series[0].index, series[-1].index
+        self.first = series[0].index
+        self.last = series[-1].index
         self.start = _list_start(entries, self.first, heading)
         self.in_table = any(entries[title.index].position.table is not None for title in series)
         self.titles = TitleStyle(entries, [title.index for title in series])
@@ -305,7 +306,8 @@ class EntryClassifier:
 
     def _is_unnumbered_item(self, index: int) -> bool:
         """Whether an entry without a number is an item."""
-        entry, text = self.entries[index], self.entries[index].text
+        entry = self.entries[index]
+        text = self.entries[index].text
         if entry.label is None and is_unnumbered_example(text):
             return all(self.entries[at].text.casefold() != text.casefold() for at in self.numbers)
         if not _has_title_form(entry) or (self.in_points and not self._starts_own_table(index)):
@@ -375,7 +377,8 @@ class EntryClassifier:
 
     def _is_description_in_table(self, index: int) -> bool:
         """Whether a table row after the last number belongs to the last item."""
-        entry, last = self.entries[index], self.entries[self.last]
+        entry = self.entries[index]
+        last = self.entries[self.last]
         if any(title is not None and entry.position.table is title.position.table for title in (last, self.item)):
             return True
         aligned = last.position.table is not None and self.titles.aligned(entry) is not False
@@ -383,7 +386,8 @@ class EntryClassifier:
 
     def _is_loose_description(self, index: int) -> bool:
         """Whether a paragraph after the last number, outside any table, belongs to the last item."""
-        entry, last = self.entries[index], self.entries[self.last]
+        entry = self.entries[index]
+        last = self.entries[self.last]
         is_closing_note = ends_agenda(entry.text) and not (self.has_contacts and names_contact(entry.text))
         if last.position.table is not None or is_closing_note or names_part(entry) or self._is_signature(index):
             return False

@@ -208,7 +208,8 @@ def _unlabelled_block(lines: list[Line]) -> Block:
     """A block whose leading digits are text and not a label."""
     block = make_block(lines)
     if block.label:
-        block.text, block.label = f"{block.label} {block.text}".strip(), None
+        block.text = f"{block.label} {block.text}".strip()
+        block.label = None
     return block
 
 
@@ -286,7 +287,8 @@ def _aligned_page_numbers(at_right: Sequence[Segment], segments: Sequence[Segmen
     found = [s for s in at_right if _PAGE_NUMBERS.fullmatch(s.text)]
     if len(found) < 2:
         return []
-    left, edge = min(s.box.x0 for s in found), max(s.box.x1 for s in found)
+    left = min(s.box.x0 for s in found)
+    edge = max(s.box.x1 for s in found)
     found = [s for s in found if edge - s.box.x1 < ALIGNED_PT or s.box.x0 - left < ALIGNED_PT]
     found = [s for s in found if any(_left_of(o, s) for o in segments) and not any(_left_of(s, o) for o in segments)]
     pages = [integers_in(s.text) for s in found]

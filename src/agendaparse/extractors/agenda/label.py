@@ -175,7 +175,8 @@ def _find_heading(entries: Sequence[Block]) -> int | None:
     listed = 0
     for index, entry in enumerate(entries):
         if entry.label is None and is_agenda_heading(entry.text):
-            heading, listed = index, 0
+            heading = index
+            listed = 0
         elif entry.label is not None and _may_be_title(entry.text, is_under_heading=heading is not None):
             listed += 1
         if listed >= MIN_TITLES:

@@ -111,7 +111,8 @@ def with_misnumbered(
 
 def _repeats_item(entry: Block, item: Block) -> bool:
     """Whether an entry has the title or the application of an item, as the heading of that item's paper does."""
-    text, title = entry.text.casefold(), item.text.casefold()
+    text = entry.text.casefold()
+    title = item.text.casefold()
     reference = find_reference(entry.text)
     return text.startswith(title) or title.startswith(text) or (reference is not None and reference in item.text)
 

@@ -32,7 +32,8 @@ from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.numbers.time_slots import are_times
 from agendaparse.layout.block_builder import make_block
 
-LABELLED_WEIGHT, UNLABELLED_WEIGHT = 0.1, -0.4  # of an entry with a label, and of one that only starts with digits
+LABELLED_WEIGHT = 0.1  # for an entry with a label
+UNLABELLED_WEIGHT = -0.4  # for an entry that only starts with digits
 TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
 CERTAIN_SCORE = 4.0  # the score at which a list is the agenda, whatever follows it
 NOTE_WEIGHT = -1.5  # the penalty for a note
@@ -134,7 +135,8 @@ def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[Headin
     for title in series:
         entry = entries[title.index]
         if title.number is not None and (entry.label is None or title.number.span > 1):
-            entry.label, entry.text = title.number.raw, entry.full_text[title.number.end :]
+            entry.text = entry.full_text[title.number.end :]
+            entry.label = title.number.raw
 
 
 def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> list[HeadingCandidate]:
@@ -144,7 +146,8 @@ def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> 
         running = {index: count for count, (index, _) in enumerate(parsed, 1)}
     found: list[HeadingCandidate] = []
     for index, number in parsed:
-        block, box = entries[index], entries[index].first_line_box
+        block = entries[index]
+        box = entries[index].first_line_box
         style = BlockStyle(block.size, bold=block.bold, underlined=block.underlined, capitals=block.capitals)
         weight = LABELLED_WEIGHT if block.label is not None or number.raw[0] == "*" else UNLABELLED_WEIGHT
         left = box.x0 if box else 0.0

@@ -75,7 +75,8 @@ def _mark_by_own_series(item: Sequence[Block]) -> None:
     if {b - a for a, b in pairwise(sums)} != {1}:
         return
     for entry, number in found:
-        entry.label, entry.text = number.raw, entry.full_text[number.end :]
+        entry.text = entry.full_text[number.end :]
+        entry.label = number.raw
         entry.set_role(Role(RoleName.SUB_ITEM, "is numbered in a series of its own", RoleName.DESCRIPTION))
         entry.number = item_number(number.value, level_of(item[0]) + 1)
 
@@ -89,7 +90,8 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
     title: Block | None = None
     for entry in item:
         if not entry.has_role(RoleName.DESCRIPTION):
-            paged, title = False, None
+            paged = False
+            title = None
         elif title is None and entry.bold and not _is_only_pages(entry):
             title = entry
         if not has_page_range(entry):
@@ -98,7 +100,8 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
         if paged and not _is_only_pages(title):
             title.set_role(Role(RoleName.SUB_ITEM, "has pages of its own", RoleName.DESCRIPTION))
             title.number = item_number(title.numeral, level_of(item[0]) + 1) if title.numeral else None
-        paged, title = True, None
+        paged = True
+        title = None
 
 
 def _is_only_pages(entry: Block) -> bool:

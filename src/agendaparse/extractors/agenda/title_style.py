@@ -49,7 +49,8 @@ class TitleStyle:
 
     def left_of(self, entry: Block, title: Block) -> bool:
         """Whether a paragraph starts clearly left of a title, where no other description does."""
-        own_left, edge = text_left(entry), text_left(title)
+        own_left = text_left(entry)
+        edge = text_left(title)
         if own_left is None or edge is None or own_left >= edge - ALIGNED_PT:
             return False
         described = (text_left(block) for block in self._listed if block.has_role(RoleName.DESCRIPTION))

@@ -249,7 +249,8 @@ def _numbers_entry_above(part: ClassifiedLine, below: FieldLine | None, seen: _S
 
 def _is_next_in_list(part: ClassifiedLine, below: FieldLine | None, seen: _Seen) -> bool:
     """Whether a line starts the next entry of a consultee's list, or the business after it."""
-    line, first = part.line, seen.first
+    line = part.line
+    first = seen.first
     if first is None:  # only the introduction is above it
         return bool(part.details) and not part.references and not seen.details and seen.remarks > 0
     if part.references or line.source is first.source:

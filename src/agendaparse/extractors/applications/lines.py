@@ -282,7 +282,8 @@ def _without_stacked_labels(lines: list[FieldLine]) -> Iterator[FieldLine]:
 def _under_column_headers(lines: list[FieldLine]) -> list[FieldLine]:
     """Give the field of a label in a row of headers to the text below it, where no table was recognised."""
     for index, (label, beside) in enumerate(pairwise(lines)):
-        header, neighbour = label.source, beside.source
+        header = label.source
+        neighbour = beside.source
         if not label.field or label.text or not (isinstance(header, Block) and isinstance(neighbour, Block)):
             continue
         if header.emphasised and header.emphasis == neighbour.emphasis and header.is_left_of(neighbour):

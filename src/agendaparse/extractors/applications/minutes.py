@@ -373,7 +373,8 @@ def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowe
 
 def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers) -> bool:
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
-    reference, (site, proposal) = draft.references[0], draft.subject
+    reference = draft.references[0]
+    (site, proposal) = draft.subject
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
@@ -384,7 +385,8 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
 
 def _is_set_out_as_entry(draft: Draft) -> bool:
     """Whether the number leads its line, or follows only the name of a house: "Fernlea, Overton (31/0412/F)"."""
-    reference, line = draft.references[0], draft.lines[draft.lines_above]
+    reference = draft.references[0]
+    line = draft.lines[draft.lines_above]
     name = line.text[: reference.start].partition(",")[0].rstrip(" (-–:")
     return leads_line(reference, line) or len(name.split()) <= MAX_HOUSE_NAME_WORDS
 

@@ -7,10 +7,8 @@ from agendaparse.layout.breaks import next_word_fitted
 
 CELL_PADDING_PT = 6.0  # between the text of a cell and its right edge
 
-BEFORE_ITEMS, AFTER_ITEMS = (
-    Role(RoleName.FRONT_MATTER, "is before the items"),
-    Role(RoleName.BACK_MATTER, "is after the items"),
-)
+BEFORE_ITEMS = Role(RoleName.FRONT_MATTER, "is before the items")
+AFTER_ITEMS = Role(RoleName.BACK_MATTER, "is after the items")
 
 
 def is_before_items(line: Block) -> bool:

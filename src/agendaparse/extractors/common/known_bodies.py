@@ -39,7 +39,8 @@ def find_known_committee(lines: Sequence[Block], found: str | None) -> tuple[str
 
     A name that was found is kept if the profile lists it, or if it is longer, as that of a sub-committee is.
     """
-    council, other = (active().council or "").casefold(), (found or "").casefold()
+    council = (active().council or "").casefold()
+    other = (found or "").casefold()
     for name, printed in _printed(COMMITTEES, () if found in COMMITTEES else lines):
         before = name.string[: name.start()].casefold().removeprefix(council)
         if _BEFORE_NAME.search(before) and _AFTER_NAME.match(name.string.replace("\n", "|"), name.end()):

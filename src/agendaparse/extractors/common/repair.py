@@ -85,7 +85,8 @@ def join_numbers(
             is_next = index + 1 < len(blocks) and _labels_next(blocks, index, index in before_titles)
             target = index + 1 if is_next else None
         if target is not None and index not in joined and target not in joined:
-            joined[index], joined[target] = None, (join or with_number)(blocks[index], blocks[target])
+            joined[target] = (join or with_number)(blocks[index], blocks[target])
+            joined[index] = None
     return [kept for index, block in enumerate(blocks) if (kept := joined.get(index, block)) is not None]
 
 
@@ -142,7 +143,8 @@ def _height(block: Block) -> tuple[int, int] | None:
 
 def _level_with(blocks: Sequence[Block], index: int, by_height: Mapping[tuple[int, int], int]) -> int | None:
     """The text beside a label in the margin, if the reading order has put something else after the label."""
-    number, height = blocks[index], _height(blocks[index])
+    number = blocks[index]
+    height = _height(blocks[index])
     if height is None or number.text or number.bullet:
         return None
     for below in blocks[index + 1 : index + 2]:
@@ -250,9 +252,11 @@ def _join_number(upper: _Fragment, following: Sequence[Block], *, repeated: bool
     if not upper.rest and lower.rest and position == 0:  # the title is level with the second part
         return [_with_unwrapped(number, fragments, lower.block, lower.rest)], 1
     if upper.rest and position == 0:
-        title, used = _with_unwrapped(number, fragments, upper.block, upper.rest), 1
+        title = _with_unwrapped(number, fragments, upper.block, upper.rest)
+        used = 1
     elif not upper.rest and beside is not None:
-        title, used = _with_unwrapped(number, fragments, beside, beside.full_text), 2
+        title = _with_unwrapped(number, fragments, beside, beside.full_text)
+        used = 2
     else:
         return None
     if not lower.rest:

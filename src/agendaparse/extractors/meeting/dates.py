@@ -114,10 +114,13 @@ IN_PROSE = -3.0
 
 NEAR_CHARS = 40  # from a date to a word that it belongs with
 TIME_AFTER_CHARS = 60
-TIME_SEARCH_BEFORE_CHARS, TIME_SEARCH_AFTER_CHARS = 160, 110  # around the date, in its statement
+TIME_SEARCH_BEFORE_CHARS = 160  # around the date, in its statement
+TIME_SEARCH_AFTER_CHARS = 110
 MAX_LABEL_CHARS = 40
-MAX_HEADING_EXTRA_CHARS, MAX_HEADING_WORDS = 70, 25
-MAX_SENTENCE_CHARS, MAX_STATEMENT_CHARS = 200, 1500
+MAX_HEADING_EXTRA_CHARS = 70
+MAX_HEADING_WORDS = 25
+MAX_SENTENCE_CHARS = 200
+MAX_STATEMENT_CHARS = 1500
 MAX_MERGED_HEADING_CHARS = 500  # at the start of a longer statement
 MAX_EXTRA_CHARS = 8  # beside a date that still counts as alone on its line
 MAX_NOTICE_DAYS = 120  # days between an agenda's date and its meeting

@@ -65,7 +65,8 @@ def _statements(front: FrontMatter) -> list[FrontStatement]:
         before_items = is_before_items(lines[0])
         text = f"{block.label} {block.text}" if block.label else block.text
         if len(lines) > 1 and is_agenda_heading(lines[-1].text):  # set as the last line of the title
-            text, lines = text.removesuffix(lines[-1].text).rstrip(), lines[:-1]
+            text = text.removesuffix(lines[-1].text).rstrip()
+            lines = lines[:-1]
         before = found[-1] if found else None
         if (
             before is not None

@@ -113,7 +113,8 @@ _OTHER_TEXT = regex.compile(
 )
 MAX_LINES = 4
 MAX_WRAPPED_WORDS = 3  # of an address that runs over into the next line
-MAX_VENUE_CHARS, MAX_VENUE_WORDS = 200, 20
+MAX_VENUE_CHARS = 200
+MAX_VENUE_WORDS = 20
 MAX_TIME_LINE_CHARS = 30
 MAX_STATEMENT_CHARS = 900
 _VERB = regex.compile(r"\b(?:is|are|be|please)\b", regex.IGNORECASE)  # of a note: "Copies are kept at the Town Hall"

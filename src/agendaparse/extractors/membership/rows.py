@@ -115,10 +115,12 @@ def _is_in_brackets(above: TextCell, segment: TextCell, later: Sequence[TextCell
     """Whether the line above opens a bracket that a line of this column closes. Its author may have left it open."""
     if not has_open_bracket(above.text):
         return False
-    text, last = above.text + segment.text, segment
+    text = above.text + segment.text
+    last = segment
     for other in later:
         if has_open_bracket(text) and _is_below(other, last):
-            text, last = text + other.text, other
+            text = text + other.text
+            last = other
     return not has_open_bracket(text)
 
 

@@ -30,7 +30,8 @@ def _read_label(label: str) -> Label | None:
 def unlabel_title(block: Block) -> None:
     """Put a leading number back into the text of a title that gets its number from the margin: "14 Orchard Way"."""
     if block.label is not None and block.text and block.label[-1].isalnum() and not block.bullet:
-        block.text, block.lead = block.full_text, block.lead and f"{block.label} {block.lead}"
+        block.text = block.full_text
+        block.lead = block.lead and f"{block.label} {block.lead}"
         block.label = block.number = None
 
 

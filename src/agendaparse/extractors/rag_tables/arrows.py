@@ -43,7 +43,8 @@ def _points_to(points: Points) -> Arrow | None:
 def _taper(xs: Sequence[float], ys: Sequence[float]) -> float | None:
     """How much wider an outline is at its high end than at its low one, along the second coordinate."""
     low, high = min(ys), max(ys)
-    inset, least = NEAR_END * (high - low), 0.02 * (high - low)
+    inset = NEAR_END * (high - low)
+    least = 0.02 * (high - low)
     if high - low < SMALLEST:
         return None
     edges = list(zip(xs, ys, [*xs[1:], xs[0]], [*ys[1:], ys[0]], strict=True))

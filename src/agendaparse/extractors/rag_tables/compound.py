@@ -90,9 +90,11 @@ def _lead_and_date(text: str) -> tuple[str, str] | None:
     if date is None:
         return None
     if date.start() == 0:
-        lead, due = text[date.end() :], date.group()
+        lead = text[date.end() :]
+        due = date.group()
     else:
-        lead, due = text[: date.start()], text[date.start() :]
+        lead = text[: date.start()]
+        due = text[date.start() :]
     if lead.endswith("("):
         due = due.removesuffix(")")
     lead = lead.strip(" ,;:/(–-")

@@ -85,7 +85,8 @@ def _value_fields(columns: Sequence[RagColumn], status: RagColumn) -> Fields:
         # A rate's target holds for each quarter too, and "Q4 RAG" rates the quarter.
         rates_period = status.period is not None and status.period == actual.period
         if total is not actual and not (rates_period and target.mostly(lambda text: text.endswith("%"))):
-            actual, previous = total, None  # the quarter before cannot be compared with a total
+            actual = total
+            previous = None  # the quarter before cannot be compared with a total
     return _indexes({"actual": actual, "previous": previous, "target": target, "tolerance": tolerance})
 
 

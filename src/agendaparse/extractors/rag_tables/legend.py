@@ -177,7 +177,8 @@ def _adjacent_cells(table: Table) -> list[tuple[Cell, Cell]]:
     if table.width == 2 and not any(row[-1].text for row in table.rows[1:] if row):
         pairs = [(sample, words) for words, sample in pairs]
     last_rows = table.rows[-2:]
-    samples, definitions = last_rows[0], last_rows[-1]  # the same row if there is only one
+    samples = last_rows[0]
+    definitions = last_rows[-1]  # the same row if there is only one
     if not any(cell.text for cell in definitions):
         samples, definitions = definitions, samples
     if len(table.rows) <= 3 and len(samples) == len(definitions) > 2:
@@ -201,7 +202,8 @@ def _pair_entry(sample: Cell, words: Cell) -> _KeyEntry | None:
     colour = icon_colour(sample) or fill_name(sample) or text_colour_status(sample)
     if fold(sample.text) in COLOUR_WORDS:
         return _KeyEntry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
-    symbol, arrow = symbol_in(sample), arrow_in(sample)
+    symbol = symbol_in(sample)
+    arrow = arrow_in(sample)
     if symbol or not sample.text:
         return (
             _KeyEntry(words.text, symbol, colour, arrow=arrow, fill=sample.fill) if symbol or colour or arrow else None

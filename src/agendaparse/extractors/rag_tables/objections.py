@@ -60,7 +60,8 @@ _RANGE = regex.compile(r"\b\d{1,3}%? ?(?:[-–]|to) ?\d{1,3}%?(?:\)|$)")  # "Hig
 _INITIALS = regex.compile(r"[A-Z]{3,4}(?: ?/ ?[A-Z]{0,4})*")  # "ENV", "ENV / CORP"
 _WINGDINGS_TICKS = "üþûýPO"  # the letters that print as ticks and crosses in Wingdings and Wingdings 2
 
-MIN_KEY_ROWS, MAX_KEY_ROWS = 3, 7
+MIN_KEY_ROWS = 3
+MAX_KEY_ROWS = 7
 MIN_CRITERIA = 3  # subjects; one fewer if they look like criteria, and if one has all three ratings
 CRITERIA_SHARE = 0.75  # of the rows; a page break may cut the rows of a subject
 MAX_CODE = 3  # capitals that stand for a department
@@ -233,7 +234,8 @@ def _reports_on_subjects(status: RagColumn, others: Sequence[RagColumn]) -> bool
 
 def _defines_scale(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether ratings are numbered from 1, have ranges of scores, or are beside a column of definitions."""
-    count, texts = len(status.readings), [c for c in others if c.is_text]
+    count = len(status.readings)
+    texts = [c for c in others if c.is_text]
     is_scale = sorted(status.texts) == [str(n + 1) for n in range(count)]
     has_ranges = any(2 * sum(bool(_RANGE.search(text)) for text in c.texts) > count for c in (status, *others))
     if len(texts) > 1 and texts[0].index < status.index:

@@ -18,7 +18,8 @@ def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tupl
 def _build_table(table: LabelledRagTable, ctx: Context) -> RagTable:
     from agendaparse.extractors.rag_tables.values import read_rows  # slow to import
 
-    found, paper = table.found, table.paper
+    found = table.found
+    paper = table.paper
     title, heading = found.title(paper)
     report = paper if paper.kind == "report" else paper.parent
     return RagTable(

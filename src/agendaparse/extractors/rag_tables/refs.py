@@ -79,7 +79,8 @@ def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
             continue
         repaired = _only_possibility(text, expected)
         if repaired is not None and (repaired, rows[index][1]) not in zip(parsed, groups, strict=True):
-            parsed[index], refs[index] = repaired, f"{repaired.prefix}{repaired.number}"
+            parsed[index] = repaired
+            refs[index] = f"{repaired.prefix}{repaired.number}"
     return refs
 
 

@@ -174,7 +174,8 @@ class _BodyReader:
             return
         is_header = repeats_header(cells, self.header)
         if is_header or (self._in_details and len(own) == self._row_length):
-            self._rows_since_header, self._in_details = 0, False
+            self._rows_since_header = 0
+            self._in_details = False
         if is_header:
             return
         is_labelled, self._after_comment_label = self._after_comment_label, announces_comment(own, below, self.width)
@@ -189,13 +190,15 @@ class _BodyReader:
             self._group = CONTINUED.sub("", " ".join(cell.text for cell in own if cell.text))
         elif not _is_subheader(own, below):
             self.rows.append(BodyRow(dict(cells), own, self._group))
-            self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
+            self._rows_since_header = self._rows_since_header + 1
+            self._row_length = len(own)
 
     def _comment_in(self, row: Sequence[Cell]) -> Cell | None:
         """The commentary in a row. It may be the rest of one that a page break cut."""
         filled = [cell for cell in row if cell.text]
         if len(filled) == 1 and not filled[0].bold:
-            cell, above = filled[0], self.rows[-1].cells.get(self.width)
+            cell = filled[0]
+            above = self.rows[-1].cells.get(self.width)
             is_rest = (
                 above is not None and above.page != cell.page and (above.column, above.fill) == (cell.column, cell.fill)
             )
@@ -347,7 +350,8 @@ def _overflows(row: BodyRow, above: BodyRow, fields: Mapping[ColumnRole, int]) -
     has_only_text = len(filled_above) > 1 and not any(map(row.text, filled_above))
     if row.group != above.group or not (has_only_text or _is_remainder(row.text(fields["title"]))):
         return False
-    upper, lower = above.cells.get(fields["status"]), row.cells.get(fields["status"])
+    upper = above.cells.get(fields["status"])
+    lower = row.cells.get(fields["status"])
     if upper is None or lower is None:
         return True
     return lower.fill in (None, upper.fill) and not (upper.drawings and lower.drawings)

@@ -28,7 +28,8 @@ def split_at_new_headers(table: Table) -> list[Table]:
         header = header or find_header(slice_rows(table, start, len(table.rows)))
         if number > start + header.rows and not _is_repeat(row, header) and not _heads_details(table, number):
             sections.append(slice_rows(table, start, number))
-            start, header = number, None
+            start = number
+            header = None
     return [*sections, slice_rows(table, start, len(table.rows))] if sections else [table]
 
 

@@ -243,7 +243,8 @@ def _rate_different_things(column: RagColumn, other: RagColumn) -> bool:
         )
     if column.role != "status" or other.role != "status":
         return True
-    words, others = {*folded_words(column.header)}, {*folded_words(other.header)}
+    words = {*folded_words(column.header)}
+    others = {*folded_words(other.header)}
     is_parallel = bool(words & others and words - others and others - words)
     return is_parallel and column.is_numeric == other.is_numeric and not (column.is_cumulative or other.is_cumulative)
 

@@ -14,7 +14,8 @@ from agendaparse.grammar.values import parse_int
 _COUNT = regex.compile(r"(\d{1,4})\s*(?:\(\s*\d+(?:\.\d+)?\s*%\s*\))?")
 _NIL = regex.compile(r"[-–—]|nil|none|zero|", regex.IGNORECASE)
 _STOP_WORDS = frozenset("the and of kpi kpis indicators measures actions performance total totals summary".split())
-MAX_ROWS, MAX_COLUMNS = 40, 14
+MAX_ROWS = 40
+MAX_COLUMNS = 14
 MAX_LABEL = 60  # characters
 
 
@@ -26,7 +27,8 @@ class Totals(NamedTuple):
 
     def match_title(self, title: str) -> bool:
         """Whether they count the table with this title: the label or the title has all the words of the other."""
-        in_label, in_title = _significant_words(self.label or ""), _significant_words(title)
+        in_label = _significant_words(self.label or "")
+        in_title = _significant_words(title)
         return bool(in_label and in_title) and (in_label <= in_title or in_title <= in_label)
 
 

@@ -37,7 +37,8 @@ _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IG
 
 MAX_HEADING = 25  # words
 MAX_DATE_HEADING = 60  # characters of a heading that only gives a date
-MAX_FURNITURE_BLOCKS, MAX_FURNITURE_WORDS = 4, 10  # between two parts of a converted table
+MAX_FURNITURE_BLOCKS = 4  # between two parts of a converted table
+MAX_FURNITURE_WORDS = 10  # in each such block
 MAX_INTERRUPTIONS = 3  # tables to look back over for the RAG table that a part continues
 NEAREST_HEADINGS = 30  # headings above a table that are searched for its title and period
 

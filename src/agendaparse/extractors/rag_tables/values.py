@@ -108,7 +108,8 @@ def _due(row: BodyRow, structure: RagStructure) -> str | None:
 
 def _full_title(title: str | None, row: BodyRow, structure: RagStructure) -> str | None:
     """A row's title, with its subdivision if the header spans another column: "Appeals decided", then "Major"."""
-    column, names = structure.fields["title"], structure.header.columns
+    column = structure.fields["title"]
+    names = structure.header.columns
     is_divided = bool(names[column]) and names[column + 1 : column + 2] == (names[column],)
     subdivision = row.text(column + 1) if is_divided and column + 1 not in structure.fields.values() else ""
     return " ".join(dict.fromkeys(filter(None, (title, subdivision)))) or None

@@ -48,7 +48,8 @@ def _side_by_side(left: Table, right: Table) -> Table | None:
     down = len(left.rows) - len(right.rows)
     texts = {(cell.row - down, cell.column): cell.text for cell in left.cells}
     repeated = min((c.column for c in right.cells if c.text != texts.get((c.row, c.column))), default=right.width)
-    names, others = [*filter(None, find_header(right).columns[repeated:])], find_header(left)
+    names = [*filter(None, find_header(right).columns[repeated:])]
+    others = find_header(left)
     if not names or down >= others.rows or 2 * sum(name in others.columns for name in names) >= len(names):
         return None
     heights = {round(b - a) for a, b in pairwise(_tops(right)[1:])}

@@ -23,7 +23,8 @@ def body_parts(
         table_notes: Blocks that their tables hold already.
     """
     sections = segments.sections
-    kept, notes = set(map(id, unlisted)), set(map(id, table_notes))
+    kept = set(map(id, unlisted))
+    notes = set(map(id, table_notes))
     parts = [_part(ReportSection("body"), unused_lines)] if unused_lines else []
     seen: set[str] = set()
     for section in sections:

@@ -64,7 +64,8 @@ def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
     for entry, following in zip_longest(labels, labels[1:]):
         kind = _LINE_KINDS.get(entry.kind)
         if names_other_people(entry.label):
-            in_contact, about_others = False, True
+            in_contact = False
+            about_others = True
         elif kind == "name" and not (about_others and fold(entry.label) == "name"):
             in_contact = _names_contact(entry, following)
             about_others = False

@@ -126,7 +126,8 @@ class _FlowBuilder:
             last = self._last_block
             if last and last.position.row == self.row and kind in ("text", "layout") and _is_number_of(last, block):
                 self.flow[-1] = with_number(last, replace(block, position=last.position))
-                own_rows, index = cell is cells[-1], last.position.row_index
+                own_rows = cell is cells[-1]
+                index = last.position.row_index
             else:
                 self.flow.append(block)
 

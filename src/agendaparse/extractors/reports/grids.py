@@ -29,7 +29,8 @@ SIDE_HEADED_SECTIONS = ("summary", "implication")
 _MAX_DATA_CELL_WORDS = 45
 _MAX_SMALL_GRID_ROWS = 3
 _SAMPLE_ROWS = 14  # that are searched for labels
-_MAX_CHECKBOX_ROWS, _MAX_FORM_ROWS = 12, 20
+_MAX_CHECKBOX_ROWS = 12
+_MAX_FORM_ROWS = 20
 _MIN_IMPLICATION_ROWS = 3
 _MOST = 0.6  # share of the rows
 _MIN_NUMERIC_SHARE = 0.25  # of the cells of a data table, without its first column
@@ -119,7 +120,8 @@ def _starts_data_below_labels(table: Table, index: int) -> bool:
     cells = filled_cells(table.rows[index])
     if len(cells) != 1 or table.width < 3 or 2 * cells[0].colspan <= table.width or not _is_emphasised(cells[0]):
         return False
-    above, below = filled_rows(table.rows[:index]), filled_rows(table.rows[index + 1 :])
+    above = filled_rows(table.rows[:index])
+    below = filled_rows(table.rows[index + 1 :])
     if not (above and below):
         return False
     is_data = max(map(len, below)) > max(map(len, above)) or (len(below[0]) > 1 and _has_header(below))

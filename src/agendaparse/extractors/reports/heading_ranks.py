@@ -185,7 +185,8 @@ def _follows(chapter: RankedHeading, heading: RankedHeading, *, has_style: bool,
 def _are_inside_section(numbered: Sequence[RankedHeading], headings: Sequence[RankedHeading]) -> bool:
     """Whether the body has a more prominent style of heading both before and after the numbered ones."""
     positions = {id(heading): index for index, heading in enumerate(headings)}
-    before, after = headings[: positions[id(numbered[0])]], headings[positions[id(numbered[-1])] :]
+    before = headings[: positions[id(numbered[0])]]
+    after = headings[positions[id(numbered[-1])] :]
     highest = max(heading.rank for heading in numbered)
     outer = {heading.rank for heading in before if heading.section.kind in TEXT_SECTIONS and heading.rank > highest}
     return any(heading.rank in outer and heading.section.kind in (*TEXT_SECTIONS, "implications") for heading in after)

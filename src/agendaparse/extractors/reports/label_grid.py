@@ -37,7 +37,8 @@ _FIELD_OF_SECTION: dict[str, Field] = {
 """Sections that a title block may hold as labelled values."""
 _MAX_QUESTION_WORDS = 25
 _MAX_VALUE_BELOW_CHARS = 200  # longer text under a lone label is a section
-_MIN_BOLD_LABELS, _MAX_BOLD_VALUES = 0.7, 0.5  # shares from which bold type marks the labels of a grid
+_MIN_BOLD_LABELS = 0.7  # bold type marks the labels of a grid if more than this share of them is bold
+_MAX_BOLD_VALUES = 0.5  # and less than this share of the other cells
 
 Cells = list[list[Block]]
 
@@ -127,7 +128,8 @@ class _LabelGrid:
                 _mark_label(cell, label)
             elif self._is_section(cells):
                 return
-            open_label, has_value = cell[0] if label is not None else self._read_cell(cell), False
+            open_label = cell[0] if label is not None else self._read_cell(cell)
+            has_value = False
 
     def _is_section(self, cells: Cells) -> bool:
         """Whether a row is a section beside its heading, where a bold line is a subheading and not a label."""
@@ -180,7 +182,8 @@ class _LabelGrid:
         for index, block in enumerate(cell):
             label = self._label(block)
             if label is not None and self._is_label_in_cell(label, cell, index):
-                block.field_label, open_label = label, block
+                block.field_label = label
+                open_label = block
             elif open_label is not None:
                 block.value_of = open_label
         labelled = ((block, block.field_label) for block in cell if block.field_label is not None)
@@ -188,7 +191,8 @@ class _LabelGrid:
 
     def _is_label_in_cell(self, label: LabelText, cell: Sequence[Block], index: int) -> bool:
         """Whether a paragraph that reads like a label is one, and not part of the value above it."""
-        block, is_unknown_without_value = cell[index], not (label.known or label.value)
+        block = cell[index]
+        is_unknown_without_value = not (label.known or label.value)
         if index == 0:
             return not (is_unknown_without_value and len(cell) == 1) or (self.bold_labels and block.bold)
         above = cell[index - 1].field_label
@@ -249,7 +253,8 @@ class _LabelGrid:
 
     def _label_by_style(self, block: Block, unknown: LabelText | None) -> LabelText | None:
         """A label that the vocabulary lacks, emphasised as the known ones are."""
-        text, lead = block.text, block.lead.rstrip(" :")
+        text = block.text
+        lead = block.lead.rstrip(" :")
         if not self.has_known_label:
             return None
         is_short_lead = lead and text.startswith(lead) and len(lead.split()) <= MAX_LABEL_WORDS

@@ -90,7 +90,8 @@ def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[st
     """The appendices under a heading, in lines or in a table. Other blocks are added to `rest`."""
     any_named = any(map(_starts_with_appendix, section.blocks))
     for group in _entries(section, rest):
-        first, in_table = group[0], group[0].position.grid == "list"
+        first = group[0]
+        in_table = group[0].position.grid == "list"
         text = " ".join(block.text if _is_appendix(block) else block.full_text for block in group).strip()
         listed = in_table or first.label is not None or _starts_with_appendix(first)
         unlisted = not listed and (any_named or len(text.split()) > _MAX_NAME_WORDS)
@@ -146,7 +147,8 @@ def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]
     end = next((index for index, row in enumerate(rows) if _ends_list(row, rows[index + 1 : index + 2])), len(rows))
     start = next((index for index, row in enumerate(rows) if not _introduces_list(row, section)), len(rows))
     if start < end and len(rows[start]) == 1 and NONE_LISTED.fullmatch(rows[start][0].text):
-        end, (none,) = start, rows.pop(start)
+        end = start
+        (none,) = rows.pop(start)
         if none.word_count > _MAX_NONE_WORDS and section.kind == "background_papers":
             rest.append(none)
     rest.extend(block for row in rows[end:] for block in row)
@@ -157,7 +159,8 @@ def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]
 
 def _ends_list(row: Sequence[Block], following: Sequence[Sequence[Block]]) -> bool:
     """Whether a row starts what follows a list: a closing phrase, a signature, or the label of another field."""
-    first, below = row[0], following[0][0] if following else None
+    first = row[0]
+    below = following[0][0] if following else None
     if AFTER_LIST.match(first.text) or starts_signature(first, below):
         return True
     return first.label is None and first.word_count > 1 and label_field(first.text) in ("wards", "key_decision")

@@ -113,7 +113,8 @@ def _adds_conditions(section: ReportSection, first: ReportSection) -> bool:
     """Whether "That permission be granted subject to these conditions:" repeats an earlier sentence in other order."""
     if section.kind != "recommendations" or not section.blocks or len(first.blocks) != 1:
         return False
-    sentence, again = first.blocks[0].text, section.blocks[0].text
+    sentence = first.blocks[0].text
+    again = section.blocks[0].text
     return (
         sentence.startswith("That") and again.endswith(":") and set(words_of(sentence)) - {"."} <= set(words_of(again))
     )

@@ -119,7 +119,8 @@ def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSig
     found: list[ReportSignature] = []
     index = len(rows)
     while index:
-        row, above = rows[index - 1], rows[index - 2] if index > 1 else []
+        row = rows[index - 1]
+        above = rows[index - 2] if index > 1 else []
         if len(row) == len(above) and all(
             _is_signatory_name(a) and _is_signatory_role(b) for a, b in zip(above, row, strict=True)
         ):
@@ -190,7 +191,8 @@ def _name_and_role(block: Block) -> tuple[str, str] | None:
     name, role = split_name_and_post(text)
     lines = [line.text for line in block.lines]
     if (name is None or role is None) and len(lines) > 1 and is_name(lines[0]):
-        name, role = lines[0], " ".join(lines[1:] if len(lines) <= 3 else lines[1:2])  # an address may follow
+        name = lines[0]
+        role = " ".join(lines[1:] if len(lines) <= 3 else lines[1:2])  # an address may follow
     if name is None and (block.lead or block.bold):  # Markdown joins a bold name to the post on its next line
         name, role = name_with_role(text)
     if name is None or role is None or not has_job_word(role) or find_details(role):

@@ -43,7 +43,8 @@ def planned_item(row: PlanRow) -> PlannedItem:
 
 def _date_and_decision_taker(row: PlanRow) -> tuple[str, str]:
     """The texts of the two, which one column may hold together: "Cabinet, 3 May 2031"."""
-    date, taker = row.date, row.text("decision_taker")
+    date = row.date
+    taker = row.text("decision_taker")
     both = date if "decision_taker" not in row.cells else taker if "date" not in row.cells else ""
     if len(found := find_dates(both)) != 1:
         return date, taker
@@ -78,5 +79,6 @@ def _split_flags(texts: list[str]) -> tuple[list[str], list[str]]:
         text = " ".join(texts[-count:])
         if read_key_decision(text, flag=True) is None and not read_access(text, flag=True)[0]:
             break
-        texts, flags = texts[:-count], [text, *flags]
+        texts = texts[:-count]
+        flags = [text, *flags]
     return texts, flags

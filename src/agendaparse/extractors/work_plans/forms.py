@@ -49,7 +49,8 @@ def _with_labels_on_the_left(rows: Sequence[Sequence[Cell]]) -> Iterator[list[Ce
     """The cells with text in each row. A row of labels is interleaved with the row of values below it."""
     index = 0
     while index < len(rows):
-        row, below = rows[index], rows[index + 1] if index + 1 < len(rows) else ()
+        row = rows[index]
+        below = rows[index + 1] if index + 1 < len(rows) else ()
         if _labels_row_below(row, below):
             yield [cell for pair in zip(row, below, strict=True) if pair[1].text for cell in pair]
             index += 2

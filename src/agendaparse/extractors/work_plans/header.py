@@ -58,7 +58,8 @@ class PlanHeader(NamedTuple):
     @property
     def dates_lead(self) -> bool:
         """Whether the date column is left of the title."""
-        date, title = self.column("date"), self.column("title")
+        date = self.column("date")
+        title = self.column("title")
         return date is not None and title is not None and date < title
 
     def is_continued_by(self, table: Table) -> bool:

@@ -19,7 +19,8 @@ def extract_work_plans(plans: Sequence[LabelledPlan], ctx: Context) -> tuple[Wor
 
 
 def _build_plan(plan: LabelledPlan, ctx: Context) -> WorkPlan:
-    heading, sources = plan.found.heading, plan.found.sources
+    heading = plan.found.heading
+    sources = plan.found.sources
     if plan.inferred_dates:
         raw, date = next(iter(plan.inferred_dates.items()))
         message = f"The work programme prints dates without a year; {raw!r} was read as {date.isoformat()}."

@@ -328,7 +328,8 @@ def read_narrative(text: str) -> StatedOutcome | None:
             proposed = read_decision(sentence[cue.end() :]) or read_decision(sentence)
             moved = proposed._replace(raw=sentence) if proposed else moved
         if (result := _VOTE_RESULT.search(sentence)) is not None and moved is not None:
-            found, moved = found if result["lost"] else moved, None
+            found = found if result["lost"] else moved
+            moved = None
         elif _reports_decision(sentence):
             found = read_decision(sentence) or found
     return found

@@ -296,7 +296,8 @@ def _without_last_bracket(heading: str) -> str:
     match = _LAST_BRACKET.fullmatch(heading)
     if match is None:
         return heading
-    outside, inside = match["outside"].strip(_TRIM), match["inside"]
+    outside = match["outside"].strip(_TRIM)
+    inside = match["inside"]
     address = _SEPARATOR.split(inside)[-1].strip()
     is_only_address = _is_bare_address(address) and (address == inside or starts_site(address))
     has_address = is_only_address and not (address_score(outside) or _split_heading(outside, named=False).site)

@@ -241,7 +241,8 @@ def _clauses(sentence: str, subjects: Sequence[Subject]) -> Iterator[Statement]:
         opening = ""  # "Members were reminded of the code - Cllr Ash declared"
     above: Statement | None = None
     for subject, end in zip(subjects, [*(later.start for later in subjects[1:]), len(sentence)], strict=True):
-        who, rest = sentence[subject.start : subject.end], sentence[subject.end : end]
+        who = sentence[subject.start : subject.end]
+        rest = sentence[subject.end : end]
         if above is not None and does_likewise(sentence, subject):
             yield replace(above, subject=subject, who=who, interest=_trimmed(rest) or above.interest)
         elif above is not None and _announces_names(above) and _trimmed(rest) is None:

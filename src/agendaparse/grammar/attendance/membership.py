@@ -172,13 +172,15 @@ def _heading_label(text: str) -> MembershipLabel | None:
     match = _HEADING.match(text)
     if match is None:
         return None
-    words, rest = match.group(), text[match.end() :].strip()
+    words = match.group()
+    rest = text[match.end() :].strip()
     is_delimited = match["colon"] or match["verb"]
     runs_into_names = words.endswith(" ") and not match["addressed"] and _CHAIR_FIRST.match(rest)
     if not is_delimited and (_VERB.search(words) or (rest and not runs_into_names)):
         return None
     if COUNCILLOR.fullmatch(rest.strip(" :")):  # "Members of the Committee - Councillors"
-        words, rest = text, ""
+        words = text
+        rest = ""
     by_words = _label_by_words(words)  # "Substitute Committee Members"
     if by_words is not None and by_words.role != "member":
         return by_words._replace(rest=rest)
@@ -292,7 +294,8 @@ def party_heading(text: str) -> tuple[str, str] | None:
     match = _PARTY_HEADING.match(text)
     if match is None:
         return None
-    name, rest = match["party"].strip(), text[match.end() :].strip()
+    name = match["party"].strip()
+    rest = text[match.end() :].strip()
     if rest and not match["colon"]:
         return None
     known = fold(name) in PARTIES

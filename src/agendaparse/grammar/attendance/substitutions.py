@@ -111,7 +111,8 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
         elif following is not None and (_FOR.search(run.after) or (expected and _FOR_ALONE.fullmatch(run.after))):
             count = _pair_count(run, following)
             found.pairs.extend(zip(own[-count:], following.people[:count], strict=False))
-            own, following.people = own[:-count], following.people[count:]
+            own = own[:-count]
+            following.people = following.people[count:]
         elif _ACTED.match(run.after):
             count = max(1, len(own) // 2) if apologising and len(own) > 1 else len(own)
             found.pairs.extend((person, None) for person in own[-count:])

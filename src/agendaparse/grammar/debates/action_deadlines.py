@@ -36,7 +36,8 @@ def split_deadline(entry: str) -> tuple[str, str | None]:
 
 
 def _deadline_at(text: str, start: regex.Match[str]) -> str | None:
-    article, offset = start["article"], start.end("article")
+    article = start["article"]
+    offset = start.end("article")
     words = text[offset : offset + MAX_DEADLINE_CHARS]
     dates = find_dates(words, default_year=LEAP_YEAR)
     if dates and dates[0].start == 0:

@@ -273,7 +273,8 @@ def _subject(task: str) -> str | None:
 
 def _action(text: str, owner: str | None, preceding: str, attending: Sequence[PersonText]) -> ActionText:
     """Parse the text after "Action:". If it is only names, the task is the `preceding` text."""
-    text, fields = _PROGRESS_NOTE.split(text, maxsplit=1)[0], ""
+    text = _PROGRESS_NOTE.split(text, maxsplit=1)[0]
+    fields = ""
     if (field := _FIELD.search(text, 1)) is not None:
         text, fields = text[: field.start()].rstrip(), text[field.start() :]
     entry = _owner_and_due(text, attending) if owner is None else None
@@ -329,7 +330,8 @@ def _owner_and_due(entry: str, attending: Sequence[PersonText]) -> _OwnerAndDue 
     """Read words that give only owners, a deadline or both: "Clerk by 4 June"; None for any others."""
     names, due = split_deadline(entry)
     if due is not None and _is_name(names, due, attending) and owners_in(entry):
-        names, due = entry, None
+        names = entry
+        due = None
     owner = owners_in(names)
     if owner is None:
         if due is None or (names and not is_remark(names)):

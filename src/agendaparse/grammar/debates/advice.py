@@ -34,7 +34,8 @@ def adopts_advice(decision: str) -> bool:
 
 def repeats_advice(decision: str, advice: str) -> bool:
     """Return whether a decision has nearly the same words as a recommendation, and the same numbers."""
-    decided, advised = set(folded_words(decision)), set(folded_words(advice))
+    decided = set(folded_words(decision))
+    advised = set(folded_words(advice))
     same_numbers = not any(word[0].isdecimal() for word in decided ^ advised)
     return same_numbers and len(decided & advised) >= MIN_REPEATED_SHARE * len(decided | advised)
 

@@ -35,7 +35,8 @@ def closing_owner(paragraph: str, margin: str | None, attending: Sequence[Person
     match = _OWNERS_LAST.match(paragraph)
     if match is None:
         return None
-    owners, task = match.group(), paragraph[: match.start()].rstrip()
+    owners = match.group()
+    task = paragraph[: match.start()].rstrip()
     if owners == margin:
         is_action = is_certain_owner(owners)
     else:

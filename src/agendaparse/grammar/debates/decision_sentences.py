@@ -293,7 +293,8 @@ class ItemContext(NamedTuple):
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
         if self.opening.removeprefix("The ").startswith((f"{name} considered ", f"{name} received ")):
             return True
-        own, council = folded_words(self.committee or ""), folded_words(self.council or "")
+        own = folded_words(self.committee or "")
+        council = folded_words(self.council or "")
         words = set(folded_words(name)) - _GENERIC_BODIES
         if len(name) <= len("ABCPC") and name.isupper() and name.endswith("C"):
             initials = "".join(word[0] for word in council).upper()

@@ -271,7 +271,8 @@ def _move(text: str, pair: Movers) -> Move | None:
     """Describe what a pair of movers moved; None if the words around a lone mover are not about a motion."""
     mover, seconder = pair
     acts = [act for act in pair if act is not None]
-    start, end = min(act.start for act in acts), max(act.end for act in acts)
+    start = min(act.start for act in acts)
+    end = max(act.end for act in acts)
     proposer, seconded_by = (act.person if act is not None else None for act in pair)
     before = last_sentence(text[:start])
     if _is_of_earlier_meeting(before):

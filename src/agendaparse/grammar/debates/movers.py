@@ -178,7 +178,8 @@ class _Paragraph:
     def movers(self) -> list[Movers]:
         cues = list(find_move_cues(self._printed))
         while cues:
-            cue, following = cues.pop(0), cues[0] if cues else None
+            cue = cues.pop(0)
+            following = cues[0] if cues else None
             both = self._both(cue, following)
             if both is not None and cue.form != "pair":
                 del cues[0]

@@ -178,7 +178,8 @@ def _roll_in(text: str) -> RollText | None:
         if names.strip(".)") and not is_name_list(names):
             if "." not in heading["mark"]:
                 continue
-            names, stop = "", heading.end()
+            names = ""
+            stop = heading.end()
         start, end = start if sides else heading.start(), stop
         sides.append(_side_text(heading, names))
     headed = RollText(tuple(sides), start, end) if sides else None
@@ -285,7 +286,8 @@ def _names_first(text: str) -> RollText | None:
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:
         return None
-    (first_start, first), (last_start, last) = found[0], found[-1]
+    (first_start, first) = found[0]
+    (last_start, last) = found[-1]
     sides = tuple(side for _, roll in found for side in roll.sides)
     return RollText(sides, first_start + first.start, last_start + last.end)
 

@@ -102,7 +102,8 @@ def names_end(text: str, start: int, limit: int) -> int:
     end = sentence_end(text, start)
     if end >= limit:
         return limit
-    names, more = text[start:end], text[end : min(limit, sentence_end(text, end))]
+    names = text[start:end]
+    more = text[end : min(limit, sentence_end(text, end))]
     is_open = contains_any(names + more, (",", ";")) and not CLOSED_LIST.search(names) and is_name_list(more)
     return end + len(more) if is_open and len(people_listed(names + more)) > len(people_listed(names)) else end
 

@@ -178,7 +178,9 @@ class _Text:
 
     def _interrupts(self, index: int) -> bool:
         """Whether a line is inside a sentence or list that it is not a part of."""
-        line, above, below = self._lines[index], self._neighbour(index, -1), self._neighbour(index, 1)
+        line = self._lines[index]
+        above = self._neighbour(index, -1)
+        below = self._neighbour(index, 1)
         if line.text[0].islower() or above.is_content or below.is_content:
             return False
         if not (line.is_paragraph or index - 1 in self._stamps):

@@ -254,7 +254,8 @@ def cues_in(text: str) -> tuple[str, ...]:
     start = 0
     while start < len(words) and (words[start] in _LABEL_TOKENS or _is_list_letter(words, start)):
         start += 1
-    words, trie = ["^", *words[start:], "$", "$"], _trie()  # no phrase continues after the first "$"
+    words = ["^", *words[start:], "$", "$"]  # no phrase continues after the first "$"
+    trie = _trie()
     found: list[str] = []
     for index in [index for index, word in enumerate(words) if word in trie]:
         node: Trie | None = trie[words[index]]

@@ -87,7 +87,8 @@ class ListStyle:
 
     def __init__(self, parts: list[str], *, in_lines: bool) -> None:
         """Store the texts between the list's separators, and whether all of those are line breaks."""
-        self._parts, self.in_lines = parts, in_lines
+        self._parts = parts
+        self.in_lines = in_lines
         self.has_commas = len(parts) > 1
 
     @cached_property
@@ -291,7 +292,8 @@ def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle
 def _separates(mark: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int], style: ListStyle) -> bool:
     """Whether punctuation between two names separates them, and does not end a sentence or a label."""
     classes = tokens.classes
-    is_formal, is_complete = classes[name[0]] in "TI", _ENTRY_END.match(classes, name[1]) is not None
+    is_formal = classes[name[0]] in "TI"
+    is_complete = _ENTRY_END.match(classes, name[1]) is not None
     if before[1] - before[0] == 1 < name[1] - name[0] and (mark == ":" or (mark == "." and classes[name[0]] != "T")):
         return False  # a label, or an unknown title: "Cde. Ann Ash"
     if mark == ":":  # "Hazel Moor: Mr Ash" is a label, and "Cllr Ash: Hazel Moor" a ward
@@ -326,7 +328,8 @@ def _entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple
 def _titled_entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int]) -> int | None:
     """As `_entry_start`, for a name with a title. The title may be the post of the person before it."""
     classes = tokens.classes
-    gap, title = classes[before[1] : name[0]], text[slice(*tokens.spans[name[0]])]
+    gap = classes[before[1] : name[0]]
+    title = text[slice(*tokens.spans[name[0]])]
     names_council = title.lower().startswith(PRINCIPAL_COUNCILS)
     if gap == "-" and classes.startswith("-", name[1]) and name[1] - name[0] > 2 and names_council:
         return name[0] + 1  # "Ann Ash - County Councillor Bo Elm - Clerk"
@@ -347,7 +350,8 @@ def _titled_entry_start(text: str, tokens: Tokens, before: tuple[int, int], name
 
 def _is_untitled_entry(classes: str, before: tuple[int, int], name: tuple[int, int], *, is_parallel: bool) -> bool:
     """Whether a full name without a title starts an entry."""
-    gap, first = classes[before[1] : name[0]], classes[name[0]]
+    gap = classes[before[1] : name[0]]
+    first = classes[name[0]]
     if not gap:
         return first in "NS" or "I" in classes[slice(*before)] or classes[before[0]] == "K"
     is_complete = _ENTRY_END.match(classes, name[1]) is not None or classes.startswith(("N", "S", "I"), name[1])

@@ -216,7 +216,8 @@ class _ListParser:
         """Give a role to the person before it, or to the next one if the list puts roles first."""
         ends_list = not self._has_next(index) and self.found
         if (len(self.found) == self.clause or self.roles_lead) and not (ends_list and not self.roles_lead):
-            self.role, self.roles_lead = segment.value, True
+            self.role = segment.value
+            self.roles_lead = True
         elif self.found[-1].role is None or self._takes_chair(segment):
             self._extend_last(segment, replace(self.found[-1], role=segment.value))
 
@@ -278,7 +279,8 @@ class _ListParser:
 
     def _process_name(self, segment: NameSegment) -> None:
         """Process a person, a surname under an office, the rest of a post, or other words."""
-        person, evident = segment.person, segment.evident
+        person = segment.person
+        evident = segment.evident
         if person is None:
             self._process_words(segment)
         elif self.sentence and segment.untitled:
@@ -529,7 +531,8 @@ class _ListParser:
         remark = self.text[person.end : segment.end].split() if segment.prose_follows else []
         if remark and self.listed:
             person = with_remark(self.text, person, segment.end)
-        role, position = person.role or segment.role or self.role, self._position_of(person, segment)
+        role = person.role or segment.role or self.role
+        position = self._position_of(person, segment)
         if role != person.role or position != person.position:
             person = replace(person, role=role, position=position)
         if self.position is not None:  # "the Clerk, F Ash"
@@ -540,7 +543,8 @@ class _ListParser:
         self.uncertain.append(segment.untitled and not evident)
         self.known = self.known or (segment.untitled and evident)
         if remark and person.end < segment.end and self._starts_sentence(remark):
-            self.sentence, self.office.title = True, None
+            self.sentence = True
+            self.office.title = None
 
     def _starts_sentence(self, remark: Sequence[str]) -> bool:
         """Whether the words after a name turn the list into a sentence, whose capitalised words are not people."""

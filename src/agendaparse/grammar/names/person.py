@@ -228,7 +228,8 @@ def post_kind(text: str) -> PostKind | None:
     text = text.lower()
     words = list(_POST_WORD.finditer(text))
     kinds: list[PostKind] = []
-    at, phrase_end = 0, len(text)
+    at = 0
+    phrase_end = len(text)
     while at < len(words) and words[at].start() < phrase_end:
         phrases = ([word.group() for word in words[at : at + size]] for size in range(_MAX_POST_WORDS, 0, -1))
         post = next((phrase for phrase in phrases if " ".join(phrase) in POST_KINDS), None)
@@ -345,13 +346,15 @@ def build_person(match: regex.Match[str] | None, offset: int = 0, *, titled: boo
     last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
     name = " ".join(titles.split() + kept)
     office = singular_office(match["office"] or "") or None
-    start, raw = offset + match.start(), match.string[match.start() : match.start("name") + last_end]
+    start = offset + match.start()
+    raw = match.string[match.start() : match.start("name") + last_end]
     return PersonText(name, office, tuple(letters), titles or None, raw=raw, start=start, end=start + len(raw))
 
 
 def _with_listed_name(match: regex.Match[str]) -> tuple[str, int]:
     """The name in a match, extended to the end of a listed member's, and the number of words in that; 0 for others."""
-    name, start = match["name"], match.end("honorific")
+    name = match["name"]
+    start = match.end("honorific")
     member = MEMBERS.match_added(match.string[start : match.endpos]) if MEMBERS.added else None
     if member is None or member.group()[1:].islower():  # "A green paper"
         return name, 0
@@ -407,7 +410,8 @@ def _is_surname_too(words: Sequence[str], index: int, *, titled: bool) -> bool:
 
 def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:
     """Whether a word that could be a surname starts a post: "Parish Clerk", or "Warden" after "Ann Ash"."""
-    first, second = words[0].lower().strip("."), words[1].lower().strip(".") if len(words) > 1 else ""
+    first = words[0].lower().strip(".")
+    second = words[1].lower().strip(".") if len(words) > 1 else ""
     if f"{first} {second}" in POST_KINDS or (first in OFFICE_KINDS and second in JOB_WORDS and after_full_name):
         return True
     if POSTS.added and POSTS.match_added(" ".join(words)) is not None:

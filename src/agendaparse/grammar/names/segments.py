@@ -233,7 +233,8 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     A name with an office or honorific ("Cllr Ash") is a person whatever follows it. A name without one is rejected if
     unknown words follow without punctuation ("Ann Ash Elm+Fir Ltd"), because the end of the name is then unknown.
     """
-    part, start = unclassified.value, unclassified.start
+    part = unclassified.value
+    start = unclassified.start
     match, is_titled, role, position = _find_name(part)
     built = build_person(match, start, titled=is_titled)
     if match is None or built is None:
@@ -457,7 +458,8 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
         qualified, known = apply_qualifier(person, head, post=dash is not None and not is_note)
         if not known and (dash is None or not (is_note or head[:1].isupper())):
             return person, position, True, confirmed
-        person, confirmed = qualified, confirmed or known
+        person = qualified
+        confirmed = confirmed or known
         position += tail.index(head) + len(head)
     return person, len(rest.rstrip().removesuffix(":")), False, confirmed
 

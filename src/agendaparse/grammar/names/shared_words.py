@@ -53,7 +53,8 @@ def _with_names_first(text: str) -> str:
 
 def _names_holder(entry: regex.Match[str]) -> bool:
     """Whether a bracket holds a name, and the words before it are a post. Before "(Mr Ash)" any words are."""
-    titled, post = TITLED_NAME.fullmatch(entry["name"]), entry["post"]
+    titled = TITLED_NAME.fullmatch(entry["name"])
+    post = entry["post"]
     first_part, colon, _ = post.partition(",")[0].partition(":")
     if TITLED_NAME.search(post) is not None or (colon and not is_job_title(first_part)):  # a label is no post
         return False

@@ -98,7 +98,8 @@ def split_list(text: str) -> tuple[ListEntry, ...]:
     bounds = list(_between_separators(text))
     parts = [text[start:end] for start, end, _ in bounds]
     entries: list[ListEntry] = []
-    style, last = ListStyle(parts, in_lines=all(separator == "\n" for *_, separator in bounds[1:])), ""
+    style = ListStyle(parts, in_lines=all(separator == "\n" for *_, separator in bounds[1:]))
+    last = ""
     for (start, end, separator), (part, following) in zip(bounds, pairwise([*parts, ""]), strict=True):
         at = start
         if _TOO_SHORT_FOR_TWO.fullmatch(part):
@@ -111,7 +112,8 @@ def split_list(text: str) -> tuple[ListEntry, ...]:
             boundaries = boundaries_in(part, style)
         for boundary in boundaries:
             entries.append(ListEntry(at, start + boundary.end, separator, runs_on=True))
-            at, separator = start + boundary.start, boundary.separator
+            at = start + boundary.start
+            separator = boundary.separator
         entries.append(ListEntry(at, end, separator))
         last = text[at:end]
     return tuple(entries)
@@ -177,7 +179,8 @@ def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
             kind = "and"
         if text[start : match.start()].strip():
             yield start, match.start(), separator
-        start, separator = match.end(), kind
+        start = match.end()
+        separator = kind
     if text[start:].strip():
         yield start, len(text), separator
 
@@ -229,7 +232,8 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
 
 def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
     """Whether a line break separates two people or only wraps the line."""
-    before, after = text[start:end].strip(), text[resume : resume + _NEAR].lstrip()
+    before = text[start:end].strip()
+    after = text[resume : resume + _NEAR].lstrip()
     if "\t" in before or "\t" in after.partition("\n")[0]:
         return True
     if not before or not after:

@@ -97,7 +97,8 @@ class Label:
 
     def is_under(self, parent: Label) -> bool:
         """Whether it numbers a subdivision of `parent`, as "6.1" and "6a" do of "6"."""
-        own, above = self.parts, parent.parts
+        own = self.parts
+        above = parent.parts
         return len(own) > len(above) and own[: len(above)] == above
 
 
@@ -294,7 +295,8 @@ def _rank_of_part(part: str) -> int:
 def _number_rank(value: str) -> tuple[int, int]:
     """The value of a number, and the rank of a letter after it: "5a" is (5, 1)."""
     digits = value.rstrip(ascii_letters)
-    count, letter = parse_int(digits), value[len(digits) :]
+    count = parse_int(digits)
+    letter = value[len(digits) :]
     return (NO_RANK, NO_RANK) if count is None else (count, letter_rank(letter) if letter else 0)
 
 

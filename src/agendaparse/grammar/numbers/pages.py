@@ -233,7 +233,8 @@ def bare_page_number(text: str) -> str | None:
     match = _PAGE_NUMBER.fullmatch(text.strip())
     if match is None:
         return None
-    number, of = match["number"], match["of"]
+    number = match["number"]
+    of = match["of"]
     return None if of is not None and (parse_int(number) or 0) > (parse_int(of) or 0) else str(number)
 
 
@@ -268,7 +269,8 @@ def _range(match: regex.Match[str] | None) -> PageRangeText | None:
     spans = [(parse_int(span["first"]) or 0, parse_int(span["last"] or span["first"]) or 0) for span in found]
     if any(not 0 < first <= last for first, last in spans):
         return None
-    first, last = min((first for first, _ in spans), default=None), max((last for _, last in spans), default=None)
+    first = min((first for first, _ in spans), default=None)
+    last = max((last for _, last in spans), default=None)
     raw = match.group().strip()
     start = match.start() + match.group().index(raw)
     return PageRangeText(first, last, raw, start, start + len(raw), bool(groups.get("onwards")))

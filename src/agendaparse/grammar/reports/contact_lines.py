@@ -122,7 +122,8 @@ def merge_contacts(contacts: Iterable[ContactFields[T]]) -> list[ContactFields[T
             merged.append(contact)
             continue
         if first.name and contact.name and first.name.isupper():  # prefer the spelling that is not in capitals
-            first.name, first.role = contact.name, contact.role or first.role
+            first.name = contact.name
+            first.role = contact.role or first.role
         for name in ("name", "role", "telephone", "email"):
             if getattr(first, name) is None:
                 setattr(first, name, getattr(contact, name))
@@ -180,7 +181,8 @@ def _as_form_lines(lines: Iterable[ContactLine[T]], only_contacts: bool) -> Iter
 
 def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactLine[T] | None, ContactLine[T] | None]:
     """Return the part of a line that is a contact, or else the part that starts one; None for a missing part."""
-    text, details = line.text, find_details(line.text)
+    text = line.text
+    details = find_details(line.text)
     before = text[: details[0].start] if details else text
     name_start = max((match.end() for match in BEFORE_NAME.finditer(before)), default=None)
     if name_start == len(text) and LABEL_ALONE.fullmatch(text) is None:  # "Enquiries about the reports to:"
@@ -234,9 +236,11 @@ class _ContactReader(Generic[T]):
         self.distance += 1
         self.role_separator = self.role_separator if self.distance <= 1 else ""
         if line.kind is not None:
-            self.expected, self.pending_role = line.kind, None
+            self.expected = line.kind
+            self.pending_role = None
             if line.kind == "signed":
-                self.expected, self.distance = "name", _FAR
+                self.expected = "name"
+                self.distance = _FAR
             self._read_value(line.text, line)
         elif self.only_contacts and CONTACTS_LABEL.fullmatch(line.text):  # "Lead Directors" above several people
             self.distance = _FAR
@@ -245,7 +249,8 @@ class _ContactReader(Generic[T]):
         else:
             start = 0 if self.only_contacts else officer_label_end(line.text)
             if start:
-                self.expected, self.pending_role = "name", None
+                self.expected = "name"
+                self.pending_role = None
             for match in LABEL.finditer(line.text, start):
                 self._read_value(line.text[start : match.start()], line)
                 self._expect(match["label"])
@@ -304,7 +309,8 @@ class _ContactReader(Generic[T]):
         words = _LEADING_WORDS.sub("", words) if not self.role_separator else words
         if not (words or self.pending_role) or not (trusted or self.distance <= 1) or self._is_postal_address(words):
             return
-        local, count = _LOCAL_NUMBER.search(words) if trusted else None, len(self.found)
+        local = _LOCAL_NUMBER.search(words) if trusted else None
+        count = len(self.found)
         words = words[: local.start()].rstrip(PUNCTUATION) if local else words
         for part in [words] if self.role_separator else split_people(words, self.telephones, is_column=self.is_column):
             self._read_person(part, line, trusted=trusted)
@@ -320,7 +326,8 @@ class _ContactReader(Generic[T]):
             self._set_name(name, line)
         elif not trusted and needs_next_word(words) and self.found[-1].reachable:
             return  # the label of the next contact
-        last, self.pending_role = self.last, role or self.pending_role
+        last = self.last
+        self.pending_role = role or self.pending_role
         if self.pending_role and last and last.name and not last.role and self.distance <= _MAX_FIELD_DISTANCE:
             last.role = self.pending_role
             self.pending_role = None
@@ -339,7 +346,8 @@ class _ContactReader(Generic[T]):
         last = self.last
         if self.only_contacts and last is not None and split_name_and_post(words)[0] is None:
             if self.role_separator and line.kind is None and not ADDRESS_END.search(words):
-                role, last.role = f"{last.role}{self.role_separator}{words}", None
+                role = f"{last.role}{self.role_separator}{words}"
+                last.role = None
                 return None, role
             starts_with_job = self.distance <= 1 and has_job_word(" ".join(words.split()[:2]))
             if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
@@ -349,7 +357,8 @@ class _ContactReader(Generic[T]):
 
     def _set_name(self, name: str, line: ContactLine[T]) -> None:
         """Name the details directly above, or else start a contact."""
-        last, is_near = self.last, self.distance <= _NEAR
+        last = self.last
+        is_near = self.distance <= _NEAR
         if last is None or not (is_near if last.name is None else last.name == name and self.distance < _FAR):
             self.found.append(ContactFields())
             if last is not None and last is self.signatory and is_near:
@@ -363,7 +372,8 @@ class _ContactReader(Generic[T]):
     def _set(self, contact: ContactFields[T], kind: str, value: str, line: ContactLine[T]) -> None:
         setattr(contact, kind, value)
         contact.cite(line.sources)
-        self.distance, self.role_separator = 0, ""
+        self.distance = 0
+        self.role_separator = ""
 
     def _set_detail(self, value: str, line: ContactLine[T]) -> None:
         """Give a number or address to one of the last people who lacks it, or else to a new contact."""
@@ -379,7 +389,8 @@ class _ContactReader(Generic[T]):
         self._set(last, kind, value, line)
         if kind == "email" and len(group) == 1 < len(self.found) and _is_address_of(last, self.found[-2]):
             person = self.found[-2]
-            person.telephone, person.email = last.telephone, last.email
+            person.telephone = last.telephone
+            person.email = last.email
             person.cite(self.found.pop().sources)
 
 

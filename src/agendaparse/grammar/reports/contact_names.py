@@ -102,7 +102,8 @@ def name_with_role(text: str) -> tuple[str | None, str | None]:
         return name, role
     words = text.split()
     for count in (2, 3):
-        first, rest = " ".join(words[:count]), " ".join(words[count:])
+        first = " ".join(words[:count])
+        rest = " ".join(words[count:])
         is_whole_title = " " in rest and rest[0].isupper() and is_job_title(rest)  # not of "Waste Strategy Manager"
         if is_whole_title and not (has_job_word(first) or is_team(first)) and is_name(first):
             return first, rest

@@ -210,8 +210,10 @@ _ALTERNATIVES = regex.compile(
 )
 _CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z\d]\) |• ))")
 _MERGED_KINDS = ("recommendations", "reason", "summary", "purpose", "contacts", "background_papers")
-_MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
-_MAX_HEADING_WORDS, _MAX_HEADING_CHARS = 18, 150
+_MIN_MERGED_CHARS = 60
+_MAX_MERGED_HEADING_CHARS = 50
+_MAX_HEADING_WORDS = 18
+_MAX_HEADING_CHARS = 150
 _MAX_KIND_CHARS = 100  # of the name of a kind of implication
 _MAX_CASE_PART_CHARS = 70
 _MIN_SENTENCE_WORDS = 12
@@ -381,7 +383,8 @@ def split_number(text: str) -> tuple[str | None, str]:
     number = read_number(text[start : start + MAX_NUMBER_CHARS])
     if number is None or not number.raw.startswith(number.value) or number.value[0].islower():
         return None, text  # "Item 6 – Parking" is not section 6
-    title, separator = text[start + number.end :], number.raw[-1]
+    title = text[start + number.end :]
+    separator = number.raw[-1]
     is_certain = separator == "|" or (separator in "-–" and len(number.value) == 1 and not title[:1].isdecimal())
     is_likely = not separator.isalnum() and len(number.value) == 1 and (start > 0 or number.value.isalpha())
     if (is_certain and title and not start) or (is_likely and read_heading(title)):  # "B." may also be an initial

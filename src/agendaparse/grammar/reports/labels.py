@@ -79,7 +79,8 @@ GENERIC_TITLES = rf"""
 _OPEN_ENDED = ("committee", "title", "key_decision", "wards", "contact", "portfolio_holder")
 _MAX_STATUS_WORDS = 6
 _MAX_UNKNOWN_LABEL_WORDS = 9
-_MAX_RELEASE_CHARS, _MAX_MARKING_CHARS = 260, 60
+_MAX_RELEASE_CHARS = 260
+_MAX_MARKING_CHARS = 60
 _ARTICLES = frozenset(("the", "a", "of"))
 _JOINING = frozenset(("and", "or", "(", "."))
 _PLURAL = regex.compile(
@@ -305,7 +306,8 @@ def _read_unpunctuated(text: str) -> LabelText | None:
     if portfolio := _PORTFOLIO_OF.match(text):
         return LabelText(portfolio["label"], "portfolio_holder", text[portfolio.end() :])
     for end in reversed([end.start() for end in _WORD_END.finditer(text[: _MAX_LABEL_CHARS + 1])]):
-        label, value = text[:end], text[end:].lstrip(" .")
+        label = text[:end]
+        value = text[end:].lstrip(" .")
         continues = value[:1].islower() or (label.endswith(("MEMBER", "OFFICER")) and value.startswith("FOR "))
         if label.endswith(("'s", "’s")) or (continues and fold(label) not in RUN_ON_LABELS):
             continue  # the sentence or the job title continues
@@ -366,7 +368,8 @@ def split_labels(value: str, bold_spans: Sequence[str] = ()) -> list[tuple[str |
         elif any(value[label_start : separator.end()].strip() in span for span in bold_spans):
             continue
         fields.append((label, value[start:label_start].strip().rstrip(_FIELD_SEPARATORS)))
-        label, start = before[label_start:], separator.end()
+        label = before[label_start:]
+        start = separator.end()
     fields.append((label, value[start:].strip()))
     return fields
 

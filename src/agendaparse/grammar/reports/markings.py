@@ -103,7 +103,8 @@ def read_marked_field(label: str, value: str) -> bool | None:
     """Read a field of a form. A yes or no takes its meaning from the label: "Exempt: No", "For publication: No"."""
     if not is_access_label(label) or _UNANSWERED.fullmatch(value):
         return None
-    asked, stated = _sides(label), read_access(value)
+    asked = _sides(label)
+    stated = read_access(value)
     if len(asked) != 1 or stated or _DENIAL.search(value[:MAX_MARK_CHARS]):
         return stated
     if (answer := parse_yes_no(value) if _is_answer(value) else None) is not None:

@@ -72,7 +72,8 @@ def parse_author_line(text: str) -> AuthorLine:
     for match in _TO_BODY.finditer(text[:_MAX_AUTHOR_CHARS]):
         body, date = body_and_date(text[match.end() :])
         if is_committee(title_case(body)) and not _ITS_CLERK.search(text):
-            author, committee = text[: match.start()], body
+            author = text[: match.start()]
+            committee = body
             break
     else:
         before, date = body_and_date(text)

@@ -264,7 +264,8 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     dates = find_dates(text)
     if dates and is_date_line(_BESIDE_DATE.sub("", text)):
         return None, dates[0].date
-    body, date = body_words(text), dates[0].date if dates else None
+    body = body_words(text)
+    date = dates[0].date if dates else None
     if date is not None and names_deciding_member(body):
         return body, date
     if date is not None and _names_committee(main_part(body)) and may_be_name(body):
@@ -319,7 +320,8 @@ def read_decision_maker(value: str) -> str | None:
 
 def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:
     """The committee and date in a title such as "Play Committee grant applications, 4 May 2031"."""
-    match, dates = _STARTS_WITH_BODY.match(title), find_dates(title)
+    match = _STARTS_WITH_BODY.match(title)
+    dates = find_dates(title)
     if len(dates) == 1 and dates[0].end >= len(title.rstrip(". ")) and (match or "meeting" in title.casefold()):
         return match["body"] if match else None, dates[0].date
     return None

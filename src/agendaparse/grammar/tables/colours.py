@@ -29,12 +29,15 @@ GREY = 0.07
 """Saturation below which a colour is grey."""
 GREY_VALUES = (0.35, 0.97)
 """The values between which an unsaturated colour is grey, as opposed to black or white."""
-DULL_SATURATION, DULL_VALUE = 0.12, 0.6
+DULL_SATURATION = 0.12
+DULL_VALUE = 0.6
 """A colour below both is a dark grey with a slight cast, and has no name."""
 PALE_VALUE = 0.75
 """Value above which a colour of low saturation is a tint."""
-MUTED_VALUE, PURE = 0.74, 0.9
-"""A colour below this value is muted, except a green above this saturation."""
+MUTED_VALUE = 0.74
+"""A colour below this value is muted."""
+PURE = 0.9
+"""A green above this saturation is not muted, whatever its value."""
 DARK = 0.30
 """Value below which a colour is too dark to classify."""
 

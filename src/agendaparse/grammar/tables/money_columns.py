@@ -302,7 +302,8 @@ def split_header(line: str) -> tuple[str, str]:
     match = _TYPED_HEADER.search(line, 0, MAX_HEADER_CHARS) if may_have_header else None
     if match is None or match[0].count(" ") < 2:
         return "", line
-    header, rest = line[: match.end()], line[match.end() :].strip()
+    header = line[: match.end()]
+    rest = line[match.end() :].strip()
     is_header = (
         not has_money(header) and not has_finite_verb(header) and (not rest or (rest[0].isalnum() and has_money(rest)))
     )

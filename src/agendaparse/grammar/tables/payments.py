@@ -567,7 +567,8 @@ def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
         return "", line
     for pattern in (_HEADING_END,) if in_list else (_HEADING_END, _BREAK):
         if end := pattern.search(line, 0, first.start()):
-            heading, rest = line[: end.start()], line[end.end() :].strip()
+            heading = line[: end.start()]
+            rest = line[end.end() :].strip()
             if pattern is _BREAK and _changes_subject(heading, rest):
                 break
             if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):

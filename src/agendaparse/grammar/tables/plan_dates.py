@@ -216,7 +216,8 @@ def _first_year(dates: Sequence[_MonthDay], new_years: int, plan_date: datetime.
     def distance(year: int) -> int:
         """In months; a plan that has already ended counts three times as far."""
         now = 12 * plan_date.year + plan_date.month
-        start, end = 12 * year + dates[0].month, 12 * (year + new_years) + dates[-1].month
+        start = 12 * year + dates[0].month
+        end = 12 * (year + new_years) + dates[-1].month
         return max(start - now, 3 * (now - end), 0)
 
     return min((plan_date.year - 1, plan_date.year, plan_date.year + 1), key=distance)

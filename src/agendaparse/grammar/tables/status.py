@@ -149,7 +149,8 @@ GROUP_TERM = r"""(?: (?:on|off|not\ on|(?:not\ )?meeting|above|behind|below)[\ -
 """The statuses that may describe a group: "Actions behind schedule". "Good" and "critical" mean other things there."""
 
 _RAG_TERM = regex.compile(rf"(?i)\b(?:{RAG_TERM})\b")
-_STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
+_STATUSES = tuple(STATUS_WORDS)  # by the number of the matching group
+_DIRECTIONS = tuple(DIRECTION_WORDS)
 _STATUS = regex.compile("|".join(f"({'|'.join(patterns)})" for patterns in STATUS_WORDS.values()))
 _DIRECTION = regex.compile(  # not verbose, because `DIRECTION_WORDS` has literal spaces
     r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"  # "performance is getting better"
@@ -297,7 +298,8 @@ def _with_previous(text: str) -> StatusText | None:
     match = _CHANGE.fullmatch(text) if " " in text else None
     if match is None:
         return None
-    now, before = COLOUR_WORDS[match["now"].lower()], COLOUR_WORDS[match["before"].lower()]
+    now = COLOUR_WORDS[match["now"].lower()]
+    before = COLOUR_WORDS[match["before"].lower()]
     return StatusText(now, match["now"], "colour", previous=before)
 
 

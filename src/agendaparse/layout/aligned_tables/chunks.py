@@ -95,7 +95,8 @@ class Chunk:
 
     def split_into_words(self) -> list[Segment]:
         """Its text, split at each of `word_starts`."""
-        words, rest = [], self
+        words = []
+        rest = self
         for start in self.word_starts:
             word, rest = rest.split_at_position(start)
             words.append(word.segment)
@@ -108,7 +109,8 @@ class Chunk:
     def split_at_index(self, index: int) -> tuple[Chunk, Chunk]:
         """Split it before the word that starts at an index of its text."""
         position = self.start + index * (self.end - self.start) / len(self.text)
-        box, run = self.segment.box, self.segment.runs[0]
+        box = self.segment.box
+        run = self.segment.runs[0]
         x = box.x0 + box.width * index / len(self.text)
         return (
             Chunk(self.start, position - 1, _segment(run, self.text[:index].rstrip(), box._replace(x1=x))),
@@ -224,7 +226,8 @@ def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:
             if len(sign.text) > 1:
                 words, sign = sign.split_at_index(len(sign.text) - 1)
                 joined.append(words)
-            runs, box = [*sign.segment.runs, *chunk.segment.runs], Box.around((sign.segment.box, chunk.segment.box))
+            runs = [*sign.segment.runs, *chunk.segment.runs]
+            box = Box.around((sign.segment.box, chunk.segment.box))
             chunk = Chunk(sign.start, chunk.end, Segment(f"{sign.text} {chunk.text}", box, runs))
         joined.append(chunk)
     return joined
@@ -234,6 +237,7 @@ def _plain_text_chunks(line: Line) -> Iterator[Chunk]:
     """The parts of a line between double spaces. Each box is as wide as its text would be in a proportional font."""
     for run in line.runs:
         for match in _SINGLE_SPACED.finditer(run.text):
-            text, x0 = match.group(), run.box.x0 + match.start() * CHAR_WIDTH_POINTS
+            text = match.group()
+            x0 = run.box.x0 + match.start() * CHAR_WIDTH_POINTS
             box = Box(x0, run.box.top, x0 + printed_length(text) * CHAR_WIDTH_POINTS, run.box.bottom)
             yield Chunk(x0 / CHAR_WIDTH_POINTS, x0 / CHAR_WIDTH_POINTS + len(text), _segment(run, text, box))

@@ -203,7 +203,8 @@ def _valleys(profile: Sequence[int], low: int, high: int) -> Iterator[tuple[int,
 def _deepest(profile: Sequence[int], low: int, high: int) -> int | None:
     """The position that is lowest relative to the peaks on both sides, if any is low enough to be a gap."""
     heights = profile[low:high]
-    left_peaks, right_peaks = list(accumulate(heights, max)), list(accumulate(reversed(heights), max))[::-1]
+    left_peaks = list(accumulate(heights, max))
+    right_peaks = list(accumulate(reversed(heights), max))[::-1]
     candidates = []
     for n in range(1, len(heights) - 1):
         peak = min(left_peaks[n - 1], right_peaks[n + 1])

@@ -202,7 +202,8 @@ def _is_prose(row: ChunkRow, table: Sequence[ChunkRow], below: Sequence[ChunkRow
     if (header and _fits_an_inner_column(row, header[-1])) or _continues_last_column(row, table):
         return False
     full = [other for other in (*table, *below[:LOOK_AHEAD]) if len(other.chunks) > 1] or table
-    left, right = min(other.start for other in full), max(other.end for other in full)
+    left = min(other.start for other in full)
+    right = max(other.end for other in full)
     if (header and row.start < left - ALIGNED_CHARS) or row.end > right + ALIGNED_CHARS:
         return True
     return row.end - row.start > PROSE_WIDTH * (right - left) and not could_head_group(row, below)

@@ -76,7 +76,8 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
     columns = find_columns(_typical_rows(body, numbers), known=[*numbers, *empty])
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
-    found.table.method, found.table.ruled = "aligned", False
+    found.table.method = "aligned"
+    found.table.ruled = False
     return found
 
 
@@ -129,7 +130,8 @@ def choose_more_complete(
     ruled: Sequence[FoundTable], numbers: Sequence[FoundTable]
 ) -> tuple[list[FoundTable], list[FoundTable]]:
     """Where a partly ruled table and tables of numbers share text, keep whichever covers more of it."""
-    kept_ruled, kept_numeric = [], list(numbers)
+    kept_ruled = []
+    kept_numeric = list(numbers)
     for table in ruled:
         runs = set(map(id, table.runs)) if table.is_partly_ruled else set()
         rivals = [other for other in kept_numeric if not runs.isdisjoint(map(id, other.runs))]
@@ -155,7 +157,8 @@ def _aligned_ranges(rows: list[ChunkRow]) -> list[LineRange]:
             row = rows[index] = _split_amounts(row, columns)
         if with_numbers and (row.y - rows[index - 1].y > MAX_NUMERIC_ROW_STEP_LINES or not _fits(row, columns)):
             ranges.append((with_numbers[0], with_numbers[-1] + 1))
-            with_numbers, columns = [], []
+            with_numbers = []
+            columns = []
         if len(row.chunks) > 1 and row.numbers and not any(map(_is_prose, row.chunks)):
             with_numbers.append(index)
             columns = merge_intervals([*columns, *(chunk.extent for chunk in row.numbers)])

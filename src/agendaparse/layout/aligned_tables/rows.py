@@ -31,7 +31,8 @@ FULL_ROW_GAIN = 2.0  # if it fills every column
 BLANK_LINE_GAIN = 0.35  # if a blank line is above it
 ONE_LINE_GAIN = 0.6  # if it starts with a full line, in a table with a row for each line
 ROW_COST = 1.3
-MISALIGNED_COST, MAX_MISALIGNED_COST = 0.35, 1.2  # for each line by which a cell is out of place, and for one cell
+MISALIGNED_COST = 0.35  # for each line by which a cell is out of place
+MAX_MISALIGNED_COST = 1.2  # for one cell
 CUT_COST = 1.4  # if it starts or ends within a sentence, or lacks its reference
 REPEAT_COST = 2.0  # for each further status, number or reference
 MISSING_COST = 0.5  # for each missing status or date
@@ -108,7 +109,8 @@ class _RowScorer:
 
     def best_rows(self, centred: tuple[bool, bool]) -> tuple[float, list[LineRange]]:
         """The best score and its rows, given whether the first column and the others are centred vertically."""
-        lines, count = self._lines, len(self._lines)
+        lines = self._lines
+        count = len(self._lines)
         best = [0.0] + [-inf] * count  # the score of the lines before each index
         row_start = [0] * (count + 1)
         for start in range(count):
@@ -128,7 +130,8 @@ class _RowScorer:
                 if start == 0 and self._is_overflow(row):
                     score = -cut_cost
                 if score > best[end]:
-                    best[end], row_start[end] = score, start
+                    best[end] = score
+                    row_start[end] = start
         return best[count], _trace_back(row_start)
 
     def _is_overflow(self, row: _RowCandidate) -> bool:
@@ -156,11 +159,13 @@ def group_into_rows(
     if not lines:
         return []
     scorer = _RowScorer(lines, is_status, may_be_cut)
-    best_score, best = -inf, list[LineRange]()
+    best_score = -inf
+    best = list[LineRange]()
     for centred in product((False, True), (False, True)):
         score, rows = scorer.best_rows(centred)
         if score > best_score + MIN_IMPROVEMENT:
-            best_score, best = score, rows
+            best_score = score
+            best = rows
     return best
 
 

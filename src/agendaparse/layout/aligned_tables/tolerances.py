@@ -5,8 +5,10 @@ plain text. Each name ends with its unit; an em is the font size.
 """
 
 # Converting to characters and lines
-CHAR_WIDTH_POINTS, LINE_HEIGHT_POINTS = 6.0, 12.0  # in plain text, as its reader lays it out
-CHAR_WIDTH_EMS, LINE_HEIGHT_EMS = 0.45, 1.2  # on a PDF page
+CHAR_WIDTH_POINTS = 6.0  # in plain text, as its reader lays it out
+LINE_HEIGHT_POINTS = 12.0
+CHAR_WIDTH_EMS = 0.45  # on a PDF page
+LINE_HEIGHT_EMS = 1.2
 
 # Chunks and rows
 WORD_SPACE_EMS = 0.35  # a wider gap beside a number separates two cells

@@ -52,7 +52,8 @@ def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]
     stamps_end_pages = found.stamps_end_pages()
     open_pages = [_OpenPage()]
     for index, item in enumerate(found.items):
-        furniture, rest = found.at(index), found.rest(index)
+        furniture = found.at(index)
+        rest = found.rest(index)
         is_footer = found.is_a(index, "blank_notice") or (stamps_end_pages and found.is_a(index, "page_stamp"))
         if document.paged:
             open_pages += [_OpenPage() for _ in range((item.pages[0] or 0) - len(open_pages))]

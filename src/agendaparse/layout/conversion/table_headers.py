@@ -69,7 +69,8 @@ def _span_label_column(cells: list[Cell]) -> list[Cell]:
     """Extend a header over a column of labels ("a.", "b.") to the next column, if that has no header of its own."""
     at = {(cell.row, cell.column): cell for cell in cells}
     for row in (0, 1):
-        header_cell, empty = at.get((row, 0)), at.get((row, 1))
+        header_cell = at.get((row, 0))
+        empty = at.get((row, 1))
         if (
             header_cell is None
             or empty is None

@@ -59,7 +59,8 @@ def _numbering(page: Page) -> _Numbering | None:
     digits = [run for run in page.runs if len(run.text) <= 5 and run.text.strip().isdecimal() and not run.rotation]
     if len(digits) < MIN_NUMBERS or not _has_series(digits):
         return None
-    high, low = LINE_NUMBER_MARGIN_SHARE * page.height, (1 - LINE_NUMBER_MARGIN_SHARE) * page.height
+    high = LINE_NUMBER_MARGIN_SHARE * page.height
+    low = (1 - LINE_NUMBER_MARGIN_SHARE) * page.height
     words = [run for run in page.runs if not run.text.strip().isdecimal() and not run.rotation]
     body = [run.box for run in words if high < run.baseline < low]
     for numbers in _in_margins(digits, body):

@@ -161,7 +161,8 @@ def _title_copies(copies: Sequence[MarginStrip], pages: Mapping[int, Page], word
 
 def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: Wording) -> bool:
     """Whether a line is at least as large as the text, and a title block follows that the page before lacks."""
-    page, before = pages[strip.page], pages.get(strip.page - 1)
+    page = pages[strip.page]
+    before = pages.get(strip.page - 1)
     if strip.run.style.size < max(page.runs, key=lambda run: len(run.text)).style.size - SAME_SIZE_PT:
         return False
     head = {run.text for run in before.runs if run.box.bottom <= HEADER_SHARE * before.height} if before else ()
@@ -310,7 +311,8 @@ def _ends_text(strip: MarginStrip, page: Page) -> bool:
     """Whether a line at the foot is the last sentence of the text: it is set like the text and follows it directly."""
     if strip.at_top or not strip.traits.measured or not _SENTENCE_END.search(strip.text):
         return False
-    size, baseline = strip.run.style.size, strip.run.baseline
+    size = strip.run.style.size
+    baseline = strip.run.baseline
     above = [run for run in page.runs if run.baseline < baseline and run.style.size == size and not run.rotation]
     body = [run for run in above if run.box.top < FOOTER_SHARE * page.height]
     if not any(abs(run.box.x0 - strip.box.x0) <= ALIGNED_PT for run in body):

@@ -100,7 +100,8 @@ def _by_style(numbers: Sequence[_Number]) -> list[list[_Number]]:
     """Group numbers by their wording and font."""
     series: dict[tuple[str, str, int, bool], list[_Number]] = defaultdict(list)
     for number in numbers:
-        run, wording = number.strip.run, DIGITS.sub("#", number.strip.text).replace(" ", "")
+        run = number.strip.run
+        wording = DIGITS.sub("#", number.strip.text).replace(" ", "")
         series[wording, run.style.font, round(run.style.size), run.in_xobject].append(number)
     return list(series.values())
 

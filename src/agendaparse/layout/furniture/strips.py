@@ -104,9 +104,11 @@ def _is_tagged(page: Page) -> bool:
 
 
 def _upright_runs(page: Page, traits: SourceTraits) -> list[Run]:
-    header, footer = HEADER_SHARE * page.height, FOOTER_SHARE * page.height
+    header = HEADER_SHARE * page.height
+    footer = FOOTER_SHARE * page.height
     if not traits.measured and page.height > 3 * TEXT_MARGIN_PT:  # a page of plain text may be short
-        header, footer = max(header, TEXT_MARGIN_PT), min(footer, page.height - TEXT_MARGIN_PT)
+        header = max(header, TEXT_MARGIN_PT)
+        footer = min(footer, page.height - TEXT_MARGIN_PT)
     stamps = set() if traits.drawn else _stamps_between_lines(page.runs)
     return [
         run

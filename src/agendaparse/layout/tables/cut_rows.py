@@ -133,7 +133,8 @@ class _RowContent:
 
         Its first text spans columns that the row before has apart, or is alone in a table that has such headings.
         """
-        above, filled = self._filled[row - 1], self._filled[row]
+        above = self._filled[row - 1]
+        filled = self._filled[row]
         first = min(filled, default=0)
         spanned = range(first + 1, first + filled[first].colspan) if filled else ()
         if self._is_heading[row] or not above.keys().isdisjoint(spanned):

@@ -60,7 +60,8 @@ def edges_of(
         if shape.kind == "drawing":
             continue
         x0, top, x1, bottom = shape.box
-        flat, narrow = bottom - top <= MAX_LINE_THICKNESS, x1 - x0 <= MAX_LINE_THICKNESS
+        flat = bottom - top <= MAX_LINE_THICKNESS
+        narrow = x1 - x0 <= MAX_LINE_THICKNESS
         if flat or narrow:  # a dot of a dotted line, or the corner of two lines, is both
             ruled = shape.kind == "rule"  # a thin fill may be a highlighted space
             if narrow:
@@ -135,5 +136,6 @@ def _join_collinear(strokes: list[_Stroke]) -> list[Edge]:
             end = next_end
             ruled = next_ruled
         else:
-            end, ruled = next_end if next_end > end else end, ruled or next_ruled
+            end = next_end if next_end > end else end
+            ruled = ruled or next_ruled
     return [*edges, Edge(at, start, end, ruled)]

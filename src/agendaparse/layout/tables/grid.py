@@ -165,7 +165,8 @@ def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[E
     drawn_ys = distinct_positions(edge.at for edge in horizontal)
     left, right = _extent(horizontal, drawn_xs)
     top, bottom = _extent(vertical, drawn_ys)
-    xs, ys = _with_borders(drawn_xs, left, right), _with_borders(drawn_ys, top, bottom)
+    xs = _with_borders(drawn_xs, left, right)
+    ys = _with_borders(drawn_ys, top, bottom)
     if len(xs) < 2 or len(ys) < 2:
         return None
 

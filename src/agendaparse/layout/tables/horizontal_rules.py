@@ -87,7 +87,8 @@ def _rows_of_tables(rules: Sequence[float], lines: Lines, page_height: float) ->
         if not full:
             continue
         rows = bands[full[0] : full[-1] + 1]
-        above, below = _outer_row(lines[::-1], rows[0][0], gaps, -1), _outer_row(lines, rows[-1][1], gaps, 1)
+        above = _outer_row(lines[::-1], rows[0][0], gaps, -1)
+        below = _outer_row(lines, rows[-1][1], gaps, 1)
         rows = [row for row in (above, *rows, below) if row]
         if len(rows) > 1:
             yield rows
@@ -183,7 +184,8 @@ def _grid(
     min_columns = MIN_COLUMNS - 1 if drawn else MIN_COLUMNS
     if columns < min_columns or (rows < 2 and columns < MIN_SINGLE_ROW_COLUMNS):
         return None
-    left, right = min(left, *(x0 for x0, _ in extents)), max(right, *(x1 for _, x1 in extents))
+    left = min(left, *(x0 for x0, _ in extents))
+    right = max(right, *(x1 for _, x1 in extents))
     xs = [left, *_column_edges(extents, gaps, drawn), right]
     return undrawn_grid(shapes, xs, sorted({top, *(below for _, below in bands)}), inside)
 

@@ -159,7 +159,8 @@ def _with_column_marked(table: Table, column: int, marks: Mapping[int, Sequence[
 def _marked(cell: Cell, shapes: Sequence[Shape]) -> Cell:
     """A cell with the shapes behind its text as its fill, and the others as its icons."""
     text = _text_box(cell)
-    fill, icons = cell.fill, list(cell.drawings)
+    fill = cell.fill
+    icons = list(cell.drawings)
     for shape in (shape for shape in shapes if shape.fill != cell.fill and cell.colspan == 1):
         is_clear = text is None or shape.box.overlap(text) <= 0
         is_behind = text is None or (

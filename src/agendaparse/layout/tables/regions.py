@@ -51,11 +51,13 @@ def _open_borders(
 
     The steps are the difference between the indices of neighbouring squares across `lines`, and across `crossing`.
     """
-    middles, inner = midpoints(crossing), range(len(lines) - 2)
+    middles = midpoints(crossing)
+    inner = range(len(lines) - 2)
     borders = {line * line_step + step * crossing_step for line in inner for step in range(len(middles))}
     for edge in edges:
         if (line := _nearest(lines, edge.at) - 1) in inner:
-            first, last = bisect_left(middles, edge.start), bisect_right(middles, edge.end)
+            first = bisect_left(middles, edge.start)
+            last = bisect_right(middles, edge.end)
             origin = line * line_step
             borders.difference_update(
                 range(origin + first * crossing_step, origin + last * crossing_step, crossing_step)
@@ -98,7 +100,8 @@ class _Squares(NamedTuple):
 
     def _flood_fill(self, start: int) -> set[int]:
         """The squares that can be reached from one without crossing a line."""
-        area, pending = {start}, [start]
+        area = {start}
+        pending = [start]
         while pending:
             square = pending.pop()
             for step, is_open in ((1, self.open_right), (self.columns, self.open_below)):

@@ -70,7 +70,8 @@ def _spanning_headers(
 def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]) -> Iterator[Run]:
     """A run as wide as its drawn cell for each text that is alone and centred in a cell of several columns."""
     for index, inside in group_pairs((index, run) for run, index in runs_in_cells(grid, runs)).items():
-        cell, text = grid.box_of(grid.regions[index]), Box.around([run.box for run in inside])
+        cell = grid.box_of(grid.regions[index])
+        text = Box.around([run.box for run in inside])
         edges = [x for x in new_xs if cell.x0 < x < cell.x1]
         is_one_text = len(merge_intervals(map(extent, inside), MIN_GAP)) == 1
         if edges and is_one_text and abs(text.mid_x - cell.mid_x) <= CENTRED_PT:
@@ -84,7 +85,8 @@ def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     merged = group_pairs((index, run) for run, index in runs_in_cells(grid, runs) if grid.regions[index].colspan > 1)
     added: list[Edge] = []
     for index, inside in merged.items():
-        box, gaps = grid.box_of(grid.regions[index]), find_gaps(map(extent, inside), len(runs_by_line(inside)))
+        box = grid.box_of(grid.regions[index])
+        gaps = find_gaps(map(extent, inside), len(runs_by_line(inside)))
         if any(start <= x <= end for x in grid.xs for start, end in gaps):
             added += vertical_edges(inside, [x for x in grid.xs if box.x0 < x < box.x1], [box.top, box.bottom])
     return replace(grid, vertical=sorted([*grid.vertical, *added])) if added else grid

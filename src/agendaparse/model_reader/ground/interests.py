@@ -61,7 +61,8 @@ def _own_words(declaration: _Pointed, everyone: Sequence[_Pointed]) -> Iterator[
     for number, entry in sorted({fragment.entry.number: fragment.entry for fragment in fragments}.items()):
         is_own = False
         for offset, sentence in sentences(entry.text):
-            start, end = Position(number, offset), Position(number, offset + len(sentence))
+            start = Position(number, offset)
+            end = Position(number, offset + len(sentence))
             continues = is_own and _may_be_about(sentence, declaration.person, everyone)
             is_own = (continues or _any_between(declaration.spans, start, end)) and not _any_between(others, start, end)
             if is_own:

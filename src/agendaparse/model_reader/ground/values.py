@@ -47,7 +47,8 @@ class Grounder:
         """Take an answer and the function that makes citations."""
         self.pointers = self.missing = self.unread = self.furthest = 0
         self.conflicts: list[Diagnostic] = []
-        self._spans, self._cite = locate(answer.selectors, question.text, question.pages), cite
+        self._spans = locate(answer.selectors, question.text, question.pages)
+        self._cite = cite
 
     def where(self, *spans: Span | None) -> tuple[Where, ...]:
         """The evidence for some spans."""

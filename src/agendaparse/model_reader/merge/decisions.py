@@ -158,7 +158,8 @@ def _with_motions(
 
 def _may_record(decision: Decision, motion: Placed[Motion]) -> bool:
     """Whether a decision may be the record of a motion that it is not linked to."""
-    resolution, wording = decision.record, motion.record.text
+    resolution = decision.record
+    wording = motion.record.text
     if resolution.motion_index is not None and not resolution.clauses:  # each clause may have had its own vote
         return False
     if wording and names_business(wording):

@@ -54,7 +54,8 @@ def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
     if len(rows) < 2 or _NAME_HEADER.fullmatch(cell_text(rows[0][0])) is None:
         return []
     header = list(map(cell_text, rows[0]))
-    status_column, role_column = _column(header, _STATUS_HEADER), _column(header, _ROLE_HEADER)
+    status_column = _column(header, _STATUS_HEADER)
+    role_column = _column(header, _ROLE_HEADER)
     attendees: list[ListedAttendee] = []
     for row in rows[1:]:
         texts: dict[int | None, str] = dict(enumerate(map(cell_text, row)))

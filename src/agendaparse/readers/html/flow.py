@@ -267,5 +267,6 @@ def _paragraphs(spans: Sequence[TextSpan]) -> Iterator[tuple[list[list[TextSpan]
             lines.append([])
         elif span.line_break:
             yield lines, after_line_break
-            lines, after_line_break = [[]], span.line_break != PARAGRAPH_END
+            lines = [[]]
+            after_line_break = span.line_break != PARAGRAPH_END
     yield lines, after_line_break

@@ -53,9 +53,11 @@ def cleaned(spans: Iterable[TextSpan]) -> list[TextSpan]:
     """Decode entities, write raised digits as superscripts, and correct the spaces in "1 <sup>st</sup>May"."""
     result: list[TextSpan] = []
     for span in spans:
-        text, last = unescaped(span.text), result[-1] if result else None
+        text = unescaped(span.text)
+        last = result[-1] if result else None
         if last is not None and _is_raised_ordinal(span) and last.text.rstrip()[-1:].isdecimal():
-            last.text, text = last.text.rstrip(), text.lstrip()
+            last.text = last.text.rstrip()
+            text = text.lstrip()
         elif last is not None and _is_raised_ordinal(last) and text[:1].isalpha():
             text = f" {text}"
         elif span.style.raised and text.strip().isdecimal():

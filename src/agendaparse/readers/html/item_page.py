@@ -23,7 +23,8 @@ _MEETING_LINK = regex.compile(
 
 def as_meeting_page(content: HtmlElement) -> HtmlElement:
     """The content of an item's page in the form of a meeting page; any other content unchanged."""
-    titles, texts = content.find_class("mgSubTitleTxt"), content.find_class("mgContent")
+    titles = content.find_class("mgSubTitleTxt")
+    texts = content.find_class("mgContent")
     if len(titles) != 1 or not texts:
         return content
     links = (link for box in content.find_class("mgLinks") for link in box.iter("a"))

@@ -50,7 +50,8 @@ def document_links(cells: Iterable[HtmlElement]) -> list[tuple[str, str]]:
     """Return the text and target of each link to a document in the cells of an item."""
     found: dict[str, str] = {}
     for link in (link for cell in cells for link in cell.iter("a")):
-        target, text = (link.get("href") or "").strip(), normalise(link.text_content())
+        target = (link.get("href") or "").strip()
+        text = normalise(link.text_content())
         title = _ITEM_SUFFIX.sub("", FILE_SIZE.sub("", text).strip())
         if target and title and (FILE_SIZE.search(text) or _DOCUMENT_URL.search(target)):
             found.setdefault(target.replace(" ", "%20"), title)

@@ -28,7 +28,8 @@ SCALES = (2 / 3, 1.0, 0.75, 0.5)
 PAPER_SIZES = ((595.3, 841.9), (841.9, 1190.6), (612.0, 792.0), (419.5, 595.3), (612.0, 1008.0))
 PAPER_TOLERANCE_PT = 1.5
 LEADING = 1.15  # in ems, if the style gives no line height
-ASCENT, DESCENT = 0.9, 0.22  # in ems above and below the baseline
+ASCENT = 0.9  # ems above the baseline
+DESCENT = 0.22  # ems below the baseline
 VERTICAL = (90, 270)
 
 _POSITION = regex.compile(r"\b(?:left|xMin)\s*[:=]", regex.IGNORECASE)
@@ -137,7 +138,8 @@ class _PageBuilder:
 
     def _start_page(self, declarations: Declarations) -> _Container | None:
         """Start a page if an element is large enough to be one."""
-        width, height = css_length(declarations, "width"), css_length(declarations, "height")
+        width = css_length(declarations, "width")
+        height = css_length(declarations, "height")
         if width is None or height is None or min(width, height) < MIN_PAGE_PX:
             return None
         self._pixel = _points_per_pixel(width, height) or self._pixel
@@ -148,7 +150,8 @@ class _PageBuilder:
         """Move down for a line break, or along the line for a spacer."""
         if element.tag == "br":  # converters round the leading down to whole pixels
             line.top += (LEADING * style.size if style.leading is None else style.leading + 0.5) * self._pixel
-            line.advance, line.runs = 0.0, []
+            line.advance = 0.0
+            line.runs = []
         else:
             space = (css_length(declarations, "width") or 0.0) + (css_length(declarations, "margin-left") or 0.0)
             line.advance += space * style.scale * self._pixel
@@ -160,7 +163,8 @@ class _PageBuilder:
 
     def _bookmark(self, element: HtmlElement, depth: int) -> bool:
         """Read a link to a page, or the heading above such links, and return whether the element was one."""
-        tag, target = element.tag, element.get("href") or ""
+        tag = element.tag
+        target = element.get("href") or ""
         if tag == "item":
             target = f"#{element.get('page')}"
         elif tag != "a" or not depth or "#" not in target:
@@ -183,7 +187,8 @@ class _PageBuilder:
 
     def _word(self, element: HtmlElement) -> None:
         """Add a word with its bounding box, as `pdftotext -bbox` writes it."""
-        box, text = _box_of(element), normalise(element.text_content())
+        box = _box_of(element)
+        text = normalise(element.text_content())
         if box is None or not text:
             return
         line = _box_of(element.getparent())
@@ -242,7 +247,8 @@ def _run(words: str, style: HtmlStyle, line: _PositionedLine, pixel: float) -> R
     if style.rotation in VERTICAL:
         box = Box(line.left, line.top + start, line.left + size, line.top + start + length)
         return Run(words, box, line.left + DESCENT * size, font, style.rotation, link=style.link)
-    x0, baseline = line.left + start, line.top + middle
+    x0 = line.left + start
+    baseline = line.top + middle
     box = Box(x0, baseline - ASCENT * size, x0 + length, baseline + DESCENT * size)
     return Run(words, box, baseline, font, style.rotation, superscript=style.raised, link=style.link)
 
@@ -252,11 +258,13 @@ def _fit(line: _PositionedLine, width: float) -> None:
     if not line.advance:
         return
     for run in line.runs:
-        box, size = run.box, run.style.size
+        box = run.box
+        size = run.style.size
         start, end = box.x0 - line.left, box.x1 - line.left
         if width:
             share = width / line.advance
             run.box = box._replace(x0=line.left + start * share, x1=line.left + end * share)
         elif len(run.text) > 1:
-            run.rotation, run.baseline = 90, line.left + DESCENT * size
+            run.rotation = 90
+            run.baseline = line.left + DESCENT * size
             run.box = Box(line.left, line.top + start, line.left + size, line.top + end)

@@ -102,11 +102,10 @@ def background_of(element: HtmlElement) -> str:
 def _style_changes(declarations: Declarations, style: HtmlStyle) -> dict[str, Any]:
     """The attributes of a style that CSS declarations change."""
     scale, rotation = parse_transform(declarations)
-    size, leading = css_length(declarations, "font-size"), css_length(declarations, "line-height")
-    face, lines = (
-        declarations.get("font-family", ""),
-        declarations.get("text-decoration", "") + declarations.get("text-decoration-line", ""),
-    )
+    size = css_length(declarations, "font-size")
+    leading = css_length(declarations, "line-height")
+    face = declarations.get("font-family", "")
+    lines = declarations.get("text-decoration", "") + declarations.get("text-decoration-line", "")
     changes = {
         "scale": scale != 1.0 and style.scale * scale,
         "size": (size * style.scale if size else style.size) * scale if size or scale != 1.0 else None,
@@ -200,13 +199,15 @@ def parse_transform(declarations: Declarations) -> tuple[float, int]:
         (declarations[name] for name in ("transform", "-webkit-transform", "-moz-transform") if name in declarations),
         "",
     )
-    scale, degrees = 1.0, 0.0
+    scale = 1.0
+    degrees = 0.0
     matrix = _MATRIX.search(text)
     if matrix is not None:
         a, b = (parse_float(number) for number in [*matrix.group(1).split(","), ""][:2])
         if a is None or b is None:
             return 1.0, 0
-        scale, degrees = math.hypot(a, b) or 1.0, math.degrees(math.atan2(b, a))
+        scale = math.hypot(a, b) or 1.0
+        degrees = math.degrees(math.atan2(b, a))
     elif (rotate := _DEGREES.search(text)) is not None:
         degrees = parse_float(rotate.group(1)) or 0.0
     return scale, round(degrees / 90) * 90 % 360

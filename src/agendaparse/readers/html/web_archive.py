@@ -53,7 +53,8 @@ class MimePart(Message):
     def __init__(self, file_called: str, depth: int) -> None:
         """Start an empty part. `file_called` is what to call its file in a message."""
         super().__init__()
-        self.file_called, self.depth = file_called, depth
+        self.file_called = file_called
+        self.depth = depth
         self.children: list[MimePart] = []
 
     def attach(self, payload: Message | str) -> None:
@@ -65,7 +66,8 @@ class MimePart(Message):
 
     def get_content_type(self) -> str:
         """The media type. An encoded message counts as a file, because the parser would not decode it."""
-        kind, encoding = super().get_content_type(), str(self.get("Content-Transfer-Encoding", "")).strip().lower()
+        kind = super().get_content_type()
+        encoding = str(self.get("Content-Transfer-Encoding", "")).strip().lower()
         is_encoded = kind.startswith("message/") and encoding in ("base64", "quoted-printable")
         return "application/octet-stream" if is_encoded else kind
 

@@ -46,7 +46,8 @@ def borderless_end(lines: Sequence[str], at: int) -> int:
     """The end of a pipe table without outer bars. Its rows may be wrapped, with empty lines between them."""
     if (at and lines[at - 1].strip()) or not lines[at].strip():
         return at  # such a table starts after an empty line
-    end, ruled = at, 0
+    end = at
+    ruled = 0
     while end < len(lines):
         after = next((n for n in range(end, len(lines)) if not lines[n].strip()), len(lines))
         ruled += sum(map(bool, map(_BORDERLESS_RULE.fullmatch, lines[end:after])))
@@ -204,7 +205,8 @@ def mark_wrapped_lines(rows: Rows, wrapped: str) -> Rows:
 def _with_breaks(lines: Sequence[str], width: float, wrapped: str) -> Iterator[str]:
     yield lines[0]
     for above, below in pairwise(lines):
-        text, word = _plain(above), _plain(below).split(" ")[0]
+        text = _plain(above)
+        word = _plain(below).split(" ")[0]
         fits = _length(above) + printed_length(f" {word}") <= width
         if text.endswith("-") or (_LOWER_CASE_WORD.match(word) and not ends_clause(text)):
             fits = False  # the sentence continues, however short the line

@@ -85,4 +85,5 @@ def _without_links(content: Sequence[Item]) -> Iterator[Item]:
                 yield item
             elif text and not after_title:
                 yield replace(item, text=text)
-            after_title, in_documents = after_title or bool(text), False
+            after_title = after_title or bool(text)
+            in_documents = False

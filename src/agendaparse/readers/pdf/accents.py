@@ -42,7 +42,8 @@ def join_accents(characters: TextPage, to_page: Matrix) -> None:
         mark = _COMBINING.get(text[accent], text[accent])
         composed = unicodedata.normalize("NFC", _DOTLESS.get(chars[base], chars[base]) + mark)
         if len(composed) == 1:
-            chars[base], chars[accent] = composed, REMOVED
+            chars[base] = composed
+            chars[accent] = REMOVED
     characters.chars = "".join(chars)
 
 

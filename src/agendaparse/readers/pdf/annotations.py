@@ -19,8 +19,10 @@ from agendaparse.readers.pdf.metadata import read_utf16
 
 FONT = "Helvetica"
 DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
-MAX_SIZE_PT, MAX_SIZE_SHARE = 200.0, 0.75  # of a declared size; of a chosen size, relative to the height of the field
-LEADING, FIRST_BASELINE = 1.15, 0.85  # ems
+MAX_SIZE_PT = 200.0  # for a size that the field declares
+MAX_SIZE_SHARE = 0.75  # for a size that is chosen here, relative to the height of the field
+LEADING = 1.15  # ems
+FIRST_BASELINE = 0.85  # ems below the top of the field
 MARGIN_PT = 2.0  # between the edge of a field and its text
 MAX_ANNOTATIONS = 5_000  # on one page
 
@@ -117,7 +119,8 @@ def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
             length += length_of(f" {word}" if words else word, FONT, False)
             if words and length * size > width:
                 yield " ".join(words)
-                words, length = [], length_of(word, FONT, False)
+                words = []
+                length = length_of(word, FONT, False)
             words.append(word)
         if words:
             yield " ".join(words)

@@ -33,7 +33,8 @@ def out_buffer(kind: str, size: int) -> tuple[Any, tuple[int, ...]]:
     `kind` is a `struct` code: "f", "d", "i" or "I". A view unpacks several times as fast as a ctypes array.
     """
     array = (_TYPES[kind] * size)()
-    start, step = ctypes.addressof(array), ctypes.sizeof(array) // size
+    start = ctypes.addressof(array)
+    step = ctypes.sizeof(array) // size
     view: Any = memoryview(array).cast("B")
     return view.cast(kind), tuple(start + i * step for i in range(size))
 

@@ -62,7 +62,8 @@ def _bars(page: Page) -> Iterator[Box]:
 
 
 def _crosses(bar: Box, run: Run) -> bool:
-    middle, length = _middle(run.box, run), MIN_BAR_EMS * run.style.size
+    middle = _middle(run.box, run)
+    length = MIN_BAR_EMS * run.style.size
     if run.rotation in SIDEWAYS:
         return bar.overlap_x(middle) > 0 and bar.overlap_y(middle) >= length
     return bar.overlap_y(middle) >= 0 and bar.overlap_x(middle) >= length
@@ -134,7 +135,8 @@ def close_gaps(page: Page) -> None:
     lines = group_pairs((round(run.baseline), run) for run in compared if not run.rotation)
     covered.sort(key=lambda run: run.box.x0)
     for gap in (*covered, *reversed(covered)):  # backwards too, for several at the start of a line
-        line, slack = lines[round(gap.baseline)], MAX_WORD_GAP_EMS * gap.style.size
+        line = lines[round(gap.baseline)]
+        slack = MAX_WORD_GAP_EMS * gap.style.size
         beside = [run for run in line if run.box.overlap_x(gap.box) > -slack]
         if beside and all(run.box.overlap_x(gap.box) < min(slack, gap.box.width / 2) for run in beside):
             run = min(beside, key=lambda run: run.box.x0)

@@ -83,7 +83,8 @@ class CompiledScanner(PageScanner):
         result = self._call_library(page)
         containers = [(numbers[:6], numbers[6] or None) for numbers in _unpack(_CONTAINER, result.containers)]
         corners = tuple(_unpack(_CORNER, result.corners))
-        chars, shapes = page.characters.chars, page.result.shapes
+        chars = page.characters.chars
+        shapes = page.result.shapes
         texts: list[DrawnText] = []
         evenly_spaced: list[int] = []  # indices in `texts`
         styles: dict[tuple[int, float, int, int], Style] = {}
@@ -94,7 +95,8 @@ class CompiledScanner(PageScanner):
                 page.characters.after_space.add(start)
             mcid = mcid if mcid >= 0 else None
             if kind in SHAPE_KINDS:
-                fill, stroke = fill if fill >= 0 else None, stroke if stroke >= 0 else None
+                fill = fill if fill >= 0 else None
+                stroke = stroke if stroke >= 0 else None
                 shapes.append(Shape(SHAPE_KINDS[kind], box, fill, stroke, corners[start:end], mcid))
             elif kind != c.FPDF_PAGEOBJ_TEXT:
                 self._read_graphic(page, handle, kind, *containers[container])
@@ -120,7 +122,8 @@ class CompiledScanner(PageScanner):
 
         C never calls back into Python: ctypes would swallow a `KeyboardInterrupt` raised in the callback.
         """
-        chars, result = page.characters.chars, _Result()
+        chars = page.characters.chars
+        result = _Result()
         if not self._read_page(
             page.handle,
             ctypes.c_void_p(page.characters.address),

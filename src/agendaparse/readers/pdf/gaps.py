@@ -18,9 +18,11 @@ from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
 
 # Without a written space, a gap is between columns if it is this wide, or this much wider than the other gaps.
-COLUMN_GAP, MIN_EXTRA_GAP = 1.5, 0.5
+COLUMN_GAP = 1.5
+MIN_EXTRA_GAP = 0.5
 # A written space may be stretched by justification, so it must be much wider, except after a label or between numbers.
-MAX_WORD_GAP, LABEL_GAP = 3.5, 0.8
+MAX_WORD_GAP = 3.5
+LABEL_GAP = 0.8
 MAX_LABEL_CHARS = 5
 TYPED_SPACES = 3  # a gap of this many word spaces was typed to reach a column
 MIN_EXCESS_WIDTH = 0.3  # a run with such a gap is at least this much wider than its characters
@@ -48,7 +50,8 @@ def trimmed_box(part: Part, characters: TextPage, to_page: Matrix) -> Box:
     """
     run, raw, start = part
     inked = raw.replace(REMOVED, " ")
-    first, last = start + len(raw) - len(inked.lstrip()), start + len(inked.rstrip()) - 1
+    first = start + len(raw) - len(inked.lstrip())
+    last = start + len(inked.rstrip()) - 1
     box = run.box
     if first == last and run.rotation == 0 and (advance := characters.advance_box(first)):
         around = box_of(to_page, *advance)
@@ -89,7 +92,8 @@ def split_at_reversals(part: Part, characters: TextPage, to_page: Matrix) -> lis
     reversals = [i for i, ((_, last), (_, box)) in enumerate(pairwise(boxes), 1) if box.x0 < last.x0 - size]
     parts: list[Part] = []
     for low, high in pairwise([0, *reversals, len(boxes)]):
-        (begin, left), (end, right) = boxes[low], boxes[high - 1]
+        (begin, left) = boxes[low]
+        (end, right) = boxes[high - 1]
         text = raw[begin : end + 1]
         box = Box(left.x0, run.box.top, right.x1, run.box.bottom)
         parts.append((replace(run, text=clean(text), box=box), text, start + begin))
@@ -101,14 +105,16 @@ def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequ
     run, raw, start = part
     cuts = _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges)
     parts: list[Part] = []
-    x0, begin = run.box.x0, 0
+    x0 = run.box.x0
+    begin = 0
     for gap in [*cuts, _Gap(len(raw), run.box.x1, run.box.x1, False)]:
         text = clean(raw[begin : gap.offset])
         if text.strip():
             box = Box(x0, run.box.top, gap.x0, run.box.bottom)
             split = replace(run, text=text if gap.offset == len(raw) else text.rstrip(), box=box)
             parts.append((split, raw[begin : gap.offset], start + begin))
-        x0, begin = gap.x1, gap.offset
+        x0 = gap.x1
+        begin = gap.offset
     return parts
 
 
@@ -116,7 +122,8 @@ def _gaps_in(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[_Gap
     _, raw, start = part
     for match in _INNER_SPACE.finditer(raw):
         low, high = match.span()
-        before, after = characters.box(start + low - 1), characters.box(start + high)
+        before = characters.box(start + low - 1)
+        after = characters.box(start + high)
         if before is not None and after is not None:
             written = not all(map(characters.is_generated, range(start + low, start + high)))
             yield _Gap(high, right_of(to_page, *before), left_of(to_page, *after), written)

@@ -10,7 +10,8 @@ from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Box, Run, Shape
 
-ASCENT, DESCENT = 0.76, 0.22  # from the baseline to the top and the bottom of a run's box, as in Helvetica
+ASCENT = 0.76  # from the baseline to the top of a run's box, as in Helvetica
+DESCENT = 0.22  # and to its bottom
 MIDDLE = 0.3  # from the baseline to the middle of the lower-case letters
 MAX_SLOPE = 0.1  # of a baseline or stem that counts as straight; scans are never exactly straight
 SAME_BASELINE_PT = 0.2
@@ -88,7 +89,8 @@ def merge(last: Run, run: Run, edges: Sequence[VerticalEdge] = ()) -> bool:
     """
     if abs(last.baseline - run.baseline) > SAME_BASELINE_PT or last.mcid != run.mcid or not _are_alike(last, run):
         return False
-    gap, size = run.box.x0 - last.box.x1, last.style.size
+    gap = run.box.x0 - last.box.x1
+    size = last.style.size
     has_space = last.text.endswith(" ") or run.text.startswith(" ")  # boxes exclude the spaces at their ends
     if not -MAX_OVERLAP * size <= gap <= (MAX_GAP_WITH_SPACE if has_space else MAX_GAP) * size:
         return False

@@ -43,7 +43,8 @@ def colour_gradients(handle: c.FPDF_PAGE, page: Page, shadings: Sequence[Shape],
         shape.fill = colour
         if shape.kind == "area" and is_icon_sized(shape.box):  # a disc is often a square that is clipped
             x0, top, x1, bottom = shape.box
-            shape.kind, shape.points = "drawing", ((x0, top), (x1, top), (x1, bottom), (x0, bottom))
+            shape.kind = "drawing"
+            shape.points = ((x0, top), (x1, top), (x1, bottom), (x0, bottom))
     page.shapes += [shape for shape in shadings if shape.fill is not None]
 
 

@@ -120,7 +120,8 @@ _DAMAGED = "The content of the page is damaged; part of it is missing."
 
 def _size_problem(raw: memoryview, limit: int) -> str | None:
     """`TOO_LARGE` if deflated bytes expand beyond a limit. It stops once the rest is too short to get there."""
-    inflater, size = zlib.decompressobj(), 0
+    inflater = zlib.decompressobj()
+    size = 0
     with suppress(zlib.error):
         while raw and not inflater.eof and size <= limit < size + _MAX_RATIO * (len(raw) + 1):
             size += len(inflater.decompress(raw[:_INPUT_CHUNK_BYTES]))

@@ -9,7 +9,8 @@ import pypdfium2.raw as c
 from agendaparse.document import Box
 from agendaparse.readers.icon_pixels import MAX_SOURCE_SIDE_PX, RENDERED_SIDE_PX, Outline, Pixel, describe_icon
 
-MIN_SIDE_PT, MAX_SIDE_PT = 3.0, 30.0  # larger images are photographs and logos
+MIN_SIDE_PT = 3.0
+MAX_SIDE_PT = 30.0  # larger images are photographs and logos
 
 
 def is_icon_sized(box: Box) -> bool:
@@ -72,7 +73,8 @@ def _pixels(bitmap: c.FPDF_BITMAP) -> list[list[Pixel]]:
     pixels = ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), stride * row_count)
     rows = (pixels[y * stride : y * stride + columns * size] for y in range(row_count))
     red, green, blue = (2, 1, 0) if size > 1 else (0, 0, 0)
-    has_alpha, opaque = kind == c.FPDFBitmap_BGRA, b"\xff" * columns
+    has_alpha = kind == c.FPDFBitmap_BGRA
+    opaque = b"\xff" * columns
     return [
         list(zip(row[red::size], row[green::size], row[blue::size], row[3::size] if has_alpha else opaque, strict=True))
         for row in rows

@@ -40,12 +40,14 @@ def interleave(parts: Sequence[Part], characters: TextPage, to_page: Matrix) -> 
 
 def _overlapping(parts: Sequence[Part]) -> Iterator[tuple[int, int]]:
     """The ranges of consecutive parts on one baseline in which the font changes at a step back to the left."""
-    start, steps_back = 0, False
+    start = 0
+    steps_back = False
     for index, ((last, _, _), (run, _, _)) in enumerate(pairwise(parts), 1):
         if abs(run.baseline - last.baseline) > SAME_BASELINE_PT or run.mcid != last.mcid or run.rotation:
             if steps_back:
                 yield start, index
-            start, steps_back = index, False
+            start = index
+            steps_back = False
         elif run.style.font != last.style.font and run.box.x0 < last.box.x1 - MIN_OVERLAP_PT:
             steps_back = True
     if steps_back:

@@ -18,7 +18,8 @@ UNKNOWN = "\ufffd"
 MAJORITY = 0.75  # share of a glyph's votes that one reading needs
 
 # Until the whole document is read, an unknown glyph is a private-use character that encodes its width.
-_FIRST_PLACEHOLDER, _WIDTH_STEPS = 0x10FE00, 100
+_FIRST_PLACEHOLDER = 0x10FE00
+_WIDTH_STEPS = 100
 _PLACEHOLDER = re.compile("[\U0010fe00-\U0010feff]")
 _BESIDE_A_LETTER = re.compile(f"(?<=[A-Za-z]){UNKNOWN}(?=[a-z\\W]|$)|{UNKNOWN}(?=[a-z])")
 
@@ -79,7 +80,8 @@ def _winner(votes: Counter[str]) -> str | None:
 
 def _best_reading(glyph: re.Match[str]) -> str | None:
     """The ligature with the longest fragment that matches around a glyph; None if there is none, or a tie."""
-    text, at = glyph.string, glyph.start()
+    text = glyph.string
+    at = glyph.start()
     around = f" {text[max(at - _CONTEXT, 0) : at]}_{text[at + 1 : at + 1 + _CONTEXT]} "
     context = re.sub(r"[^a-z_]", ".", _PLACEHOLDER.sub("x", around).lower())
     lengths = {

@@ -13,7 +13,8 @@ from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
 
 MAX_SEGMENTS = 4_000  # of one path
-MIN_CORNERS, MAX_CORNERS = 4, 6  # of a rectangle, which may repeat its first point
+MIN_CORNERS = 4
+MAX_CORNERS = 6  # a rectangle may repeat its first point
 MAX_RULE_THICKNESS_PT = 2.6  # a thicker bar is an area
 MAX_SLANT_PT = 0.6  # between the ends of a horizontal or vertical line
 MAX_ICON_SIZE_PT = 60.0  # larger drawings keep no corner points
@@ -114,7 +115,8 @@ class ObjectReader:
         for index in range(count):
             segment = bindings.path_segment(handle, index)
             x, y = apply(matrix, *self._point(segment))
-            point, kind = (round(x, 2), round(y, 2)), bindings.segment_kind(segment)
+            point = (round(x, 2), round(y, 2))
+            kind = bindings.segment_kind(segment)
             if kind == c.FPDF_SEGMENT_MOVETO or not subpaths:
                 subpaths.append(_Subpath([point]))
             else:

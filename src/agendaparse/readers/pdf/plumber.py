@@ -100,7 +100,8 @@ class PlumberReader:
         for run in _without_invisible(letters, page.invisible):
             if not (runs and _append(runs[-1], run)):
                 runs.append(run)
-        page.runs, page.problem = [run for run in runs if run.text.strip()], problem
+        page.runs = [run for run in runs if run.text.strip()]
+        page.problem = problem
         page.width, page.height = frame.width, frame.height
 
     def _run(self, letter: LTChar, frame: _PageTransform, form: bool) -> Run | None:
@@ -112,7 +113,8 @@ class PlumberReader:
         ink = frame.box(letter)
         size = round(ink.height if rotation in (0, 180) else ink.width, 2)
         x, y = frame.point(e, f)
-        box, baseline = text_box(ink, x, y, size, rotation), round(y if rotation in (0, 180) else x, 2)
+        box = text_box(ink, x, y, size, rotation)
+        baseline = round(y if rotation in (0, 180) else x, 2)
         name = letter.fontname if isinstance(letter.fontname, str) else letter.fontname.decode("utf-8", "replace")
         if name not in self._fonts:
             plain = plain_name(name)
@@ -206,7 +208,8 @@ def _append(last: Run, run: Run) -> bool:
             last.text += " "
         return True
     if last.askew and run.askew and last.box.overlap(run.box):  # a watermark
-        last.text, last.box = last.text + run.text, Box.around((last.box, run.box))
+        last.text = last.text + run.text
+        last.box = Box.around((last.box, run.box))
         return True
     if last.rotation and last.rotation == run.rotation and last.style is run.style:
         return _append_rotated(last, run)

@@ -77,14 +77,16 @@ class Raster:
         self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
         self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
         self._left, self._top, right, bottom = self._in_pixels(region)
-        self._width, self._height = right - self._left, bottom - self._top
+        self._width = right - self._left
+        self._height = bottom - self._top
         cut = b"".join(earlier.rows(region)) if earlier else b""
         self.pixels: bytes = cut if cut and len(cut) == 4 * self._width * self._height else self._render(handle)
 
     def rows(self, box: Box) -> Iterator[bytes]:
         """The rows of the pixels that a box touches."""
         left, top, right, bottom = self._in_pixels(box)
-        first, last = max(left - self._left, 0), min(right - self._left, self._width)
+        first = max(left - self._left, 0)
+        last = min(right - self._left, self._width)
         for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)) if first < last else ():
             yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
 

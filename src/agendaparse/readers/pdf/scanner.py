@@ -52,7 +52,8 @@ from agendaparse.readers.pdf.visibility import Stretches, find_suspects, split_b
 MAX_FORM_DEPTH = 8
 MAX_FONT_NAME_BYTES = 256
 # Some producers make text bold by drawing it again: more than SAME_PT and less than MAX_COPY_OFFSET ems away.
-SAME_PT, MAX_COPY_OFFSET = 0.01, 0.15
+SAME_PT = 0.01
+MAX_COPY_OFFSET = 0.15
 COPIES = 4  # text objects that may be drawn before their copies
 
 DrawnText = tuple[Part, bool]
@@ -212,7 +213,8 @@ class PageScanner:
             elif not is_off:
                 yield _PageObject(handle, kind, matrix, form)
             elif kind == c.FPDF_PAGEOBJ_TEXT and (text := clean(page.characters.text_of(handle)[0]).strip()):
-                font, own = self._font(bindings.font_of(handle), page.fonts), self._objects.matrix(handle, matrix)
+                font = self._font(bindings.font_of(handle), page.fonts)
+                own = self._objects.matrix(handle, matrix)
                 page.result.invisible.append(self._run(handle, text, own, matrix, form, font))
 
     def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
@@ -249,7 +251,8 @@ class PageScanner:
 
     def _run(self, handle: int, text: str, matrix: Matrix, container: Matrix, form: int | None, font: Font) -> Run:
         along_x, along_y, up_x, up_y, x, y = matrix
-        rotation, askew = rotation_of(along_x, along_y), is_askew(along_x, along_y)
+        rotation = rotation_of(along_x, along_y)
+        askew = is_askew(along_x, along_y)
         mode = bindings.render_mode(handle)
         colour = self._objects.colour(bindings.get_fill, handle)
         style = Style(

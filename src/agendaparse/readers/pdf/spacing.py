@@ -23,9 +23,11 @@ from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
 MIN_DRAWN_SPACE = 0.1  # the narrowest space on a page that is known to have narrow ones
 # After a capital of a substituted font that is narrower than the one it replaces: at the start of a word, and inside.
-MAX_CAPITAL_GAP, MAX_INNER_CAPITAL_GAP = 0.3, 0.2
+MAX_CAPITAL_GAP = 0.3
+MAX_INNER_CAPITAL_GAP = 0.2
 OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
-MIN_TRACKING, MAX_TRACKING = 0.1, 0.6  # between letter-spaced letters; those further apart are in separate columns
+MIN_TRACKING = 0.1  # between letter-spaced letters
+MAX_TRACKING = 0.6  # letters that are further apart are in separate columns
 MIN_TRACKED_LETTERS = 3
 MAX_LETTERS_PER_SPACE = 3  # text with longer words is not letter-spaced
 MAX_BEARINGS = 0.7  # ink further apart than this is never one word
@@ -117,7 +119,8 @@ def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> 
         if ink_gap > COLUMN_GAP:
             columns.append(part)
         elif -MIN_SPACE < ink_gap < MAX_BEARINGS and (spaced or ink_gap > MIN_SPACE):
-            left, right = last_start + len(last_raw.rstrip(BLANK)) - 1, start + len(raw) - len(raw.lstrip(BLANK))
+            left = last_start + len(last_raw.rstrip(BLANK)) - 1
+            right = start + len(raw) - len(raw.lstrip(BLANK))
             if not characters.has_written_space(left + 1, right):
                 width = _advance_gap(last, left, right, characters, upright)
                 joints.append(_Joint(position, width, left == last_start and len(raw.strip(BLANK)) == 1))
@@ -162,7 +165,8 @@ def _is_narrow_space(run: Run, left: int, right: int, characters: TextPage, upri
 
 def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> float:
     """The gap in ems between two characters, the left of which belongs to `run`."""
-    extent, origin = characters.advance_box(left), characters.origin(right)
+    extent = characters.advance_box(left)
+    origin = characters.origin(right)
     if extent is None or origin is None:
         return MAX_TRACKING
     gap = (apply(upright, *origin)[0] - right_of(upright, *extent)) / run.style.size
@@ -227,7 +231,8 @@ def _touch(parts: Sequence[Part], position: int) -> bool:
 
 
 def _close_gap(last: Run, run: Run) -> None:
-    last.text, run.text = last.text.rstrip(" "), run.text.lstrip(" ")
+    last.text = last.text.rstrip(" ")
+    run.text = run.text.lstrip(" ")
     last.box = last.box._replace(x1=max(last.box.x1, run.box.x0))
 
 

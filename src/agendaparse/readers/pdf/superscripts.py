@@ -14,7 +14,8 @@ from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import TextPage, clean
 
-MIN_RISE, MAX_HEIGHT = 0.2, 0.5  # of the ink of a superscript, in ems
+MIN_RISE = 0.2  # ems from the baseline to the ink of a superscript
+MAX_HEIGHT = 0.5  # ems from the bottom to the top of that ink
 
 # The look-behinds come after the first digit, because scanning for a digit is fast.
 _POSSIBLE_MARK = re.compile(

@@ -19,7 +19,8 @@ from agendaparse.runtime.interruptions import reraise_interruption
 
 MAX_DEPTH = 200
 MAX_ELEMENTS = 400_000
-MAX_ROWSPAN, MAX_COLSPAN = 1000, 200
+MAX_ROWSPAN = 1000
+MAX_COLSPAN = 200
 MAX_ROLE_MAPPINGS = 8  # a role map may be circular
 
 _TRANSPARENT = frozenset({"NonStruct", "Span", "Private"})  # they mean nothing, so their children replace them

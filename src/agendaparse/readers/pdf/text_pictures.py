@@ -25,7 +25,8 @@ MIN_WIDTH = 0.4  # share of the page's shorter side
 MIN_HEIGHT_PT = 45.0
 MARGIN = 0.18  # share of the page height at the top and at the bottom where letterheads are
 MAX_PICTURES_PER_PAGE = 8
-SCALE, MAX_PIXELS = 1.0, 1_000_000
+SCALE = 1.0
+MAX_PIXELS = 1_000_000
 ILLUSTRATIONS = frozenset(("chart", "graph", "map", "photo", "photograph", "logo"))
 
 CONTRAST = 40  # of 255, between neighbouring pixels at the edge of a stroke

@@ -10,13 +10,16 @@ from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.words import Word, by_line
 
-MIN_SIZE, MAX_SIZE = 0.2, 0.55  # in font sizes: a full stop is smaller, and a letter is larger or less solid
+MIN_SIZE = 0.2  # in font sizes; a full stop is smaller
+MAX_SIZE = 0.55  # a letter is larger or less solid
 MIN_FILL = 0.66  # the share of its box that a disc fills, allowing for scanning loss
 RISE = (0.08, 0.62)  # in font sizes: the height of a bullet's centre above the baseline
 MAX_GAP = 5.0  # in font sizes: the widest gap between a bullet and its text
 MAX_STOP_GAP = 0.8  # in font sizes: a dot that is closer to the word on its left is punctuation
-MIN_ASPECT, MAX_ASPECT = 0.7, 1.43  # the width of a disc, divided by its height
-MIN_FONT, MAX_FONT = 0.7, 2  # the size of a list's font, relative to the page's usual one
+MIN_ASPECT = 0.7  # the width of a disc, divided by its height
+MAX_ASPECT = 1.43
+MIN_FONT = 0.7  # the size of a list's font, relative to the page's usual one
+MAX_FONT = 2
 CONFIDENCE = 90.0  # of a bullet that was found by its shape
 
 

@@ -100,7 +100,8 @@ class Components:
                     and abs(word.baseline - middle) < MAX_UNDERLINE_OFFSET * word.size
                 )
                 if under and not set(word.text) & DESCENDING and len(own := self.boxes[self.within(word)]):
-                    word.top, word.bottom = int(own[:, 1].min()), int((own[:, 1] + own[:, 3]).max())
+                    word.top = int(own[:, 1].min())
+                    word.bottom = int((own[:, 1] + own[:, 3]).max())
                     word.baseline = word.bottom
                     corrected[word.line].append(word)
         for word in words:
@@ -118,7 +119,8 @@ def _extents(
     starts: NDArray[Any], ends: NDArray[Any], groups: NDArray[Any], count: int
 ) -> tuple[NDArray[Any], NDArray[Any]]:
     """Return the lowest start and the highest end in each group."""
-    lowest, highest = np.full(count, starts.max(initial=0)), np.zeros(count, ends.dtype)
+    lowest = np.full(count, starts.max(initial=0))
+    highest = np.zeros(count, ends.dtype)
     np.minimum.at(lowest, groups, starts)
     np.maximum.at(highest, groups, ends)
     return lowest, highest

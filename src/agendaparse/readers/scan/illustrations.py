@@ -19,22 +19,27 @@ from agendaparse.utils.grouping import group_consecutive
 
 DPI = 100  # at which the ink is measured; the sizes in pixels are for this resolution
 BLUR_PX = 0.7  # which evens out the dots that a copier makes of a tint
-WINDOW_PX, MIN_CONTRAST = 21, 12  # ink is this many grey levels darker than the square around it
+WINDOW_PX = 21  # the side of the square with which a pixel is compared
+MIN_CONTRAST = 12  # ink is this many grey levels darker than that square
 MIN_RULE_PX = 150
 MIN_STROKE_PX = 25  # of a straight stroke, such as the side of a cell
 MIN_DRAWING_PX = 42  # both ways, which is more than a word has
 MIN_DRAWN_INK = 0.3  # the share of the ink that is in drawings
-TILE_PX, MIN_DRAWN_TILES = 40, 0.15  # the share of the page that they reach; a crest or a signature has less
+TILE_PX = 40
+MIN_DRAWN_TILES = 0.15  # the share of the page's tiles that drawings reach; a crest or a signature has less
 LETTER_STROKE_PX = 7  # wider than that of bold type
-TONE_STEP_PX, MIN_TONE_CHANGE = 4, 6  # a background is uneven if it changes by more grey levels over this distance
+TONE_STEP_PX = 4
+MIN_TONE_CHANGE = 6  # a background is uneven if it changes by more grey levels than this in one step
 MIN_UNEVEN_SHARE = 0.07  # of the page; coloured tables have about 0.01
 
 MIN_WORD_LETTERS = 3
 MIN_TEXT_PT = 7.0  # a map's copyright notice is smaller
-MIN_PROSE_WORDS, MIN_PROSE_LINES = 6, 3  # the words in a line of prose, and the lines in a paragraph
+MIN_PROSE_WORDS = 6  # in a line
+MIN_PROSE_LINES = 3  # in a paragraph
 MIN_PROSE_DENSITY = 0.6  # the share of such a line that its words cover; the labels of a map are far apart
 MIN_BLOCK_LINES = 4  # of a list or a short note; a caption has fewer
-MAX_LINE_STEP, MAX_MISALIGNMENT = 4.0, 0.5  # between two such lines, in font sizes
+MAX_LINE_STEP = 4.0  # font sizes from one such line to the next
+MAX_MISALIGNMENT = 0.5  # font sizes between their left edges, right edges or centres
 MAX_CAPTION_WORDS = 30
 CLEAR_CONFIDENCE = 85.0
 MIN_CLEAR_LETTERS = 4  # in a line; the windows of a building give fewer
@@ -55,7 +60,8 @@ def _has_uneven_background(grey: Pixels) -> bool:
     """The tone must change in both directions, which it does not at the edge of a coloured cell."""
     background = cv2.dilate(grey, np.ones((LETTER_STROKE_PX, LETTER_STROKE_PX), np.uint8))
     tones = background[::TONE_STEP_PX, ::TONE_STEP_PX].astype(np.int16)
-    across, down = abs(tones[1:, 1:] - tones[1:, :-1]), abs(tones[1:, 1:] - tones[:-1, 1:])
+    across = abs(tones[1:, 1:] - tones[1:, :-1])
+    down = abs(tones[1:, 1:] - tones[:-1, 1:])
     return bool((np.minimum(across, down) > MIN_TONE_CHANGE).mean() >= MIN_UNEVEN_SHARE)
 
 
@@ -70,7 +76,8 @@ def _is_mostly_drawn(grey: Pixels) -> bool:
     rows, columns = np.nonzero(_without_strokes(components.select(is_large), MIN_STROKE_PX))
     tiles = np.zeros([side // TILE_PX + 1 for side in grey.shape], bool)
     tiles[rows // TILE_PX, columns // TILE_PX] = True
-    drawn, written = len(rows), area[~is_large].sum()
+    drawn = len(rows)
+    written = area[~is_large].sum()
     return bool(drawn >= MIN_DRAWN_INK * (drawn + written) and tiles.mean() >= MIN_DRAWN_TILES)
 
 

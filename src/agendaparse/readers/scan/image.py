@@ -15,7 +15,8 @@ from agendaparse.readers.pdf.rendering import scale_within
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 
-MIN_DPI, MAX_DPI = 200, 300
+MIN_DPI = 200
+MAX_DPI = 300
 MAX_SKEW = 6.0  # degrees; a larger angle is intentional
 MIN_SKEW = 0.04  # degrees of skew that need no correction
 MIN_LETTERS = 30  # fewer do not show a direction
@@ -94,7 +95,8 @@ def _best_projection(
         counts = np.bincount(heights)
         return float((counts[:-1] + counts[1:]).astype(np.float64) ** 2 @ np.ones(max(len(counts) - 1, 0)))
 
-    best, step = 0.0, 0.4
+    best = 0.0
+    step = 0.4
     angles = np.arange(-MAX_SKEW, MAX_SKEW + step, step)
     while True:
         found = max((score(skew), -abs(skew), skew) for skew in angles)

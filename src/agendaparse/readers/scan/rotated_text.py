@@ -16,7 +16,8 @@ from agendaparse.readers.scan.words import Word
 
 MAX_VERTICAL_GAP = 0.62  # in font sizes: the widest gap within vertical text
 MAX_HORIZONTAL_GAP = 0.35  # in font sizes: the widest gap within a horizontal word
-MIN_LENGTH, MAX_WIDTH = 2.2, 1.35  # in font sizes: the least length and greatest width of vertical text
+MIN_LENGTH = 2.2  # the extent of vertical text, in font sizes
+MAX_WIDTH = 1.35
 MIN_CONFIDENCE = 60.0
 MIN_LETTERS = 4  # different characters; fewer are not words
 MIN_DENSITY = 0.7  # the share of its rows that have ink; letters are closer than a column of numbers
@@ -41,7 +42,8 @@ class RotatedText:
         unit = 72 / dpi
         size = max(round(fmean(word.size for word in self.words) * unit * 2) / 2, 4.0)
         base = fmean(word.baseline for word in self.words)
-        start, end = min(word.x0 for word in self.words), max(word.x1 for word in self.words)
+        start = min(word.x0 for word in self.words)
+        end = max(word.x1 for word in self.words)
         text = " ".join(word.text for word in self.words)
         if self.rotation == 90:
             x = self.rect.x1 - base

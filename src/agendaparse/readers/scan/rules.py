@@ -131,7 +131,8 @@ def _joining_strokes(
 def _is_clear(rect: Rect, inked: NDArray[Any]) -> bool:
     """Whether a vertical stroke has no ink beside it, unlike the stem of a letter."""
     height, width = inked.shape[0] - 1, inked.shape[1] - 1
-    top, bottom = min(rect.top + 2, height), max(min(rect.bottom, height) - 2, 0)
+    top = min(rect.top + 2, height)
+    bottom = max(min(rect.bottom, height) - 2, 0)
     x0, x1 = max(rect.x0 - 4, 0), min(rect.x1 + 4, width)
     ink = int(inked[bottom, x1] - inked[top, x1] - inked[bottom, x0] + inked[top, x0])
     return bool(ink <= (rect.width + 2) * max(bottom - top, 1))

@@ -176,7 +176,8 @@ def _finish(page: Page, future: _Reading, engine: OcrEngine, anew: bool, faulty:
     page.width = read.width
     page.height = read.height
     page.ocr_rotation = read.ocr_rotation
-    page.shapes, page.confidence = read.shapes, read.confidence
+    page.shapes = read.shapes
+    page.confidence = read.confidence
     page.is_illustration = read.is_illustration
     if page.is_illustration:
         message = f"PDF page {page.number} looks like a map or photograph. Only its clearly legible words were kept."

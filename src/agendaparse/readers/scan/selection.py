@@ -12,16 +12,20 @@ from agendaparse.readers.scan.misreadings import find_misreadings
 
 SAMPLE_RUNS = (12, 40)  # how many of a page's first runs are checked, in two attempts
 MIN_COMMON_WORDS = 2  # common words in those runs that show a known language
-MIN_TOKENS, SAMPLE = 20, 500  # the fewest words needed to judge a page, and the characters sampled
+MIN_TOKENS = 20  # the fewest words needed to judge a page
+SAMPLE = 500  # the number of characters sampled
 MIN_LAYER_TOKENS = 60  # the fewest words needed to judge the language of a scanner's text layer
 MIN_COMMON_SHARE = 0.03  # with a lower share of common words, a text is neither English nor Welsh
-MIN_PROSE_SHARE, MIN_TABLE_SHARE = 0.72, 0.85  # of plausible words in a usable text layer
+MIN_PROSE_SHARE = 0.72  # of plausible words in a usable text layer
+MIN_TABLE_SHARE = 0.85
 GIBBERISH = 0.47  # the share of plausible words below which visible text is gibberish
 MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a text layer
 
-MIN_CHARACTERS, GARBLED = 40, 0.3  # the fewest characters needed to judge a page, and the share that is unmapped
+MIN_CHARACTERS = 40  # the fewest characters needed to judge a page
+GARBLED = 0.3  # the share of them that is unmapped
 
-COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 4  # the width of a gap between cells, and how many of them make a table
+COLUMN_GAP_EMS = 1.5  # the width of a gap between cells
+MIN_COLUMN_GAPS = 4  # so many gaps make a table
 
 _UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(

@@ -40,7 +40,8 @@ class Tesseract:
 
     def __init__(self, command: str = "tesseract", languages: str = "eng") -> None:
         """Keep the command's path and the languages, as Tesseract names them ("eng+cym")."""
-        self._command, self._languages = command, languages
+        self._command = command
+        self._languages = languages
         self.missing_languages: set[str] = set()
 
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:

@@ -189,11 +189,13 @@ def _run(text: str, row: int, column: int, style: Style, available: float) -> Ru
     words = text.lstrip()
     column += len(text) - len(words) + 1
     length = max(min(printed_length(words), available - len(text) + len(words)), 1)
-    x0, top = column * WIDTH, (row + MARGIN_LINES) * HEIGHT
+    x0 = column * WIDTH
+    top = (row + MARGIN_LINES) * HEIGHT
     return Run(words, Box(x0, top + 1, x0 + length * WIDTH, top + HEIGHT - 1), top + 0.75 * HEIGHT, style)
 
 
 def _underlines(below: str, line: str) -> bool:
     """Whether the line below is a rule as long as the text, which marks a heading."""
-    rule, words = below.strip(), line.strip()
+    rule = below.strip()
+    words = line.strip()
     return bool(rule) and _RULE.fullmatch(below) is not None and abs(len(rule) - len(words)) <= 2

@@ -66,7 +66,8 @@ class _WordReader:
     """Reads one open file, which is embedded in `depth` others."""
 
     def __init__(self, package: Package, depth: int = 0) -> None:
-        self._package, self._depth = package, depth
+        self._package = package
+        self._depth = depth
         self._styles = Styles(self._related_part("styles"), self._related_part("theme"))
         self._numbering = Numbering(self._related_part("numbering"), self._styles)
         self._pages = PageBuilder()
@@ -79,7 +80,8 @@ class _WordReader:
         relations = self._package.relations(self._package.main)
         sections = sections_of(body, relations) if body is not None else [PageSection()]
         story = self._story(self._package.main)
-        root_tag, builder = Tag("Document"), self._pages
+        root_tag = Tag("Document")
+        builder = self._pages
         first_pages: list[int] = []
         for section, part in _by_section(elements, sections):
             builder.begin(section)
@@ -218,10 +220,12 @@ class _WordReader:
 
 def _by_section(elements: list[Element], sections: list[PageSection]) -> Iterator[tuple[PageSection, list[Element]]]:
     """Group elements by section. A paragraph with section properties is the last of its section."""
-    index, part = 0, []
+    index = 0
+    part = []
     for element in elements:
         part.append(element)
         if element.find(f"{W}pPr/{W}sectPr") is not None and index < len(sections) - 1:
             yield sections[index], part
-            index, part = index + 1, []
+            index = index + 1
+            part = []
     yield sections[index], part

@@ -17,7 +17,8 @@ from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.word.runs import LINE, PAGE, TAB, FormattedText
 from agendaparse.readers.word.styles import Formatting, RunFormat
 
-ASCENT, DESCENT = 0.76, 0.22  # in font sizes, as in runs read from PDFs
+ASCENT = 0.76  # in font sizes, as in runs read from PDFs
+DESCENT = 0.22
 LEADING = 1.17  # height of a single-spaced line, in font sizes
 MAX_SPACE_WIDTH = 1.5  # in font sizes: typed spaces wider than this separate two runs
 DEFAULT_TAB_WIDTH = 36.0  # points between the default tab stops
@@ -53,7 +54,8 @@ class PageStrip:
     def move_down(self, offset: float) -> None:
         """Move its content down."""
         for run in self.runs:
-            run.box, run.baseline = _moved_down(run.box, offset), run.baseline + offset
+            run.box = _moved_down(run.box, offset)
+            run.baseline = run.baseline + offset
         for shape in self.shapes:
             shape.box = _moved_down(shape.box, offset)
             shape.points = tuple((x, y + offset) for x, y in shape.points)
@@ -184,8 +186,10 @@ def _append(line: _OpenLine, tag: Tag, span: FormattedText, edge: float) -> None
             )
         )
         line.tags.append(tag)
-        line.run_format, line.extends_run = span.run_format, True
-    line.x, line.blank = end, False
+        line.run_format = span.run_format
+        line.extends_run = True
+    line.x = end
+    line.blank = False
 
 
 def _stops(formatting: Formatting, left: float, indent: float) -> list[tuple[float, str]]:
@@ -204,7 +208,8 @@ def _tab(line: _OpenLine, stops: Sequence[tuple[float, str]], left: float, edge:
     if index < len(stops):
         stop, kind = stops[index]
     else:
-        stop, kind = left + DEFAULT_TAB_WIDTH * (int((line.x + 0.5 - left) // DEFAULT_TAB_WIDTH) + 1), "left"
+        stop = left + DEFAULT_TAB_WIDTH * (int((line.x + 0.5 - left) // DEFAULT_TAB_WIDTH) + 1)
+        kind = "left"
     if kind in ("right", "end", "center", "decimal"):
         line.pending_tab = len(line.runs), min(stop, max(edge, line.x)), kind
     else:

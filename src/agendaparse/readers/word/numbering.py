@@ -106,7 +106,8 @@ class Numbering:
     def list_level(self, properties: Element | None, style: str | None) -> tuple[str, int] | None:
         """The list and depth of a paragraph, from its properties or its style; None if it is not numbered."""
         own = None if properties is None else properties.find(f"{W}numPr")
-        name, depth = child_value(own, "numId"), parse_number(child_value(own, "ilvl"))
+        name = child_value(own, "numId")
+        depth = parse_number(child_value(own, "ilvl"))
         if name is None:
             name, inherited = self._list_of_style(style)
             depth = inherited if depth is None else depth
@@ -135,7 +136,8 @@ class Numbering:
 
     def next(self, list_level: tuple[str, int]) -> ParagraphLabel | None:
         """Count a paragraph and return its label; None if its level prints none."""
-        numbering, depth = self._lists[list_level[0]], list_level[1]
+        numbering = self._lists[list_level[0]]
+        depth = list_level[1]
         level = numbering.levels.get(depth)
         if level is None:
             return None

@@ -143,7 +143,8 @@ class RunReader:
         if tag == f"{W}sym":
             text, run_format = _symbol(child, run_format)
         elif tag in _NOTE_REFERENCES or tag in _NOTE_NUMBERS:
-            text, run_format = self._note_number(child, tag), run_format._replace(superscript=True)
+            text = self._note_number(child, tag)
+            run_format = run_format._replace(superscript=True)
         else:
             text = _text_of(child, tag, run_format)
         if text:

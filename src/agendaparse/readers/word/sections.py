@@ -40,7 +40,8 @@ def sections_of(body: Element, relations: Mapping[str, tuple[str, str]]) -> list
 
 
 def _section(element: Element, relations: Mapping[str, tuple[str, str]], previous: PageSection) -> PageSection:
-    size, margins = element.find(f"{W}pgSz"), element.find(f"{W}pgMar")
+    size = element.find(f"{W}pgSz")
+    margins = element.find(f"{W}pgMar")
     width = _clamp(parse_twips(attribute_of(size, "w")), 100, 3000, previous.width)
     height = _clamp(parse_twips(attribute_of(size, "h")), 100, 3000, previous.height)
     left = _clamp(parse_twips(attribute_of(margins, "left")), 0, 0.45 * width, 72.0)

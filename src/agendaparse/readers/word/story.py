@@ -35,7 +35,8 @@ class Story:
 
     def __init__(self, runs: RunReader, read_chunk: ReadChunk) -> None:
         """Take the reader of the part's runs, and the function that reads embedded files."""
-        self.runs, self._read_chunk = runs, read_chunk
+        self.runs = runs
+        self._read_chunk = read_chunk
         self._styles = runs.styles
         self._numbering = runs.numbering
         self._budget = runs.package.budget
@@ -126,7 +127,8 @@ class Story:
             return
         if self._drop_cap:
             first, *others = spans or [FormattedText("", mark_format)]
-            spans, self._drop_cap = [first._replace(text=self._drop_cap + first.text), *others], ""
+            spans = [first._replace(text=self._drop_cap + first.text), *others]
+            self._drop_cap = ""
         list_label = (
             self._numbering.next(list_level)
             if list_level and self._takes_a_number(element, spans, mark_format)
@@ -208,7 +210,8 @@ class Story:
         """Pair each span with its structure element. A list number is a label; a heading's number is text."""
         text = body = label = Tag("P" if heading is None else f"H{heading}")
         if list_label is not None and heading is None:
-            label, text = Tag("Lbl"), Tag("LBody")
+            label = Tag("Lbl")
+            text = Tag("LBody")
             body = Tag("LI", [label, text])
             for _ in range(list_label.depth + 1):
                 body = Tag("L", [body])

@@ -41,7 +41,8 @@ class TableSetter:
         self, element: Element, styles: Styles, left: float, right: float, tag: Tag, set_cell: SetCell
     ) -> None:
         """Read the properties of the whole table."""
-        self._tag, self._set_cell = tag, set_cell
+        self._tag = tag
+        self._set_cell = set_cell
         direct = element.find(f"{W}tblPr")
         chain = [*styles.chain(child_value(direct, "tblStyle"))]
         self._ruled = False

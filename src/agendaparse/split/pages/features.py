@@ -19,7 +19,8 @@ TOP_BLOCKS = 12  # in which a paper says what it is
 MAX_TITLE_CHARS = 400  # of a block at the top; the rest of it is not searched
 MIN_WORDS = 40  # a shorter paper counts as this long
 MAX_LIST_ENTRY_CHARS = 90
-SHORT_LINE_CHARS, LONG_PARAGRAPH_CHARS = 60, 300
+SHORT_LINE_CHARS = 60
+LONG_PARAGRAPH_CHARS = 300
 LITTLE_TEXT_CHARS = 400  # at which the feature "little text" is 0.5
 SAMPLE_PAGES = 4  # the first pages, which are read together with the last
 

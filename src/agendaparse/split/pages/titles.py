@@ -29,7 +29,8 @@ MAX_HEADER_WORDS = 2  # of a heading that may only be the header of a column
 LETTERHEAD_BLOCKS = 25
 MIN_TITLE_CHARS = 4
 MAX_TITLE_WORDS = 16  # of a title that is not a heading
-TITLE_BLOCKS, REPORT_TITLE_BLOCKS = 8, 14  # leading blocks that may hold the title; a report has labels before it
+TITLE_BLOCKS = 8  # leading blocks that may hold the title
+REPORT_TITLE_BLOCKS = 14  # a report has labels before its title
 
 _MEETING_KINDS = ("front_sheet", "supplement_letter", "minutes")
 _TITLE_BLOCK_FIELDS = ("wards", "key_decision", "classification", "date", "author", "committee")

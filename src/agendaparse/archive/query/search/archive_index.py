@@ -31,7 +31,8 @@ class SearchIndex:
 
     def __init__(self, tables: Tables) -> None:
         """Open the index, or make an empty one."""
-        self.tables, self._store = tables, tables.catalogue.store
+        self.tables = tables
+        self._store = tables.catalogue.store
         self.path = index_path(self._store)
         self.db = open_index(self.path)
 
@@ -61,7 +62,8 @@ class SearchIndex:
             with transaction(self.db):
                 self._remove_chunks(self._indexed_chunks().difference(wanted))  # another search may have been quicker
             indexed = self._indexed_chunks()
-        missing, tokenizer = [chunk for chunk in wanted if chunk not in indexed], Tokenizer()
+        missing = [chunk for chunk in wanted if chunk not in indexed]
+        tokenizer = Tokenizer()
         for done, chunk in enumerate(missing, 1):
             try:
                 with transaction(self.db):

@@ -27,7 +27,8 @@ _TITLED_KINDS: Final = ("agenda_item", "minute", "report")
 _ROW_KINDS: Final = ("rag", "work_plan")  # each has a title of its own
 _EXTRACTED_KINDS: Final = ("resolution", "motion", "action", "declaration", "recommendation", "implication")
 _PAGE: Final = itemgetter("owner", "page")
-_RECORD, _MINUTE = re.compile(RECORD_ID), re.compile(PART_ID)
+_RECORD = re.compile(RECORD_ID)
+_MINUTE = re.compile(PART_ID)
 
 
 def index_rows(db: sqlite3.Connection, new_rows: Iterable[Row], tokenizer: Tokenizer, first_id: int = 0) -> None:
@@ -58,7 +59,8 @@ def _with_owners(rows: Iterable[Row]) -> Iterator[Row]:
     for _, (first, *others) in groupby(rows, key=itemgetter("pack", "record", "kind")):
         paper, owner = (found and found[1] for found in (_RECORD.match(first["id"]), _MINUTE.match(first["id"])))
         for row in first, *others:
-            row["paper"], row["owner"] = paper, owner or paper
+            row["paper"] = paper
+            row["owner"] = owner or paper
             yield row
 
 

@@ -70,7 +70,8 @@ class Search:
         best = matches[: int(max(0, min(limit, len(matches))))]
         by_item = Counter(map(self._item, matches))
         results = SearchResults(self._hits(best, query), by_item, is_limit_chosen=limit is not DEFAULT_SEARCH_LIMIT)
-        results.query, results.searched = query, None if matches else self._scope.summary
+        results.query = query
+        results.searched = None if matches else self._scope.summary
         if near and len(matches) < limit and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)
             spellings = {word: self._vocabulary.spellings(word) for word in words}

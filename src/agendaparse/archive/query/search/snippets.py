@@ -115,6 +115,7 @@ def _lines_of(row: Row, found: Sequence[Occurrence]) -> Row:
 
 def _around(locations: Sequence[Row]) -> Row:
     """The page of the first location, with the box around all that are on it."""
-    page, label = locations[0]["page"], locations[0]["label"]
+    page = locations[0]["page"]
+    label = locations[0]["label"]
     boxes = [Box(*location["bbox"]) for location in locations if location["page"] == page and location["bbox"]]
     return {"page": page, "label": label, "bbox": Box.around(boxes) if boxes else None}

@@ -205,7 +205,8 @@ def _is_stop_word(typed: Sequence[_Typed], at: int, *, has_case: bool) -> bool:
 
 
 def _either(first: Term, second: Term) -> Term:
-    typed, is_required = f"{first.typed} OR {second.typed}", first.is_required or second.is_required
+    typed = f"{first.typed} OR {second.typed}"
+    is_required = first.is_required or second.is_required
     return Term(typed, first.words + second.words, tuple(dict.fromkeys(first.phrases + second.phrases)), is_required)
 
 

@@ -18,7 +18,8 @@ _ATTENDANCE_COLUMNS: Final = (
 
 def member_votes(tables: Readers) -> Iterator[Row]:
     """Yield each named vote with the motion that it was cast on."""
-    persons, minutes = by_id(tables["persons"], "name"), by_id(tables["minutes"], "title", "matter_id")
+    persons = by_id(tables["persons"], "name")
+    minutes = by_id(tables["minutes"], "title", "matter_id")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
     wards = _Wards(tables)
     for row in tables["people"].where(record_table="votes").rows():
@@ -32,7 +33,8 @@ def member_votes(tables: Readers) -> Iterator[Row]:
 
 def attendance_rates(tables: Readers) -> Iterator[Row]:
     """Yield the rates of everyone. A spelling that may be several people has rows of its own."""
-    persons, counter = by_id(tables["persons"], "name", "first_date", "last_date"), AttendanceCounter(tables)
+    persons = by_id(tables["persons"], "name", "first_date", "last_date")
+    counter = AttendanceCounter(tables)
     wards = _Wards(tables)
     entries = tables["attendance"].rows(*_ATTENDANCE_COLUMNS)
     for key, own in grouped(entries, lambda row: row["person_id"] or f"{row['council']}|{row['person_key']}").items():

@@ -98,7 +98,8 @@ def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
     with_main = set(main.values()) - {None}
     rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
     for row, *_ in grouped(rows, lambda row: (row["item_id"] or row["report"], *term_list(row["text"]))).values():
-        report, item = reports[row["report"]], outcomes.items.get(row["item_id"])
+        report = reports[row["report"]]
+        item = outcomes.items.get(row["item_id"])
         outcome = outcomes.of_item(item) if item else outcomes.without_item(outcomes.minuted.get(row["meeting_key"]))
         yield row | outcome | {"title": (item or report)["title"], "recommendation": row["text"]}
 

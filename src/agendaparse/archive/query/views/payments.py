@@ -89,7 +89,8 @@ def _with_payees(tables: Readers, paid: Sequence[Row]) -> Iterator[Row]:
     for table, amounts in grouped(paid, _table).items():
         first_lines = []
         for amount in amounts:
-            line, above = by_row[table, amount["row"]], by_row[table, amount["row"] - 1]
+            line = by_row[table, amount["row"]]
+            above = by_row[table, amount["row"] - 1]
             if _is_second_line(line, above):
                 amount["row_text"] = f"{above[0]['row_text']} {amount['row_text']}"
                 line = above

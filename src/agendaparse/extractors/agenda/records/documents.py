@@ -21,7 +21,8 @@ def with_documents(agenda: tuple[AgendaItem, ...], links: Sequence[ItemLink]) ->
         if index is not None:
             where = items[index].where[:1]
             documents = tuple(ItemDocument(title=link.title, url=link.url, where=where) for link in row)
-            items[index], start = items[index].model_copy(update={"documents": documents}), index + 1
+            items[index] = items[index].model_copy(update={"documents": documents})
+            start = index + 1
     return tuple(items)
 
 

@@ -120,7 +120,8 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
         listed.title, withdrawn=is_withdrawn_title(heading.text) or bool(heading.struck and not heading.text)
     )
     if listed.ground is not None:
-        details.marked, details.ground = True, listed.ground.text or None
+        details.marked = True
+        details.ground = listed.ground.text or None
     while under:
         used = _read_loose_contact(under, details, ctx)
         if not used:
@@ -167,7 +168,8 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
     text = without_page_range(text)
     ground = None if details.marked else find_ground(text)
     if ground is not None and not (considers_exclusion(details.title) or considers_exclusion(text)):
-        details.marked, details.ground = True, ground.text or None
+        details.marked = True
+        details.ground = ground.text or None
         text = without_ground(text, ground)
     if text:
         details.description.append(text)

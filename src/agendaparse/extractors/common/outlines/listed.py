@@ -51,8 +51,10 @@ def set_heading_number(block: Block, number: Label | None) -> None:
     printed = block.full_text
     start = number.end if number else 0
     lead_end = len(printed) - len(block.text) + len(block.lead)
-    block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
-    block.label, block.number = printed[:start].strip() or None, number
+    block.text = printed[start:]
+    block.lead = printed[start:lead_end] if block.lead else ""
+    block.label = printed[:start].strip() or None
+    block.number = number
 
 
 def mark_listed_headings(

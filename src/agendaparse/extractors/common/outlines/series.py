@@ -48,7 +48,8 @@ NEXT_NUMBER = 1.0
 SMALL_GAP = 0.5
 LARGE_GAP = 0.1
 REPEATED_NUMBER = -0.25  # a common misprint
-UNRELATED_NUMBER, EARLIER_NUMBER = -1.5, -2.0
+UNRELATED_NUMBER = -1.5
+EARLIER_NUMBER = -2.0
 
 _DIGITS = regex.compile(r"\d+")
 
@@ -78,7 +79,8 @@ def find_series(
     styles = [line.column for line in lines]
     latest: dict[tuple[tuple[str, int, int], float], int] = {}  # the last position of each number in each style
     for position, line in enumerate(lines):
-        best, link = 0.0, -1
+        best = 0.0
+        link = -1
         own_predecessor = latest.get((styles[position], line.ordinal - 1), -1) if line.shape else -1
         latest[styles[position], line.ordinal] = position
         for earlier in range(position - 1, max(0, position - LOOK_BACK) - 1, -1):
@@ -87,7 +89,8 @@ def find_series(
             total = totals[earlier] + _link_weight(lines[earlier], line, sparse=sparse, ascending=ascending)
             total += OWN_LIST if earlier < own_predecessor and styles[earlier] != styles[position] else 0.0
             if total > best or total == best > 0:  # a tie goes to the earliest
-                best, link = total, earlier
+                best = total
+                link = earlier
         totals.append(best + line.weight)
         links.append(link)
     position = max(range(len(totals)), key=totals.__getitem__, default=-1)
@@ -105,7 +108,8 @@ def with_gaps_filled(chain: list[HeadingCandidate], lines: Sequence[HeadingCandi
         neighbour = before or after
         if neighbour is None or not neighbour.shape:
             continue
-        start, end = before.index if before else -1, after.index if after else math.inf
+        start = before.index if before else -1
+        end = after.index if after else math.inf
         between = [line for line in lines if start < line.index < end and line.shape == neighbour.shape]
         found += _missing_after(before, after, between) if before else _missing_before(neighbour, between)
         if after:

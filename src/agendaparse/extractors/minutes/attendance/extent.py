@@ -56,7 +56,8 @@ def attendance_list_indexes(blocks: Sequence[Block]) -> set[int]:
 
 def _heads_department(blocks: Sequence[Block]) -> bool:
     """Whether a heading directly under a label has officers below it: "Finance Resources", "A Ash, Director; ..."."""
-    heading, below = blocks[0], blocks[-1]
+    heading = blocks[0]
+    below = blocks[-1]
     is_heading = heading.emphasised and heading.label is None and not names_somebody(heading.text)
     return is_heading and not below.emphasised and _is_name_with_post(below.text.partition(";")[0])
 
@@ -82,7 +83,8 @@ def _is_list_between_labels(blocks: Sequence[Block], at: int) -> bool:
     words, colon, names = blocks[at].text.partition(": ")
     if not colon or len(words) > MAX_ENTRY_LENGTH or "," not in names or attendance_label(blocks[at].text):
         return False
-    above, below = blocks[max(0, at - LABEL_DISTANCE) : at], blocks[at + 1 : at + 1 + LABEL_DISTANCE]
+    above = blocks[max(0, at - LABEL_DISTANCE) : at]
+    below = blocks[at + 1 : at + 1 + LABEL_DISTANCE]
     return all(any(attendance_label(block.text) for block in side) for side in (above, below)) and is_list(names)
 
 

@@ -77,7 +77,8 @@ def is_owner_above(block: Block, heading: Block) -> bool:
     """Whether a block is a name at the margin that is printed higher than a heading, and so beside an earlier item."""
     if not (_is_at_margin(block) and block.lines and heading.lines):
         return False
-    name, title = block.lines[-1], heading.lines[0]
+    name = block.lines[-1]
+    title = heading.lines[0]
     return (name.page, name.box.bottom) < (title.page, title.box.top)
 
 

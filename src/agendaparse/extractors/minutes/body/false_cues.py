@@ -109,7 +109,8 @@ def _is_advice(recommendation: Decision, following: Decision, body: Sequence[Blo
     That is so if the next decision adopts or repeats it, or if it has an officer's cue. A plain "RECOMMENDED" is also
     advice if the meeting words its own recommendations differently, or if a motion is moved directly after it.
     """
-    cue, next_cue = recommendation.printed_cue, following.printed_cue
+    cue = recommendation.printed_cue
+    next_cue = following.printed_cue
     if adopts_advice(recommendation.text):
         return False
     if adopts_advice(following.text) or (is_advice_cue(cue) and not is_advice_cue(next_cue)):

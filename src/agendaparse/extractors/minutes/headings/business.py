@@ -269,7 +269,8 @@ def _clauses(counts: Sequence[tuple[int, int]], lead: int, stop: int) -> list[in
         lead: The position of the lead-in.
         stop: The position at which the wording has certainly ended.
     """
-    start, end = bisect_left(counts, (lead + 1, 0)), bisect_left(counts, (stop, 0))
+    start = bisect_left(counts, (lead + 1, 0))
+    end = bisect_left(counts, (stop, 0))
     if start == end or counts[start][0] != lead + 1:
         return []
     run = [index for rank, (index, count) in enumerate(counts[start:end], 1) if count == rank]

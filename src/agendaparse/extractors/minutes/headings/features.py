@@ -442,7 +442,8 @@ def context_features(
         start, end = bisect_left(indices, index), bisect_right(indices, index)
         before = outline[start - 1] if start else None
         after = outline[end] if end < len(outline) else None
-        above, below = bisect_left(likely_indices, index), bisect_right(likely_indices, index)
+        above = bisect_left(likely_indices, index)
+        below = bisect_right(likely_indices, index)
         following = likely_indices[below] if below < len(likely) else index + FAR
         found[index] = whole | {
             "probability": chance[index],

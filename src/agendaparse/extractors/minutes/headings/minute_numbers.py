@@ -63,7 +63,8 @@ def split_at_missing_numbers(blocks: Sequence[Block]) -> list[Block]:
 
 def _numbers_between(first: str, last: str) -> list[str]:
     """The numbers that two of one series skip: "57/31" between "56/31" and "58/31"."""
-    (a, b), (c, d) = first.split("/"), last.split("/")
+    (a, b) = first.split("/")
+    (c, d) = last.split("/")
     if b == d:
         return [f"{count:0{len(a)}}/{b}" for count in range(int(a) + 1, int(c))[:MAX_RUN_IN]]
     return [f"{a}/{count:0{len(b)}}" for count in range(int(b) + 1, int(d))[:MAX_RUN_IN]] if a == c else []
@@ -216,7 +217,8 @@ def _set_number(block: Block, number: Label) -> None:
     """Make a number that a block starts with its label."""
     if block.number is None or block.number.value != number.value:  # the label may be only "03.18" of "03.18 03"
         start = len(block.full_text) - len(block.text)
-        block.text, block.lead = block.full_text[number.end :], block.lead[max(0, number.end - start) :]
+        block.text = block.full_text[number.end :]
+        block.lead = block.lead[max(0, number.end - start) :]
         block.label = number.value
         number = replace(number, kind="reference", raw=number.value, depth=0)
     block.number = number

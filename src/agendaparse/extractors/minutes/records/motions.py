@@ -20,7 +20,8 @@ def extract_motions(questions: Sequence[Question], decisions: Sequence[Decision]
             message = f"A motion that was {question.contradicted} is later given another outcome, so it has none."
             ctx.add_diagnostic("motion-outcome-conflict", message, question.conflicts)
         elif question.contradicted:
-            ayes, noes = question.tally.sides["ayes"].count, question.tally.sides["noes"].count
+            ayes = question.tally.sides["ayes"].count
+            noes = question.tally.sides["noes"].count
             message = (
                 f"A motion is called {question.contradicted} by {ayes} for and {noes} against, so it has no outcome."
             )

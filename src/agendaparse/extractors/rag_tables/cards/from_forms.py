@@ -82,7 +82,8 @@ class FormReader:
             fields, count = self._under_labels(rows, start)
             below = rows[start + 1 : start + 2]
             if not count and _is_like_first_banner(rows, start):
-                fields, count = list(_banner(list(rows[start]))), 1
+                fields = list(_banner(list(rows[start])))
+                count = 1
             yield from fields if count else self._beside_labels(rows[start], below, is_plain=is_plain)
             start += count or 1
 

@@ -68,7 +68,8 @@ class TextReader:
                 found = self._read(cell, parts, following)
             for field in found:
                 if field.label == Kind.HEADING:
-                    self._heading, self._is_rated = field.value.text, False
+                    self._heading = field.value.text
+                    self._is_rated = False
                 self._is_rated = self._is_rated or field.label == Kind.STATED
                 fields.append(field._replace(item=cell.row))
             self._is_rated = self._is_rated and following is not None  # a table may name the next record
@@ -155,7 +156,8 @@ def _can_be_value(cell: Cell, parts: Sequence[Field]) -> bool:
 
 def _label_by_value(field: Field) -> str:
     """The label, unless the value shows what it is: a figure alone, or a status alone or as "Progress"."""
-    label, cell = field.label, field.value
+    label = field.label
+    cell = field.value
     if is_value(cell.text):
         is_numbered_heading = cell.blocks[0].label and cell.blocks[0].text[:1].isupper()
         is_other = is_numbered_heading or is_time(cell.text) or ", " in cell.text

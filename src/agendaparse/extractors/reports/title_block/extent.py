@@ -102,7 +102,8 @@ def starts_margin_headings(flow: Flow, index: int) -> bool:
 
 
 def _heads_text_beside(flow: Flow, index: int) -> bool:
-    block, beside = flow[index], flow[index + 1] if index + 1 < len(flow) else None
+    block = flow[index]
+    beside = flow[index + 1] if index + 1 < len(flow) else None
     if not (isinstance(block, Block) and isinstance(beside, Block) and block.is_left_of(beside)):
         return False
     return beside.text.endswith(".") and (section_kind_of(block) is not None or is_opening_heading(block.text))
@@ -116,7 +117,8 @@ def is_status_banner(flow: Flow, index: int) -> bool:
 
 def _is_section_heading(flow: Flow, index: int) -> bool:
     """Whether a block is a heading that a report's text starts with, or its first numbered heading."""
-    block, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
+    block = flow[index]
+    below = flow[index + 1] if index + 1 < len(flow) else None
     assert isinstance(block, Block)
     if starts_margin_headings(flow, index):
         return True
@@ -131,7 +133,8 @@ def _is_section_heading(flow: Flow, index: int) -> bool:
 
 def _starts_body(flow: Flow, index: int, margin: float) -> bool:
     """Whether a block is the first numbered paragraph, bullet or sentence of the body."""
-    block, above = flow[index], flow[index - 1] if index else None
+    block = flow[index]
+    above = flow[index - 1] if index else None
     assert isinstance(block, Block)
     if not block.text or block.position.follows_in_row or block.value_of is not None or block.field_label is not None:
         return False

@@ -74,7 +74,8 @@ class Fragment:
         """The fragment as a block of the flow."""
         source = self.blocks[0]
         block = source.excerpt(self.text, self.lines)
-        block.sources, block.role = tuple(self.blocks), None
+        block.sources = tuple(self.blocks)
+        block.role = None
         block.bold = self.bold
         block.lead = self.lead
         block.capitals = self.text.isupper()

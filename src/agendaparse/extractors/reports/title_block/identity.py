@@ -237,7 +237,8 @@ def _first_of_meetings(entry: LabelledValue, labels: Sequence[LabelledValue]) ->
     last_words = {text.rpartition(" ")[2] for text in (*entry.texts, *lines)}
     words = entry.value.split()
     for end, word in enumerate(words[:-1], 1):
-        first, rest = " ".join(words[:end]), " ".join(words[end:])
+        first = " ".join(words[:end])
+        rest = " ".join(words[end:])
         if word in last_words and is_committee(first) and may_name_body(rest) and not is_generic_body(words[end]):
             return read_decision_maker(first)
     return None
@@ -360,7 +361,8 @@ def with_fallbacks(
     if committee is None:
         head_committee, head_date = _meeting_in_heads(running_heads)
         if head_committee is not None and date in (None, head_date):  # a date alone may be the date of printing
-            committee, date = head_committee, head_date
+            committee = head_committee
+            date = head_date
     if date is None and not is_addressed:
         date = _only_date(signed) or _writing_date(segments.labels)
     return replace(identity, committee=committee, date=date)

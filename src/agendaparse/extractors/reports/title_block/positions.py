@@ -51,7 +51,8 @@ class _Pair:
 
 def join_wrapped_labels(fragments: Sequence[Fragment]) -> list[Fragment]:
     """Join the lines of each label that wraps in its column."""
-    remaining, joined = list(fragments), []
+    remaining = list(fragments)
+    joined = []
     while remaining:
         chain = [remaining.pop(0)]
         while len(chain) < _MAX_LABEL_LINES and (below := next(filter(chain[-1].wraps_to, remaining), None)):
@@ -145,7 +146,8 @@ def _extends_label(text: str, line: Fragment, fragments: Sequence[Fragment], *, 
 
 def _starts_own_row(first: Fragment, line: Fragment, joined: str, fragments: Sequence[Fragment]) -> bool:
     """Whether a line under a label is a label or a heading of its own: "Meeting" over "Date", each with a value."""
-    own, together = label_field(line.text), label_field(joined)
+    own = label_field(line.text)
+    together = label_field(joined)
     if together is None:
         label = read_label(line.text)
         known = label is not None and (label.marked or not label.value) and line.text[:1].isupper()
@@ -358,7 +360,8 @@ def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]
             block.field_label = None if is_heading else label
             for paragraph in _paragraphs(by_label[fragment].values):
                 value = paragraph.to_block()
-                value.value_of, value.position = block, Position(row=row, column=1, row_index=1, grid="labels")
+                value.value_of = block
+                value.position = Position(row=row, column=1, row_index=1, grid="labels")
                 blocks.append(value)
     return blocks
 
