@@ -340,7 +340,8 @@ def _names_in_meeting(mentions: Sequence[Mention], stated: Mapping[str, str], fo
         is_officer = mention.part in _OFFICER_ROLES and not mention.office
         if mention.record_table == "attendance" and mention.part != "substituted" and not is_officer:
             attending[_minutes_id(mention)].add(name)
-            councillors[_minutes_id(mention)].update([name] if mention.office else [])
+            if mention.office:
+                councillors[_minutes_id(mention)].add(name)
         elif mention.record_table == "members" and mention.meeting_key:
             members[mention.meeting_key].add(name)
     for mention, name in zip(mentions, names, strict=True):

@@ -287,9 +287,10 @@ class BatchRun:
                 else:
                     self._start(item)
             self._collect()
-            for waiting, chunk in self._waiting.take_ready() if self._waiting else ():
-                setup = replace(self._setup_for(waiting.job), model=waiting.model)
-                self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
+            if self._waiting:
+                for waiting, chunk in self._waiting.take_ready():
+                    setup = replace(self._setup_for(waiting.job), model=waiting.model)
+                    self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
 
     def _setup_for(self, job: Job) -> Setup:
         return replace(self._setup, may_stop_ocr=job.id not in self._known.whole)

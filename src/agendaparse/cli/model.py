@@ -43,8 +43,9 @@ def reporting_reader(options: ModelOptions) -> Iterator[ModelReader | None]:
         if reader and reader.ask and reader.status and sys.stderr.isatty():
             reader = replace(reader, ask=status_line(reader.status)(reader.ask))
         yield reader
-        for line in usage_lines(reader.usage) if reader and reader.usage else ():
-            print_message(line)
+        if reader and reader.usage:
+            for line in usage_lines(reader.usage):
+                print_message(line)
 
 
 def usage_lines(usage: Usage) -> Iterator[str]:

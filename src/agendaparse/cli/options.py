@@ -96,7 +96,12 @@ def page_range(text: str | None) -> range | None:
         raise UsageError(f"{text!r} is not a range of pages.", remedy=remedy)
     start, dash, end = found.groups()
     first = int(start) if start else 1
-    last = int(end) if end else first if not dash else 10**9
+    if end:
+        last = int(end)
+    elif not dash:
+        last = first
+    else:
+        last = 10**9
     if first < 1 or last < first:
         raise UsageError(
             f"There are no pages {text.strip()}: a range starts at 1 or more and counts up.", remedy=remedy

@@ -121,7 +121,8 @@ def _item_text(hits: Sequence[Hit], more: int, *, bold: bool) -> str:
     meeting = ", ".join(str(part) for part in dict.fromkeys((best.council, best.committee, best.date)) if part)
     context = (meeting or "No meeting named", f"item {best.agenda_item}" if best.agenda_item else None)
     below = "".join(_hit_text(hit, (), bold=bold) for hit in others)
-    below += f"{more:,} more in this item\n" if more else ""
+    if more:
+        below += f"{more:,} more in this item\n"
     return f"{_hit_text(best, context, bold=bold)}{textwrap.indent(below, '  ')}\n"
 
 

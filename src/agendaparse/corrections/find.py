@@ -87,7 +87,12 @@ def value_at(value: Any, steps: Steps) -> Any:
     """The value at a path, or None if there is none."""
     for step in steps:
         inside = isinstance(value, dict) or (isinstance(value, list) and isinstance(step, int) and step < len(value))
-        value = (value.get(step) if isinstance(value, dict) else value[step]) if inside else None
+        if not inside:
+            value = None
+        elif isinstance(value, dict):
+            value = value.get(step)
+        else:
+            value = value[step]
     return value
 
 

@@ -70,7 +70,13 @@ def changes_between(before: AgendaPack, after: AgendaPack, source: str) -> Itera
         if old_fact and new_fact:
             for name in old_fact.values | new_fact.values:
                 if (was := old_fact.values.get(name)) != (now := new_fact.values.get(name)):
-                    change: Any = "gained" if was is None else "lost" if now is None else "changed"
+                    change: Any
+                    if was is None:
+                        change = "gained"
+                    elif now is None:
+                        change = "lost"
+                    else:
+                        change = "changed"
                     yield FactChange(
                         change, f"{old_fact.path}.{name}", new_fact.subject, was, now, source, new_fact.where
                     )
@@ -101,7 +107,9 @@ def _facts(record: AgendaPack | Record, path: str, owner: dict[str, str]) -> Ite
     values = dict(owner)
     inherited = {"item": record.title or record.number or "untitled"} if isinstance(record, MinuteItem) else {}
     for name, value in record:
-        parts = () if name in _NOT_FACTS or value is None else value if isinstance(value, tuple) else (value,)
+        if name in _NOT_FACTS or value is None:
+            continue
+        parts = value if isinstance(value, tuple) else (value,)
         if parts and isinstance(parts[0], Record) and not isinstance(parts[0], Person):
             yield from (fact for part in parts for fact in _facts(part, f"{path}.{name}".lstrip("."), inherited))
         elif parts:

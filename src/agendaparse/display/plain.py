@@ -61,6 +61,10 @@ def _stacked(row: Sequence[str], names: Sequence[str], is_prose: Sequence[bool])
     prose: list[str] = []
     for text, name, has_own_line in zip(row, names, is_prose, strict=True):
         if text:
-            (prose if has_own_line else short).append(f"{name}: {text}" if name else text)
+            labelled = f"{name}: {text}" if name else text
+            if has_own_line:
+                prose.append(labelled)
+            else:
+                short.append(labelled)
     for index, text in enumerate(filter(None, (" · ".join(short), *prose))):
         yield ("  " if index else "- ") + text.replace("\n", "\n    ")

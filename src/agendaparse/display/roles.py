@@ -62,7 +62,9 @@ class ExplainedBlock(NamedTuple):
     def name(self) -> str:
         """Its role, or else the field that matches it best."""
         role = self.role
-        return role.term if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
+        if role is not None:
+            return role.term
+        return _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
 
 
 class Roles:

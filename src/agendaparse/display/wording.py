@@ -138,4 +138,6 @@ def page_name(page: int | None, label: str | None, line: int | None = None) -> s
     """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none. A text file gives "line 212"."""
     if line:
         return f"line\u00a0{line}"
-    return f"p.\u00a0{label}" if label else f"PDF\u00a0p.\u00a0{page}" if page else ""
+    if label:
+        return f"p.\u00a0{label}"
+    return f"PDF\u00a0p.\u00a0{page}" if page else ""

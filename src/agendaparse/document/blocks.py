@@ -165,7 +165,9 @@ class Block:
     @property
     def number_left(self) -> float | None:
         """Left edge, including a number that was a separate block; None without geometry."""
-        return self.position.number_left if self.position.number_left is not None else self.left if self.lines else None
+        if self.position.number_left is not None:
+            return self.position.number_left
+        return self.left if self.lines else None
 
     @property
     def size(self) -> int:

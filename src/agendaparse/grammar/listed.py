@@ -40,8 +40,10 @@ class Entries(WordList[str]):
 
     def ends(self, text: str) -> Iterator[int]:
         """Yield the end of each entry that a text starts with. The time does not grow with the number of entries."""
+        if not self.added:
+            return
         key = ""
-        for token in _TOKEN.finditer(text) if self.added else ():
+        for token in _TOKEN.finditer(text):
             key += self._folded(token)
             if key not in self._prefixes():
                 return

@@ -26,7 +26,9 @@ def words_of(text: str) -> tuple[str, ...]:
 
 @lru_cache(maxsize=4096)
 def _singular(word: str) -> str:
-    return word[:-3] + "y" if word.endswith("ies") else word[:-1] if word[-1] == "s" and len(word) > 3 else word
+    if word.endswith("ies"):
+        return word[:-3] + "y"
+    return word[:-1] if word[-1] == "s" and len(word) > 3 else word
 
 
 class _Rule(NamedTuple):

@@ -150,8 +150,10 @@ class Margins:
         at_spaces = [segment for segment in wrapped if segment.text[-1:] not in LINE_END_MARKS]
         kept = sum(map(ends_with_space, at_spaces))
         self.keeps_trailing_spaces = kept > 0 and kept >= MIN_TRAILING_SPACE_SHARE * len(at_spaces)
-        for segment in () if self.keeps_trailing_spaces else at_spaces:
-            self._wrapped_ends.setdefault((_edge(segment.box.x0), round(size_of(segment))), []).append(segment.box.x1)
+        if not self.keeps_trailing_spaces:
+            for segment in at_spaces:
+                edge_and_size = (_edge(segment.box.x0), round(size_of(segment)))
+                self._wrapped_ends.setdefault(edge_and_size, []).append(segment.box.x1)
 
 
 def _edge(x0: float) -> int:

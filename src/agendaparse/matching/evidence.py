@@ -119,7 +119,8 @@ class Dossier:
     def words(self) -> Counter[str]:
         """Return the terms of its titles, its description, its minute and its papers so far."""
         for paper in self.papers[self._counted :]:
-            self._words.update(paper.words if paper.minutes is None else ())
+            if paper.minutes is None:
+                self._words.update(paper.words)
         self._counted = len(self.papers)
         return self._words
 
@@ -265,7 +266,9 @@ class Scorer:
     def _fit(self, paper: Paper, entry: Listed) -> float:
         other_label = paper.label and entry.label and paper.label != entry.label
         best = self._best(paper.subjects, [entry.terms])
-        return best * (APPENDIX_TITLE_FACTOR if other_label else EXACT_LISTING_FACTOR if best == 1 else 1.0)
+        if other_label:
+            return best * APPENDIX_TITLE_FACTOR
+        return EXACT_LISTING_FACTOR if best == 1 else best
 
     def _label(self, paper: Paper, dossier: Dossier) -> float:
         """About 1 if the item lacks an appendix with the paper's label, and up to 2 if a mention describes it."""

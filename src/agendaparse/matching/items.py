@@ -340,7 +340,9 @@ def _taken_together(
     """Yield each minute that covers several items, with those items in the order of the agenda."""
     matched = {match.item for match in aligned.values()}
     free = [item for item in items if item not in matched and item.entries]
-    for index, match in list(aligned.items()) if free else ():
+    if not free:
+        return
+    for index, match in list(aligned.items()):
         entry = entries[index]
         start = items.index(match.item)
         following = items[start + 1 : start + len(entry.printed)]  # minutes "22-24" are three items

@@ -84,7 +84,12 @@ def _terms_in_word(word: str) -> tuple[str, ...]:
 def _term(token: str) -> str | None:
     if token.isdecimal():
         return token.lstrip("0") or None
-    term = token[:-3] + "y" if token.endswith("ies") else token if token.endswith("ss") else token.removesuffix("s")
+    if token.endswith("ies"):
+        term = token[:-3] + "y"
+    elif token.endswith("ss"):
+        term = token
+    else:
+        term = token.removesuffix("s")
     return None if token in _SMALL_WORDS or term in _PAPER_WORDS else _SYNONYMS.get(term, term)
 
 

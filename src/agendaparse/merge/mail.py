@@ -33,7 +33,10 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
     texts, text_errors = _parse_each(mail.texts, parse_file)
     notes: list[AgendaPack] = []
     for text in texts:
-        (packs if _has_records(text) else notes).append(text)
+        if _has_records(text):
+            packs.append(text)
+        else:
+            notes.append(text)
     if not packs and not mail.attachments:
         packs = notes
         notes = []

@@ -25,7 +25,12 @@ def by_meeting(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> l
         titles = [spaced_stem(file.name), *(report.title for report in file.pack.reports)]
         own = [index for index, sitting in enumerate(sittings) if file in map(outlines.get, sitting)]
         named = [index for index, sitting in enumerate(sittings) if has_item_for(titles, sitting)]
-        groups[own[0] if own else named[0] if len(named) == 1 else -1].append(file)
+        if own:
+            groups[own[0]].append(file)
+        elif len(named) == 1:
+            groups[named[0]].append(file)
+        else:
+            groups[-1].append(file)
     if not all(groups[:-1]):  # one file has the minutes of both
         return [list(files)]
     times = ", ".join(f"{start:%H:%M}" if (start := start_of(sitting)) else "no time" for sitting in sittings)

@@ -316,7 +316,8 @@ def _is_about_replaced_part(diagnostic: Diagnostic, sections: Sequence[Section])
 
 
 def _with_parts(use: ModelUse | None, name: str, parts: Sequence[str]) -> ModelUse:
-    return ModelUse(name=name, parts=tuple(dict.fromkeys((*(use.parts if use else ()), *parts))))
+    earlier_parts = use.parts if use else ()
+    return ModelUse(name=name, parts=tuple(dict.fromkeys((*earlier_parts, *parts))))
 
 
 def _diagnostic(code: str, message: str, section: Section) -> Diagnostic:

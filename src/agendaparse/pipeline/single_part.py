@@ -90,7 +90,10 @@ def _under_agenda_heading(split: SplitPack) -> SplitPack:
 def _lines(section: Section) -> Iterator[str]:
     """Each block with its number, and each row of a table."""
     for block in section.blocks:
-        yield from lines_of([block]) if block.table else [block.full_text]
+        if block.table:
+            yield from lines_of([block])
+        else:
+            yield block.full_text
 
 
 def _is_plainly_another_part(pack: AgendaPack) -> bool:

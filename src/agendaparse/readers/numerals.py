@@ -36,9 +36,10 @@ def _letters(count: int) -> str:
 
 def _roman(count: int) -> str:
     text = ""
-    for value, letters in _ROMAN if count < 4000 else ():
-        repeats, count = divmod(count, value)
-        text += letters * repeats
+    if count < 4000:
+        for value, letters in _ROMAN:
+            repeats, count = divmod(count, value)
+            text += letters * repeats
     return text
 
 

@@ -65,7 +65,12 @@ def read_paging(pages: Sequence[PageLayout], ranges: Mapping[str, tuple[int, int
     """The mapping that most stamps agree on. Without stamps, the pack may be numbered from its first page."""
     printed = ((page.number, parse_int(page.printed_number)) for page in pages if page.printed_number is not None)
     shifts = Counter(number - value for number, value in printed if value is not None)
-    shift = shifts.most_common(1)[0][0] if shifts else 0 if ranges and _is_numbered_through(pages, ranges) else None
+    if shifts:
+        shift = shifts.most_common(1)[0][0]
+    elif ranges and _is_numbered_through(pages, ranges):
+        shift = 0
+    else:
+        shift = None
     return Paging(shift, pages[-1].number if pages else 0)
 
 

@@ -118,6 +118,7 @@ def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passa
     item = pack.item(section.agenda_item) if section.agenda_item else None
     meeting = report if section.in_later_pack else pack.meeting or report
     named = [] if section.in_later_pack else [pack.meeting, *pack.minutes]
+    report_title = report.title if report and section.agenda_item else None
     return Passage(
         index,
         section,
@@ -126,7 +127,7 @@ def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passa
         committee=meeting.committee if meeting else None,
         date=meeting.date if meeting else None,
         item_number=section.agenda_item,
-        item_title=item.title if item else report.title if report and section.agenda_item else None,
+        item_title=item.title if item else report_title,
     )
 
 

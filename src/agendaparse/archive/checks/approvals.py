@@ -66,7 +66,9 @@ def find_approvals(minute: Row, meeting: Row) -> Iterator[Approval]:
     """The minutes of the year before a meeting that one of its items approves."""
     held = meeting["meeting_date"]
     text = f"{minute['title'] or ''}\n{minute['text'] or ''}"[:MAX_APPROVAL_CHARS]
-    for word in _MINUTES.finditer(text) if _APPROVED.search(text) else ():
+    if not _APPROVED.search(text):
+        return
+    for word in _MINUTES.finditer(text):
         lead = text[: word.start()].rpartition("\n")[2].rpartition(". ")[2]
         phrase = _END_OF_PHRASE.split(first_sentence(text[word.start() :]))[0]
         dates = find_dates(phrase, default_year=held.year)

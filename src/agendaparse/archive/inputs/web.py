@@ -106,12 +106,13 @@ def list_folder(url: str, seconds: float) -> list[str]:
     base = download(url, page, seconds, limits.MAX_TEXT_BYTES).partition("?")[0]
     root = etree.HTML(page.getvalue().decode(errors="replace").encode(), etree.HTMLParser(encoding="utf-8"))
     found = set()
-    for href in () if root is None else root.xpath("//a/@href"):
-        with suppress(ValueError):  # not a URL
-            link = urldefrag(urljoin(base, href.strip())).url
-            path = link.partition("?")[0]
-            if path.startswith(base) and path.rstrip("/") != base.rstrip("/"):  # a sort link leads to the listing
-                found.add(url + (path if path.endswith("/") else link).removeprefix(base).lstrip("/"))
+    if root is not None:
+        for href in root.xpath("//a/@href"):
+            with suppress(ValueError):  # not a URL
+                link = urldefrag(urljoin(base, href.strip())).url
+                path = link.partition("?")[0]
+                if path.startswith(base) and path.rstrip("/") != base.rstrip("/"):  # a sort link leads to the listing
+                    found.add(url + (path if path.endswith("/") else link).removeprefix(base).lstrip("/"))
     return sorted(found)
 
 

@@ -104,10 +104,11 @@ class Comparison:
         wanted = is_in("meeting_key", keys)
         wanted &= pc.match_substring(pc.field("id"), under)
         records: dict[str, Row] = {}
-        for part in read_parts(catalogue, table, columns) if keys else ():
-            for row in part.filter(wanted).to_pylist():
-                row["id"] = "/".join(row["id"].split("/")[:3])
-                records.setdefault(row["id"], row)
+        if keys:
+            for part in read_parts(catalogue, table, columns):
+                for row in part.filter(wanted).to_pylist():
+                    row["id"] = "/".join(row["id"].split("/")[:3])
+                    records.setdefault(row["id"], row)
         rows = (row for _, row in sorted(records.items()))
         return group_by(rows, lambda row: self.successors.get(row["meeting_key"], row["meeting_key"]))
 
@@ -197,10 +198,11 @@ def _with_same_text(catalogue: Catalogue, sets: Sequence[Row]) -> list[list[Row]
     """Group sets of minutes by their committee and the start of their longest minute."""
     longest = {row["id"]: "" for row in sets}
     wanted = is_in("pack", [row["pack"] for row in sets])
-    for part in read_parts(catalogue, "minutes", ("id", "pack", "text")) if len(sets) > 1 else ():
-        for row in part.filter(wanted).to_pylist():
-            if (record := "/".join(row["id"].split("/")[:3])) in longest:
-                longest[record] = max(longest[record], row["text"] or "", key=len)
+    if len(sets) > 1:
+        for part in read_parts(catalogue, "minutes", ("id", "pack", "text")):
+            for row in part.filter(wanted).to_pylist():
+                if (record := "/".join(row["id"].split("/")[:3])) in longest:
+                    longest[record] = max(longest[record], row["text"] or "", key=len)
     starts = {record: normalise_name(text)[:UNDATED_KEY_CHARS] for record, text in longest.items()}
     return list(group_by(sets, lambda row: (row["council"], row["committee"], starts[row["id"]])).values())
 

@@ -58,8 +58,9 @@ class Schedule:
             self._assign(meetings, same)
         self.reassigned = {row: meeting for row, meeting in self.meetings.items() if meeting != meetings[row]}
         self._in_folder: dict[str, set[Meeting]] = defaultdict(set)
-        for file in files if self._sittings else ():
-            self._in_folder[file.folder].update(self.meetings[named.row] for named in file.named)
+        if self._sittings:
+            for file in files:
+                self._in_folder[file.folder].update(self.meetings[named.row] for named in file.named)
         self._listings = Listings(catalogue, self.meetings, files)
         self._of_file: dict[tuple[str, str], str] = {}
         self._unusual = {key_of_day(key) for file in files for key in file.unusual_keys}

@@ -156,7 +156,9 @@ class MinuteParts:
         """The start of each sentence, motion or decision that names an application."""
         for row in self.applications:
             name = row["reference"] or row["site"]
-            for found in regex.finditer(rf"{regex.escape(name)}(?!\w)", self._text) if name else ():
+            if not name:
+                continue
+            for found in regex.finditer(rf"{regex.escape(name)}(?!\w)", self._text):
                 ends = ((self._text.rfind(end, 0, found.start()), end) for end in ("\n", ". ", ") ", "; "))
                 sentence = max((at + len(end) for at, end in ends if at >= 0), default=0)
                 yield min([sentence, *(span.start for span in self._spans.values() if found.start() in span)]), row

@@ -186,7 +186,9 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
 def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
     """Add a replaced chunk's rows for the packs and files that are not being rewritten."""
     manifest = read_manifest(store, chunk)
-    for name in manifest.tables if manifest else ():
+    if not manifest:
+        return
+    for name in manifest.tables:
         table = _full_part(store, name, chunk)
         column, gone = ("id", files) if name == "files" else ("pack", packs)
         stays = pc.invert(pc.is_in(table[column], value_set=pa.array(sorted(gone), pa.string())))

@@ -72,7 +72,9 @@ def _between_recommendations(lines: list[str]) -> list[str]:
 def _described_numbers(lines: Sequence[str]) -> Iterator[str]:
     """The numbers on a short line of their own, above an address and a description of works."""
     for at, line in enumerate(lines):
-        for number in find_references(line)[:1] if len(line) <= MAX_NUMBER_CHARS else ():
+        if len(line) > MAX_NUMBER_CHARS:
+            continue
+        for number in find_references(line)[:1]:
             below = [text.rpartition(": ")[2] for text in lines[at + 1 : at + FORM_LINES]]
             if any(map(is_address, below)) and any(map(starts_proposal, below)):
                 yield number.text

@@ -62,9 +62,10 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
         yield from _check_unrecognised(" ".join(section.text for section in pack.sections).split())
         return
-    for section in () if pack.minutes else pack.sections:
-        if not _is_confirmed(section):
-            yield from _check_kind(section)
+    if not pack.minutes:
+        for section in pack.sections:
+            if not _is_confirmed(section):
+                yield from _check_kind(section)
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
     if pack.agenda or _are_complete_minutes(pack):
         return

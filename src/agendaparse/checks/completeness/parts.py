@@ -148,7 +148,9 @@ def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -
     for mark in find_marks("rag_tables", unread):
         if not (_is_claimed(mark, titles) or _rates_items(pack, mark)):
             yield mark
-    for index in range(1, len(lines)) if titles else ():
+    if not titles:
+        return
+    for index in range(1, len(lines)):
         is_under_table = lines[index - 1] and not unread[index - 1]
         if is_under_table and is_typed_row(unread[index]):  # a row that did not fit the columns
             yield PartMark(index, lines[index], ())

@@ -95,7 +95,9 @@ def coloured_cards(lines: Sequence[PrintedLine]) -> Iterator[PrintedLine]:
     """The lines of a series of small tables in which the same cell is filled now red, now amber and now green."""
     by_position: dict[Hashable, dict[PrintedLine, StatusMark]] = defaultdict(dict)
     for rated in group_by(lines, lambda line: line.table).values():
-        for line in rated if len(rated) <= MAX_CARD_RATINGS else ():
+        if len(rated) > MAX_CARD_RATINGS:
+            continue
+        for line in rated:
             for mark in line.marks:
                 cell = mark.source
                 if isinstance(cell, Cell) and cell.fill and is_signal(cell.fill) and not is_pale(cell.fill):

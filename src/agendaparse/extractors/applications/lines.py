@@ -123,10 +123,11 @@ def _entries(block: Block, text: str) -> Iterator[str]:
 def _numbered_entries(text: str) -> Iterator[str]:
     """Split a paragraph where a sentence heads another application: "No objection. 2.2 31/0412/F Porch"."""
     start = 0
-    for match in _NEXT_ENTRY.finditer(text) if "/" in text else ():
-        if any(reference.certain for reference in find_references(match["number"])):
-            yield text[start : match.start()]
-            start = match.end()
+    if "/" in text:
+        for match in _NEXT_ENTRY.finditer(text):
+            if any(reference.certain for reference in find_references(match["number"])):
+                yield text[start : match.start()]
+                start = match.end()
     lead_in, _, last = text[start:].rpartition(": ")
     if "the following" in lead_in.lower() and " " not in last and find_references(last):
         yield f"{lead_in}:"  # layout joined the first reference to the introduction of its list

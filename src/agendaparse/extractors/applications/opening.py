@@ -181,9 +181,10 @@ def numbered_lines(opening: Opening, *, is_case: bool) -> list[Draft]:
         found = heading_references(line, is_title=line.field is None)
         if references := [number for number in found if number.certain or is_case]:
             return [_read_line(line, references)]
-    for line in opening.labelled("reference") if is_case else ():
-        if whole := read_whole_number(line.text):
-            return [_read_line(line, [whole])]
+    if is_case:
+        for line in opening.labelled("reference"):
+            if whole := read_whole_number(line.text):
+                return [_read_line(line, [whole])]
     return []
 
 

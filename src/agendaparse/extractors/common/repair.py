@@ -363,7 +363,12 @@ def _wraps_into(title: Block, block: Block, margin: float) -> bool:
         return False
     unfinished = ends_mid_phrase(title.text) or has_open_bracket(title.text)
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
-    slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
+    if unfinished:
+        slack = UNFINISHED_SLACK * (margin - left)
+    elif same_page:
+        slack = RIGHT_INDENT * (margin - left)
+    else:
+        slack = 0.0
     return not next_word_fitted(title.lines[-1], block.lines[0], margin - slack)
 
 

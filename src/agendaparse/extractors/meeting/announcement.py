@@ -106,7 +106,13 @@ def find_announcement(
     title = pack_title_of(properties)
     mentions = find_meeting_dates(front, properties)
     chosen = announced(mentions)
-    date: dt.date | None = chosen.date.date if chosen else title.date if title else None
+    date: dt.date | None
+    if chosen:
+        date = chosen.date.date
+    elif title:
+        date = title.date
+    else:
+        date = None
     chooser = FieldChooser()
     venue = venue_of(front, [mention for mention in mentions if mention.date.date == date], chooser)
     council = council_of(front, properties, pack_text, venue[0] if venue else None)

@@ -185,8 +185,10 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
         ):
             last.reference = item_reference(block.text)
             last.sources.append(block)
+        elif last is not None:
+            last.body.append(block)
         else:
-            (last.body if last is not None else outline.preamble).append(block)
+            outline.preamble.append(block)
     return outline
 
 

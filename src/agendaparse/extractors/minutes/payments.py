@@ -117,8 +117,10 @@ def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
             is_row = block.number is None or any(map(_is_amount, line.text.split("\t")))
             # A numbered line may be the next item, unless the line before is a row that is numbered like it.
             like = [previous for previous in rows[-1:] if _list_style(previous.blocks[0]) == _list_style(block)]
-            for row in [line] if is_row else [*like, line] if like else []:
-                yield from (row_block for row_block in row.blocks if row_block is not heading.blocks[0])
+            if is_row or like:
+                listed_rows = [line] if is_row else [*like, line]
+                for row in listed_rows:
+                    yield from (row_block for row_block in row.blocks if row_block is not heading.blocks[0])
             rows = [line]
             gap = 0
         elif _is_header(line.text) or _leads_into_payments(line.text):

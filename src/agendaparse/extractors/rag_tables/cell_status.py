@@ -143,7 +143,12 @@ def _on_first_line(cell: Cell) -> StatusText | None:
     first = next((block for block in cell.blocks if block.text), None)
     if first is None or first.label:
         return None
-    opening = first.text if len(cell.blocks) > 1 else first.lines[0].text if len(first.lines) > 1 else ""
+    if len(cell.blocks) > 1:
+        opening = first.text
+    elif len(first.lines) > 1:
+        opening = first.lines[0].text
+    else:
+        opening = ""
     if not first.lines and (run_on := _RUN_ON.match(first.text)) is not None:  # the line break was lost
         opening = run_on.group()
     word = read_status(opening, leading=False) if cell.text.startswith(opening) else None

@@ -69,12 +69,16 @@ def _role_by_content(column: RagColumn) -> ColumnRole | None:
     if (parts[:1] == ["title"] or parts[:2] == ["ref", "title"]) and column.is_text:
         return "title"
     if {"lead", "due"} <= {*parts}:
-        return "due" if column.holds_times else "other" if column.mostly(has_digits) else "lead"
+        if column.holds_times:
+            return "due"
+        return "other" if column.mostly(has_digits) else "lead"
     if column.header.lower() == "required by" and not (column.holds_times or any(map(has_digits, column.texts))):
         return "other"  # who asked for it
     if column.role == "due":
         is_other = _BARE_DATE.fullmatch(column.header) or column.mostly(lambda text: text.endswith("%"))
-        return "other" if is_other else "lead" if column.header.lower() == "by" and column.holds_people else "due"
+        if is_other:
+            return "other"
+        return "lead" if column.header.lower() == "by" and column.holds_people else "due"
     if column.role in ("lead", "actual", "period", "previous", "status") and column.holds_times:
         return "other"
     return _value_role(column)
@@ -99,7 +103,9 @@ def _value_role(column: RagColumn) -> ColumnRole | None:
     if column.role in ("period", "actual"):  # "Quarter 2" heads numbers or commentary
         may_be_comment = column.role == "period" or not column.number_count  # "Latest position"
         is_comment = column.is_prose or (may_be_comment and _holds_comments(column))
-        return "commentary" if is_comment else "actual" if column.number_count else "other"
+        if is_comment:
+            return "commentary"
+        return "actual" if column.number_count else "other"
     if column.role == "status" and column.number_count:  # "Score"
         return "other" if UNCONTROLLED.search(column.header) or _PART_SCORE.search(column.header) else "actual"
     if column.role == "direction" and column.is_numeric and not any(map(arrow_in, column.cells)):
@@ -123,8 +129,9 @@ def _pair_result_and_target(columns: Sequence[RagColumn], status: RagColumn) -> 
     for column in results:
         is_certain = column is status or column.period or column.declared_role or not column.is_numeric
         column.role = "actual" if is_certain or not has_match or _has_units_of(column, targets) else "other"
-    for column in targets if results else ():
-        column.role = "target"
+    if results:
+        for column in targets:
+            column.role = "target"
 
 
 def _targets(columns: Sequence[RagColumn], status: RagColumn) -> list[RagColumn]:

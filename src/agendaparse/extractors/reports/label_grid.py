@@ -152,8 +152,9 @@ class _LabelGrid:
             _mark_label(cell, label)
         else:
             self._read_cell(cell)
-            for block in cell if _is_false_label(cell, has_title_label=self.has_title_label) else ():
-                block.field_label = block.value_of = None
+            if _is_false_label(cell, has_title_label=self.has_title_label):
+                for block in cell:
+                    block.field_label = block.value_of = None
 
     def _row_label(self, cells: Cells) -> LabelText | None:
         """The label that the first cell is because of its position, although its words are not only a label."""

@@ -45,7 +45,12 @@ def _date_and_decision_taker(row: PlanRow) -> tuple[str, str]:
     """The texts of the two, which one column may hold together: "Cabinet, 3 May 2031"."""
     date = row.date
     taker = row.text("decision_taker")
-    both = date if "decision_taker" not in row.cells else taker if "date" not in row.cells else ""
+    if "decision_taker" not in row.cells:
+        both = date
+    elif "date" not in row.cells:
+        both = taker
+    else:
+        both = ""
     if len(found := find_dates(both)) != 1:
         return date, taker
     start, end = found[0].start, found[0].end

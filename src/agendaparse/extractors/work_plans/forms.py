@@ -36,10 +36,12 @@ def form_rows(table: Table, above: Block | None = None) -> list[PlanRow]:
     """
     rows: list[PlanRow] = []
     known: list[bool] = []
-    for cells in _with_labels_on_the_left(table.rows) if table.width in FORM_WIDTHS else ():
-        if len(cells) == 1 and cells[0].colspan >= table.width:
-            _add_wide_cell(rows, cells[0])
-        known += [_add_field(rows, label.text, value) for label, value in zip(cells[::2], cells[1::2], strict=False)]
+    if table.width in FORM_WIDTHS:
+        for cells in _with_labels_on_the_left(table.rows):
+            if len(cells) == 1 and cells[0].colspan >= table.width:
+                _add_wide_cell(rows, cells[0])
+            for label, value in zip(cells[::2], cells[1::2], strict=False):
+                known.append(_add_field(rows, label.text, value))
     if above is not None and len(rows) == 1:
         rows[0].cells.setdefault("title", Cell(0, 0, [above]))
     return _complete_forms(rows) if sum(known) >= KNOWN_LABELS * len(known) else []

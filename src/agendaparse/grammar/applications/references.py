@@ -99,7 +99,9 @@ class ApplicationNumber(NamedTuple):
 def find_references(text: str) -> list[ApplicationNumber]:
     """Every possible application number in a text; dates, financial years, report and minute numbers are left out."""
     found: list[ApplicationNumber] = []
-    for match in _TOKEN.finditer(text) if _THREE_DIGITS.search(text) else ():
+    if not _THREE_DIGITS.search(text):
+        return found
+    for match in _TOKEN.finditer(text):
         token = match.group()
         numbers = _DIGITS.findall(token)
         if (digits := sum(map(len, numbers))) < MIN_DIGITS or _NOT_A_REFERENCE.fullmatch(token):

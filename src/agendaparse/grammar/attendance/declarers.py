@@ -269,9 +269,10 @@ def _is_member(person: PersonText, names: Sequence[PersonText]) -> bool:
 def _unnamed(sentence: str, names: Sequence[PersonText], named: Sequence[Subject]) -> Iterator[Subject]:
     for match in _UNNAMED.finditer(sentence):
         if not match["holder"]:
-            yield Subject(
-                "group" if match["group"] else "pronoun" if match["pronoun"] else "pronouns", (), *match.span()
-            )
+            if match["group"]:
+                yield Subject("group", (), *match.span())
+            else:
+                yield Subject("pronoun" if match["pronoun"] else "pronouns", (), *match.span())
         elif (parse_role(match.group()) or is_job_title(match.group())) and not any(
             match.start() < subject.start < match.end() for subject in named
         ):

@@ -172,9 +172,13 @@ def find_item_mentions(text: str) -> list[ItemMention]:
     applications = {reference.text for reference in find_references(text) if reference.certain}
     end = 0
     for match in _ITEM_NUMBERS.finditer(text):
-        series: Literal["agenda", "minute"] | None = (
-            "minute" if match["minute"] else "agenda" if match["agenda"] else None
-        )
+        series: Literal["agenda", "minute"] | None
+        if match["minute"]:
+            series = "minute"
+        elif match["agenda"]:
+            series = "agenda"
+        else:
+            series = None
         own = [
             ItemMention(number, series, number if match["minute"] else None, number_end)
             for number, number_end in zip(map(_in_digits, match.captures("number")), match.ends("number"), strict=True)

@@ -383,11 +383,12 @@ def statements(text: str) -> Iterator[tuple[int, str]]:
         if has_open_bracket(text[start:end]) and ")" in text[end : end + MAX_BRACKET_CHARS]:  # "(Chq. No. 12)"
             continue
         has_points = contains_any(text[start:end].rstrip("."), ".•∑")
-        for mark in _NEXT_POINT.finditer(text, start, end) if has_points else ():
-            if text.endswith(":", 0, mark.start()):  # the sentence introduces the list
-                break
-            yield start, text[start : mark.start()]
-            start = mark.end()
+        if has_points:
+            for mark in _NEXT_POINT.finditer(text, start, end):
+                if text.endswith(":", 0, mark.start()):  # the sentence introduces the list
+                    break
+                yield start, text[start : mark.start()]
+                start = mark.end()
         yield start, text[start:end]
         start = None
 

@@ -426,9 +426,10 @@ def trailer_start(text: str, start: int = 0) -> int:
     """Return where the movers, vote, action or reasons after a decision begin; the length of the text if nowhere."""
     trailer = _TRAILER.search(text, start)
     end = len(text) if trailer is None else trailer.start()
-    for move in find_moves(text) if has_move(text) else ():
-        if start < move.start < end and move.seconder and text.endswith(("(", ". "), 0, move.start):
-            end = move.start
+    if has_move(text):
+        for move in find_moves(text):
+            if start < move.start < end and move.seconder and text.endswith(("(", ". "), 0, move.start):
+                end = move.start
     return end if end == len(text) else len(text[:end].rstrip(" ("))
 
 

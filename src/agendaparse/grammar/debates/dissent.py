@@ -21,7 +21,9 @@ _REQUEST = regex.compile(
 
 def find_dissent(text: str) -> Iterator[tuple[str, Side, QuestionReference]]:
     """Yield the names, the side and the question of each such request in a paragraph."""
-    for _, sentence in sentences(text) if contains_any(text, ("record", "minuted", "noted")) else ():
+    if not contains_any(text, ("record", "minuted", "noted")):
+        return
+    for _, sentence in sentences(text):
         if contains_any(sentence, (" against", " abst", " dissent")) and (request := _REQUEST.match(sentence)):
             side: Side = "noes" if request["noes"] else "abstentions"
             yield request["names"], side, reference_in(sentence[request.end() :])

@@ -358,7 +358,9 @@ def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | N
     if names_question or cue.form == "label" or cue.word == "motioned":
         return True
     if mover.end > cue.end:  # "moved by Cllr Ash"
-        return True if _NO_SUBJECT_BEFORE.search(before) else False if cue.passive else None
+        if _NO_SUBJECT_BEFORE.search(before):
+            return True
+        return False if cue.passive else None
     if _is_agreed_next(text, cue.end):
         return True
     if _THAT_OR_COLON.match(text, cue.end):

@@ -185,7 +185,8 @@ class _Paragraph:
                 del cues[0]
             for act in both or [self._act(cue, following)]:
                 self._acts.append(act)
-                self._taken.update(range(act.person.start, act.person.end) if act.person else ())
+                if act.person:
+                    self._taken.update(range(act.person.start, act.person.end))
         return [pair for pair in self._pairs() if _is_enough(pair)]
 
     def subject_at(self, start: int) -> PersonText | None:

@@ -352,11 +352,12 @@ def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
     background = _BACKGROUND.match(sentence)
     start = background.end() if background else 0
     names_question = contains_any(sentence.lower(), (*_QUESTION_STEMS, "put"))
-    for match in _CLAUSE_BREAK.finditer(sentence, start) if names_question else ():
-        left = sentence[start : match.start()]
-        if outcome_of(left) is not None or _BECAME_SUBSTANTIVE.search(left):
-            yield start, left
-            start = match.end()
+    if names_question:
+        for match in _CLAUSE_BREAK.finditer(sentence, start):
+            left = sentence[start : match.start()]
+            if outcome_of(left) is not None or _BECAME_SUBSTANTIVE.search(left):
+                yield start, left
+                start = match.end()
     yield start, sentence[start:]
 
 

@@ -308,7 +308,13 @@ def _names_first_in_sentence(sentence: str) -> RollText | None:
         title = _FIRST_TITLE.search(sentence, end, word.start())
         untitled = _UNTITLED_NAMES.match(sentence, end, word.start()) if title is None else None
         first = title or untitled
-        names = sentence[title.end() if title else untitled.start() if untitled else 0 : word.start()]
+        if title:
+            names_start = title.end()
+        elif untitled:
+            names_start = untitled.start()
+        else:
+            names_start = 0
+        names = sentence[names_start : word.start()]
         if first is None or not is_name_list(names) or _WORD_LAST.match(names):
             if word["verb"] is None:
                 continue

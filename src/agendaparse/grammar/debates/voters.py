@@ -123,7 +123,12 @@ def is_known(text: str, attending: Sequence[PersonText]) -> bool:
 
 def holder_of(match: regex.Match[str], attending: Sequence[PersonText]) -> PersonText:
     """Return who holds the office that `OFFICE` matched; the office itself is the name if the attendance is silent."""
-    role = None if match["leader"] else "vice_chair" if match["vice"] else "chair"
+    if match["leader"]:
+        role = None
+    elif match["vice"]:
+        role = "vice_chair"
+    else:
+        role = "chair"
     raw = match.group().strip(" ;,")
     holder = find_holder(match["office"], role, attending) or PersonText(name=raw)
     return replace(holder, raw=raw, start=match.start(), end=match.end(), role=None, position=None)

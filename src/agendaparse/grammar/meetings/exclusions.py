@@ -257,7 +257,12 @@ def _named_numbers(text: str) -> Iterator[str]:
     own = [match for match in matches if text.startswith(" of these minutes", match.end())]
     for span in (span for match in own or matches for span in match.captures("span")):
         ends = _RANGE.fullmatch(span)
-        yield from map(str, range(parse_int(ends[1]) or 0, (parse_int(ends[2]) or 0) + 1)) if ends else [span.lower()]
+        if ends:
+            first = parse_int(ends[1]) or 0
+            last = parse_int(ends[2]) or 0
+            yield from map(str, range(first, last + 1))
+        else:
+            yield span.lower()
 
 
 def _until_reopened(business: Sequence[Business], index: int) -> Iterator[int]:

@@ -325,7 +325,9 @@ def full_council_name(council: str) -> str:
     folded = fold(council)
     if folded.endswith((" authority", " board", " group", " and county council", " & county council")):
         return council  # it is the name of a body, or "County" is half of its kind
-    return "County Council" if "county council" in folded else "Cyngor" if folded.startswith("cyngor") else "Council"
+    if "county council" in folded:
+        return "County Council"
+    return "Cyngor" if folded.startswith("cyngor") else "Council"
 
 
 def is_local_council(name: str) -> bool:

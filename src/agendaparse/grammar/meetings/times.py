@@ -96,7 +96,8 @@ def _parse_words(match: regex.Match[str], earliest: int) -> TimeText:
     part = _PARTS[match["part"] and match["part"].lower()]
     minutes += part if (match["side"] or "").lower() != "to" else -part
     late = match["late"] or (not match["early"] and minutes < 60 * earliest)
-    minutes += 12 * 60 if late and minutes < 12 * 60 else 0
+    if late and minutes < 12 * 60:
+        minutes += 12 * 60
     return TimeText(dt.time(minutes // 60, minutes % 60), match.group(), match.start(), match.end())
 
 

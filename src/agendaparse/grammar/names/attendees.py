@@ -87,7 +87,9 @@ def _people_listed(text: str) -> list[PersonText]:
 
 
 def _with_hyphen_fixed(hyphen: regex.Match[str]) -> str:
-    return hyphen.group() if not name_shaped(hyphen["name"]) else " - " if hyphen["post"] else "-"
+    if not name_shaped(hyphen["name"]):
+        return hyphen.group()
+    return " - " if hyphen["post"] else "-"
 
 
 def with_surname_joined(text: str) -> str:

@@ -43,12 +43,13 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
         if member.group()[0].isupper() and not _overlaps(people, *member.span()):
             people.append(PersonText(name=member.group(), raw=member.group(), start=member.start(), end=member.end()))
     key = _key_of(tuple(names))
-    for match in _INITIALS.finditer(text) if key else ():
-        known = key.get(match.group().replace(".", ""))
-        end = match.start() + len(match.group().rstrip("."))
-        if known is not None and not _overlaps(people, match.start(), end):
-            raw = text[match.start() : end]
-            people.append(replace(known, role=None, position=None, raw=raw, start=match.start(), end=end, notes=()))
+    if key:
+        for match in _INITIALS.finditer(text):
+            known = key.get(match.group().replace(".", ""))
+            end = match.start() + len(match.group().rstrip("."))
+            if known is not None and not _overlaps(people, match.start(), end):
+                raw = text[match.start() : end]
+                people.append(replace(known, role=None, position=None, raw=raw, start=match.start(), end=end, notes=()))
     return sorted(people, key=lambda person: person.start)
 
 

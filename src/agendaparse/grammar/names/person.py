@@ -237,7 +237,9 @@ def post_kind(text: str) -> PostKind | None:
         if post:
             kinds.append(POST_KINDS[" ".join(post)])
             phrase_end = part.start() if (part := _POST_PART.search(text, words[at - 1].end())) else len(text)
-    return "external" if "police" in text[:phrase_end] else kinds[-1] if kinds else None
+    if "police" in text[:phrase_end]:
+        return "external"
+    return kinds[-1] if kinds else None
 
 
 def is_staff(post: str) -> bool:

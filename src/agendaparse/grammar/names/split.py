@@ -156,8 +156,9 @@ def _name_after_post(part: str, following: str, first_entry: list[str], separato
 
 def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
     inside: set[int] = set()
-    for closed in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text)) if contains_any(text, "([{\t") else ():
-        inside.update(range(closed.start() + 1, closed.end()))
+    if contains_any(text, "([{\t"):
+        for closed in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text)):
+            inside.update(range(closed.start() + 1, closed.end()))
     inside.update(at for phrase in (*POSTS.find_added(text), *MEMBERS.find_added(text)) for at in range(*phrase.span()))
     start = 0
     separator = ""

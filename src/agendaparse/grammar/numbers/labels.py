@@ -159,7 +159,12 @@ def read_number(text: str) -> Label | None:
         return None
     value = match["value"] if match["value"].isalnum() else _INNER_PUNCTUATION.sub("", match["value"])
     style = "(" if match["open"] else match["stop"] or ""
-    kind = "letter" if match["letter"] else "roman" if match["roman"] else _kind_of(value)
+    if match["letter"]:
+        kind = "letter"
+    elif match["roman"]:
+        kind = "roman"
+    else:
+        kind = _kind_of(value)
     if kind == "roman" and not roman_value(value.rstrip("AB")):
         if len(set(value)) > 1:
             return None
@@ -268,7 +273,13 @@ def _analyse(kind: str, value: str, span: int) -> tuple[str, tuple[int, ...], fl
     """The shape, the parts and the ordinal of a number."""
     if kind in _LETTERED:
         rank, inserted = _rank(kind, value)
-        parts = (inserted,) if kind == "letter" else (rank, inserted) if inserted else (rank,)
+        parts: tuple[int, ...]
+        if kind == "letter":
+            parts = (inserted,)
+        elif inserted:
+            parts = (rank, inserted)
+        else:
+            parts = (rank,)
         return "A" if kind == "letter" else "I", parts, parts[0] + sum(parts[1:]) / 100
     value = _RANGE_SEPARATOR.split(value)[0].rstrip(".") if span > 1 else value
     if value.isdecimal():

@@ -109,11 +109,12 @@ def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]
     """
     joined: list[tuple[str, T]] = []
     for text, source in lines:
-        for line_end, line_start, separator in _BROKEN if joined else ():
-            before, first_source = joined[-1]
-            if line_end.search(before) and (rest := line_start.match(text)) is not None:
-                joined[-1] = (before + separator + rest.group(), first_source)
-                text = text[rest.end() :].strip()
+        if joined:
+            for line_end, line_start, separator in _BROKEN:
+                before, first_source = joined[-1]
+                if line_end.search(before) and (rest := line_start.match(text)) is not None:
+                    joined[-1] = (before + separator + rest.group(), first_source)
+                    text = text[rest.end() :].strip()
         if text:
             joined.append((text, source))
     return joined

@@ -402,7 +402,9 @@ def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | 
     words = words_of(heading)
     if "and" not in words:
         return None
-    return "summary" if "summary" in words else "body" if {"conclusion", "option", "matter"} & set(words) else None
+    if "summary" in words:
+        return "summary"
+    return "body" if {"conclusion", "option", "matter"} & set(words) else None
 
 
 def is_opening_heading(text: str) -> bool:

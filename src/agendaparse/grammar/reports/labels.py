@@ -186,7 +186,9 @@ def label_field(text: str) -> Field | None:
     if (found := _KNOWN.meanings().get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
         return found
     both = {label_field(part) for part in text.split("/")}  # "Dyddiad / Date"
-    return "title" if both == {"title", "reference"} else both.pop() if len(both) == 1 else None
+    if both == {"title", "reference"}:
+        return "title"
+    return both.pop() if len(both) == 1 else None
 
 
 def opening_field(text: str) -> Field | None:

@@ -265,9 +265,10 @@ def column_role(header: str) -> ColumnRole | None:
         return _SYNONYMS[unbracketed]
     if is_only_period(unbracketed or words):
         return "period"
-    for role, pattern in _KEYWORDS if any(map(str.isalpha, words)) else ():
-        if pattern.search(unbracketed or words):
-            return role
+    if any(map(str.isalpha, words)):
+        for role, pattern in _KEYWORDS:
+            if pattern.search(unbracketed or words):
+                return role
     if len(words.split()) <= 12 and is_period(words):
         return "period"
     return None

@@ -259,7 +259,9 @@ def read_key_decision(text: str, *, flag: bool = False) -> bool | None:
     """
     words = text.strip(" .:-–()[]")
     match = _KEY_FLAG.fullmatch(words)
-    return match["no"] is None if match is not None else None if flag else _answer(words)
+    if match is not None:
+        return match["no"] is None
+    return None if flag else _answer(words)
 
 
 def _answer(words: str) -> bool | None:

@@ -384,7 +384,9 @@ def read_answer(text: str, question: str) -> StatusText | None:
     header_status = _full_match(_BRACKETS.sub("", question)) if answer is not None else None
     if answer is None or header_status is None or header_status.status != "green":
         return None
-    return StatusText("green" if answer["yes"] else "amber" if answer["partly"] else "red", text, "word")
+    if answer["yes"]:
+        return StatusText("green", text, "word")
+    return StatusText("amber" if answer["partly"] else "red", text, "word")
 
 
 @cached(maxsize=512)  # a column has few different values
@@ -441,7 +443,9 @@ def status_described(text: str) -> Status | None:
     if found is not None and found.strength == "word":
         return found.status
     match = _ICON.search(words)
-    return None if match is None else "green" if match["good"] else "red"
+    if match is None:
+        return None
+    return "green" if match["good"] else "red"
 
 
 def arrow_described(text: str) -> Arrow | None:

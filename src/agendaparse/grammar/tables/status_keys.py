@@ -75,8 +75,9 @@ def symbol_entries(text: str) -> list[tuple[str, str]]:
 
 def colour_entries(text: str) -> Iterator[tuple[str, str]]:
     """Each colour that a line defines, in lower case, with its definition: "Blue = complete; Amber = delayed"."""
-    for colour, words in _COLOUR_ENTRY.findall(text) if _names_colour(text) else ():
-        yield fold(colour), words.strip(" ,.")
+    if _names_colour(text):
+        for colour, words in _COLOUR_ENTRY.findall(text):
+            yield fold(colour), words.strip(" ,.")
 
 
 def _names_colour(text: str) -> bool:

@@ -76,7 +76,9 @@ def _headed_tables(lines: Sequence[str], cues: Sequence[int], align: Aligner) ->
     above = (next(_filled_lines(lines, range(index - 1, -1, -1)), index) for index in cues)
     end = 0
     for start in sorted({*cues, *above}):
-        for reading in _readings(lines, start, align) if start >= end else ():
+        if start < end:
+            continue
+        for reading in _readings(lines, start, align):
             rows = reading.read()
             end = max(end, reading.end)  # the rows of any other table are not tried as headers either
             if rows:

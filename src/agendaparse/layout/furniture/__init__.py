@@ -33,8 +33,9 @@ def take_furniture(
     found = _Collected()
     for page in pages:
         found.by_page[page.number].extend(take_watermarks(page))
-    for tab in take_tabs(pages) if traits.drawn else ():
-        found.by_page[tab.page].append(tab)
+    if traits.drawn:
+        for tab in take_tabs(pages):
+            found.by_page[tab.page].append(tab)
     strips = [strip for page in pages for strip in strips_of(page, traits)]
     for strip, value in item_stamps(strips):
         found.add(strip, "item_stamp", value)

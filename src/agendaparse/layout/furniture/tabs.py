@@ -23,7 +23,9 @@ def take_tabs(pages: Sequence[Page]) -> Iterator[Furniture]:
     tabs = [(page, run) for page in pages if (run := _tab_of(page)) is not None]
     changes = [(before.box, run.box) for (_, before), (_, run) in pairwise(tabs) if before.text != run.text]
     steps_down = sum(box.top > before.mid_y for before, box in changes)
-    for page, run in tabs if steps_down >= max(MIN_PAPERS, MIN_STEP_SHARE * len(changes)) else ():
+    if steps_down < max(MIN_PAPERS, MIN_STEP_SHARE * len(changes)):
+        return
+    for page, run in tabs:
         page.runs = [other for other in page.runs if other is not run]
         yield Furniture("item_stamp", run.text.strip(), page.number, run.box, run.rotation, run.text.strip())
 
@@ -50,6 +52,8 @@ def paper_heads(strips: Sequence[MarginStrip], found: Mapping[int, Sequence[Furn
     }
     prefixes = Counter((text.partition(" - ")[0], top) for text, top in heads)
     shared = {key for key, count in prefixes.items() if count >= MIN_PAPERS and len(key[0].split()) >= MIN_PREFIX_WORDS}
-    for strip in strips if shared else ():
+    if not shared:
+        return
+    for strip in strips:
         if (strip.text.partition(" - ")[0], round(strip.box.top)) in shared:
             yield strip

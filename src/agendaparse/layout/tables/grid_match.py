@@ -73,7 +73,12 @@ class PageMatch:
     def infer_row(self, row: int) -> None:
         """Match a row without text to the drawn row next to its neighbour's."""
         above, below = self.rows.get(row - 1), self.rows.get(row + 1)
-        drawn = above + 1 if above is not None else below - 1 if below is not None else -1
+        if above is not None:
+            drawn = above + 1
+        elif below is not None:
+            drawn = below - 1
+        else:
+            drawn = -1
         if 0 <= drawn < self.grid.rows and drawn != below:
             self.rows[row] = drawn
 
@@ -142,7 +147,9 @@ class GridMatch:
         Word tags the cells of a row that a page break cut in the wrong order.
         """
         empty = empty_cells(cells)
-        for cell in cells if empty else ():
+        if not empty:
+            return
+        for cell in cells:
             match = self.pages.get(min(cell.runs)) if cell.colspan == 1 and len(cell.runs) == 1 else None
             if match is None or (column := match.printed_column(cell)) is None:
                 continue

@@ -74,9 +74,10 @@ def _locate(shapes: Sequence[Shape], table: Table, page: Page) -> list[tuple[flo
     columns = extents_of((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
     blank = _blank_columns(table)
     found: list[tuple[float, int, Shape]] = []
-    for shape in shapes if columns else ():
-        if (column := _column_of(shape.box, columns, blank)) is not None:
-            found += [(column, row, shape) for row in _rows_of(shape, rows, table)]
+    if columns:
+        for shape in shapes:
+            if (column := _column_of(shape.box, columns, blank)) is not None:
+                found += [(column, row, shape) for row in _rows_of(shape, rows, table)]
     bands = {row: _fills_behind(table.rows[row], page) for row in {row for _, row, _ in found}}
     return [(column, row, shape) for column, row, shape in found if shape.fill not in bands[row]]
 

@@ -108,7 +108,9 @@ def _status_reader(chosen: models.AttendanceStatus | None) -> Callable[[str], mo
 def read_chair_role(words: str) -> models.ChairRole | None:
     """The role of chair or vice-chair that some words name."""
     role = parse_role(words)
-    return "chair" if role == "chair" else "vice_chair" if role == "vice_chair" else None
+    if role == "chair":
+        return "chair"
+    return "vice_chair" if role == "vice_chair" else None
 
 
 def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterator[ItemDraft]:

@@ -67,8 +67,9 @@ class _Finder:
         self.text = text
         self.boxes: dict[int | None, list[tuple[int, Box | None]]] = defaultdict(list)  # of the entries on each page
         for entry in text.entries:
-            for page, box in entry.block.where if entry.block else ():
-                self.boxes[page].append((entry.number, box))
+            if entry.block:
+                for page, box in entry.block.where:
+                    self.boxes[page].append((entry.number, box))
 
     def place(self, record: Any, quotes: Sequence[str | None], start: Position, end: Position | None) -> Placed[Any]:
         """Find the first of some quotes of a record between two positions, and not above the box that it cites."""

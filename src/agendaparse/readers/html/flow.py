@@ -222,7 +222,14 @@ class HtmlFlow:
         label, self._label = self._label, None
         kind: BlockKind = "heading" if heading_level else "paragraph"
         level = heading_level or (self._lists.depth if label is not None else 0)
-        tag = "Artifact" if self._in_furniture else "H" if heading_level else "LI" if label is not None else "P"
+        if self._in_furniture:
+            tag = "Artifact"
+        elif heading_level:
+            tag = "H"
+        elif label is not None:
+            tag = "LI"
+        else:
+            tag = "P"
         self._append(
             make_block(
                 lines, kind=kind, level=level, label=label, tag=tag, page=self.page, after_line_break=after_line_break

@@ -134,9 +134,10 @@ def _meeting_details(header: Sequence[Item]) -> Iterator[Block]:
             yield replace(item)
         elif isinstance(item, Table) and item.width == 2:
             rows = [row for row in item.rows if len(row) == 2 and row[1].text and _MEETING_LABEL.fullmatch(row[0].text)]
-            for label, value in rows if len(rows) > 1 else ():
-                text = value.text if _COMMITTEE_LABEL.fullmatch(label.text) else f"{label.text} {value.text}"
-                yield Block("paragraph", text, tag="P")
+            if len(rows) > 1:
+                for label, value in rows:
+                    text = value.text if _COMMITTEE_LABEL.fullmatch(label.text) else f"{label.text} {value.text}"
+                    yield Block("paragraph", text, tag="P")
 
 
 def _minute_items(rows: Sequence[ItemRow]) -> Iterator[Item]:

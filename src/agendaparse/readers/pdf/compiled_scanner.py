@@ -112,9 +112,10 @@ class CompiledScanner(PageScanner):
                     evenly_spaced.append(len(texts))
                 texts.append(((run, raw, start), flags & MAY_SPLIT > 0))
                 page.shapes_before.append(len(shapes))
-        for index in evenly_spaced if evenly_spaced and page.vertical_edges else ():
-            run, _, _ = part = texts[index][0]
-            texts[index] = part, has_edge_between(page.vertical_edges, run.box.x0, run.box.x1, text_middle(run))
+        if evenly_spaced and page.vertical_edges:
+            for index in evenly_spaced:
+                run, _, _ = part = texts[index][0]
+                texts[index] = part, has_edge_between(page.vertical_edges, run.box.x0, run.box.x1, text_middle(run))
         return texts
 
     def _call_library(self, page: OpenPage) -> _Result:

@@ -76,9 +76,11 @@ def _unmapped_fonts(structure: pikepdf.Pdf, number: int) -> set[str]:
         for font in fonts_of(structure.pages[number - 1].obj):
             flags = font.get("/FontDescriptor", pikepdf.Dictionary()).get("/Flags", 0)
             lacks_map = font.get("/Subtype") == "/TrueType" and not {"/ToUnicode", "/Encoding"} & set(font.keys())
-            (unmapped if lacks_map and int(flags) & SYMBOLIC else mapped).add(
-                plain_name(str(font.get("/BaseFont"))[1:])
-            )
+            font_name = plain_name(str(font.get("/BaseFont"))[1:])
+            if lacks_map and int(flags) & SYMBOLIC:
+                unmapped.add(font_name)
+            else:
+                mapped.add(font_name)
     except STRUCTURE_ERRORS as error:
         reraise_interruption(error)
         return set()

@@ -54,9 +54,10 @@ def read_properties(document: c.FPDF_DOCUMENT, structure: pikepdf.Pdf | None) ->
     standard = {key: read_utf16(partial(c.FPDF_GetMetaText, document, key.encode("ascii"))) for key in _PROPERTIES}
     found = {key: text for key, value in standard.items() if (text := normalise(value))}
     with suppress_failures(*STRUCTURE_ERRORS):  # if the dictionary is damaged, keep what PDFium found
-        for key, value in structure.docinfo.items() if structure is not None else ():
-            if isinstance(value, pikepdf.String) and (text := normalise(str(value))):
-                found.setdefault(str(key).removeprefix("/"), text)
+        if structure is not None:
+            for key, value in structure.docinfo.items():
+                if isinstance(value, pikepdf.String) and (text := normalise(str(value))):
+                    found.setdefault(str(key).removeprefix("/"), text)
     return found
 
 

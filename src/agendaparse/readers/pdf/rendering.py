@@ -87,8 +87,9 @@ class Raster:
         left, top, right, bottom = self._in_pixels(box)
         first = max(left - self._left, 0)
         last = min(right - self._left, self._width)
-        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)) if first < last else ():
-            yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
+        if first < last:
+            for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
+                yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
 
     def is_black(self, box: Box) -> bool:
         """Whether a box is on the page and all its pixels are black."""

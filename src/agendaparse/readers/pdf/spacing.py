@@ -133,8 +133,10 @@ def _restore_dropped_spaces(parts: Sequence[Part], characters: TextPage, upright
     PDFium drops such an object, and generates a space in its place only if the gap is wide.
     """
     after_space = characters.after_space
+    if not after_space:
+        return False
     restored = False
-    for (last, last_raw, last_start), (run, raw, start) in pairwise(parts) if after_space else ():
+    for (last, last_raw, last_start), (run, raw, start) in pairwise(parts):
         if start not in after_space or last_raw[-1] in BLANK or raw[0] in BLANK or run.rotation or last.style.size <= 0:
             continue
         on_one_line = abs(last.baseline - run.baseline) <= SAME_BASELINE_PT

@@ -75,10 +75,11 @@ def read_scans(
 
     if unread := read_in_parallel(pages, "scanned page", start, finish):
         notices.append(out_of_time("scanned page", [page.number for page in unread]))
-    for language in sorted(engine.missing_languages) if isinstance(engine, Tesseract) else ():
-        package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
-        message = f"The language {language!r} is not installed; on Debian it is {package}."
-        notices.append(Notice("ocr-language-missing", message))
+    if isinstance(engine, Tesseract):
+        for language in sorted(engine.missing_languages):
+            package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
+            message = f"The language {language!r} is not installed; on Debian it is {package}."
+            notices.append(Notice("ocr-language-missing", message))
     return notices
 
 

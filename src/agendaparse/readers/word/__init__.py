@@ -210,7 +210,9 @@ class _WordReader:
         for kind, names in (("core-properties", _CORE), ("extended-properties", {"Application": "Producer"})):
             for part in self._package.related("", kind):
                 root = self._package.part(part)
-                for element in () if root is None else root:
+                if root is None:
+                    continue
+                for element in root:
                     name = names.get(str(element.tag).rpartition("}")[2])
                     text = normalise(element.text or "")
                     if name and text:

@@ -244,8 +244,9 @@ def _finish_line(
 ) -> PageStrip:
     """Apply the paragraph's shading, alignment and line spacing to a line."""
     _resolve_tab(line)
-    for run in line.runs if formatting.get("fill") not in (None, WHITE) else ():
-        run.style = run.style._replace(fill=run.style.fill or formatting["fill"])
+    if formatting.get("fill") not in (None, WHITE):
+        for run in line.runs:
+            run.style = run.style._replace(fill=run.style.fill or formatting["fill"])
     if line.runs:
         free = edge - line.runs[-1].box.x1
         alignment = formatting.get("alignment")

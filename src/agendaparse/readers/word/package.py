@@ -148,11 +148,12 @@ class Package:
             folder, name = posixpath.split(part)
             root = self.part(posixpath.join(folder, "_rels", f"{name}.rels"))
             found = {}
-            for relation in root.iter(_RELATION) if root is not None else ():
-                target = relation.get("Target") or ""
-                if relation.get("TargetMode") != "External":
-                    target = posixpath.normpath(posixpath.join("/", folder, target)).lstrip("/")
-                found[relation.get("Id") or ""] = ((relation.get("Type") or "").rpartition("/")[2], target)
+            if root is not None:
+                for relation in root.iter(_RELATION):
+                    target = relation.get("Target") or ""
+                    if relation.get("TargetMode") != "External":
+                        target = posixpath.normpath(posixpath.join("/", folder, target)).lstrip("/")
+                    found[relation.get("Id") or ""] = ((relation.get("Type") or "").rpartition("/")[2], target)
             self._relations[part] = found
         return self._relations[part]
 

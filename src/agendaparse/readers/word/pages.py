@@ -37,7 +37,8 @@ class PageBuilder:
         """Append strips below the existing content."""
         for strip in strips:
             page = self.pages[-1]
-            self._y += strip.space if page.runs else 0.0
+            if page.runs:
+                self._y += strip.space
             self._put(strip, page, self._y)
             self._y += strip.height
             page.height = max(page.height, self._y + self._section.height - self._section.bottom)

@@ -195,11 +195,12 @@ class RunReader:
         """The beginnings of fields that never end. Taken as open, they would hide all text after them."""
         root = self.package.part(self.part)
         opened: list[Element] = []
-        for mark in () if root is None else root.iter(f"{W}fldChar"):
-            if attribute_of(mark, "fldCharType") == "begin":
-                opened.append(mark)
-            elif attribute_of(mark, "fldCharType") == "end" and opened:
-                opened.pop()
+        if root is not None:
+            for mark in root.iter(f"{W}fldChar"):
+                if attribute_of(mark, "fldCharType") == "begin":
+                    opened.append(mark)
+                elif attribute_of(mark, "fldCharType") == "end" and opened:
+                    opened.pop()
         return set(opened)
 
     def _track_field(self, mark: Element) -> str:

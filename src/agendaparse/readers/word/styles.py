@@ -128,7 +128,9 @@ class Styles:
 
     def _run_formatting(self, properties: Element | None) -> Formatting:
         result: Formatting = {}
-        for child in () if properties is None else properties:
+        if properties is None:
+            return result
+        for child in properties:
             tag = child.tag
             if tag in _SWITCHES:
                 result[_SWITCHES[tag]] = is_on(child)
@@ -175,7 +177,9 @@ def _is_default(style: Element) -> bool:
 def paragraph_formatting(properties: Element | None) -> Formatting:
     """Read the properties of a paragraph or paragraph style. Lengths are in points."""
     result: Formatting = {}
-    for child in () if properties is None else properties:
+    if properties is None:
+        return result
+    for child in properties:
         tag = child.tag
         if tag == f"{W}ind":
             result.update(_indents(child))

@@ -138,7 +138,9 @@ def _cell_shapes(box: Box, ruled: bool, fill: int | None) -> Iterator[Shape]:
     if fill is not None and fill != WHITE:
         yield Shape("area", box, fill)
     x0, top, x1, bottom = box
-    for x, y in ((x0, top), (x1, bottom)) if ruled else ():
+    if not ruled:
+        return
+    for x, y in ((x0, top), (x1, bottom)):
         yield Shape("rule", Box(x, top, x + BORDER_WIDTH, bottom), 0)
         yield Shape("rule", Box(x0, y, x1, y + BORDER_WIDTH), 0)
 

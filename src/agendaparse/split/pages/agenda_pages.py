@@ -253,7 +253,12 @@ def _numbered_titles(page: PageLayout) -> Iterator[str]:
     after_number = False
     for text in (block.full_text for block in blocks_in(page.items)):
         number = _NUMBER.match(text)
-        title = text[number.end() :] if number else text if after_number else ""
+        if number:
+            title = text[number.end() :]
+        elif after_number:
+            title = text
+        else:
+            title = ""
         after_number = number is not None and not title
         if title and not (number and find_dates(text[:DATE_CHARS]) and not find_dates(title[:DATE_CHARS])):
             yield title

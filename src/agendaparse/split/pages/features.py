@@ -63,7 +63,8 @@ def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
         "time at top": 1.0 if any(map(_has_time_in_digits, short)) else 0.0,
         "numbered": sum(map(_is_list_entry, texts)) / len(texts),
     }
-    found |= {"case at top": 1.0} if case_of(page) is not None else {}
+    if case_of(page) is not None:
+        found["case at top"] = 1.0
     found |= {f"{cue} at top": 1.0 for cue in top_cues}
     return found, top_cues + Counter(cue for text in texts[TOP_BLOCKS:] for cue in kind_cues(text))
 

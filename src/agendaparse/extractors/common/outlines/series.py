@@ -61,7 +61,9 @@ def continuity(before: Label | None, after: Label | None) -> float:
         return UNRELATED_NUMBER
     if step <= 0:
         return EARLIER_NUMBER if step else REPEATED_NUMBER
-    return NEXT_NUMBER if step == 1 else SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP
+    if step == 1:
+        return NEXT_NUMBER
+    return SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP
 
 
 def find_series(
@@ -87,7 +89,8 @@ def find_series(
             if totals[earlier] + NEXT < best:  # no link is worth more
                 continue
             total = totals[earlier] + _link_weight(lines[earlier], line, sparse=sparse, ascending=ascending)
-            total += OWN_LIST if earlier < own_predecessor and styles[earlier] != styles[position] else 0.0
+            if earlier < own_predecessor and styles[earlier] != styles[position]:
+                total += OWN_LIST
             if total > best or total == best > 0:  # a tie goes to the earliest
                 best = total
                 link = earlier
@@ -204,7 +207,13 @@ def _link_weight(a: HeadingCandidate, b: HeadingCandidate, *, sparse: bool, asce
         return _style_weight(a, b)
     step = step_between(a.number, b.number) if a.number and b.number else None
     if step is not None and 0 < step <= MAX_STEP:
-        return (NEXT if sparse or step == 1 else SKIPPED if step <= MAX_SMALL_STEP else GAP) + _style_weight(a, b)
+        if sparse or step == 1:
+            step_weight = NEXT
+        elif step <= MAX_SMALL_STEP:
+            step_weight = SKIPPED
+        else:
+            step_weight = GAP
+        return step_weight + _style_weight(a, b)
     if ascending:
         return -math.inf
     return OTHER_SHAPE + _style_weight(a, b) if a.shape != b.shape else _weight_out_of_order(a, b)

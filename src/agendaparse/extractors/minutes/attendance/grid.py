@@ -397,7 +397,8 @@ def _gives_posts(cells: Sequence[GridCell]) -> bool:
     """Whether most lines of a list have the form "Name, Post"."""
     texts = [cell.span.text for cell in cells]
     with_posts = sum(1 for text in texts if _POST_SEPARATOR.search(text) and is_one_person(text))
-    with_posts += sum(map(_has_post_and_organisation, texts)) if with_posts else 0
+    if with_posts:
+        with_posts += sum(map(_has_post_and_organisation, texts))
     return 2 * with_posts >= len(cells) and with_posts > 1
 
 

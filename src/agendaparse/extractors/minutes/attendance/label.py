@@ -308,7 +308,13 @@ def _read_attendance_item(heading: OutlineItem, tables: Sequence[Table], roster:
     title = heading.title or ""
     is_absence = _ABSENCE.search(title) is not None
     is_presence = _PRESENCE.search(title) is not None
-    kind: AttendanceKind | None = None if is_absence == is_presence else "apologies" if is_absence else "present"
+    kind: AttendanceKind | None
+    if is_absence == is_presence:
+        kind = None
+    elif is_absence:
+        kind = "apologies"
+    else:
+        kind = "present"
     body = list(heading.body)
     if is_absence:
         body = read_substitute_table(body, _tables_of(body, tables), roster, apologised=True)

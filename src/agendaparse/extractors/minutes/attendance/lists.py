@@ -128,7 +128,12 @@ class _ListReader:
         self._close()
         kind = self._kind_in_context(kind, label)
         chair = _CHAIR_LABEL.match(label)
-        role = None if chair is None else "vice_chair" if chair["vice"] else "chair"
+        if chair is None:
+            role = None
+        elif chair["vice"]:
+            role = "vice_chair"
+        else:
+            role = "chair"
         office = _OFFICE_LABEL.match(label)
         self._list = NameList(kind, label, role, office.group() if office else None, _MEMBERS.search(label) is not None)
         if names := line.text[end:].strip():

@@ -268,7 +268,11 @@ def _running_text(office: str | None, lines: Sequence[ListLine]) -> str:
     text = f"{office}:" if office else ""
     for line in lines:
         is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
-        text += (" " if is_open else "\n" if text else "") + line.text
+        if is_open:
+            text += " "
+        elif text:
+            text += "\n"
+        text += line.text
     return text
 
 

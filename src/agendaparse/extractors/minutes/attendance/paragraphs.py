@@ -27,7 +27,10 @@ def paragraph_lines(blocks: Iterable[Block]) -> list[ListLine]:
 def _with_cells(blocks: Iterable[Block]) -> Iterator[Block]:
     for block in blocks:
         cells = blocks_of_table(block.table) if block.table is not None else []
-        yield from split_lines(cells, margins_of(cells)) if cells else [block]
+        if cells:
+            yield from split_lines(cells, margins_of(cells))
+        else:
+            yield block
 
 
 def _without_mark(block: Block) -> Block:

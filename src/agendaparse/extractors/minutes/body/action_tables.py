@@ -76,7 +76,10 @@ def find_table_actions(title: str | None, body: Sequence[Block], attending: Sequ
         for action, status in (entry for row in rows for entry in _actions_in(row, attending)):
             if is_closed(status):
                 continue
-            (found.earlier if is_review else found.new).append(action)
+            if is_review:
+                found.earlier.append(action)
+            else:
+                found.new.append(action)
             if is_review and is_still_open(status):
                 found.outstanding.append(action)
     return found
@@ -136,10 +139,14 @@ def _columns_by_content(rows: Sequence[Sequence[Cell]]) -> list[_Column]:
         return []
     texts = [[cell.text for cell in column if cell.text] for column in zip(*rows, strict=True)]
     tasks = max(texts, key=lambda column: sum(map(len, column)), default=None)
-    kinds: list[ColumnKind | None] = [
-        "task" if column is tasks else "owner" if column and all(map(is_certain_owner, column)) else None
-        for column in texts
-    ]
+    kinds: list[ColumnKind | None] = []
+    for column in texts:
+        if column is tasks:
+            kinds.append("task")
+        elif column and all(map(is_certain_owner, column)):
+            kinds.append("owner")
+        else:
+            kinds.append(None)
     return list(map(_Column, kinds, rows[0])) if kinds.count("owner") == 1 else []
 
 

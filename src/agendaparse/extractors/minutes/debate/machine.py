@@ -190,7 +190,12 @@ class Debate:
                 question.tally.sides["abstentions"] = event.abstentions
             question.sources += event.sources
             question.formal = question.in_division = True
-            question.outcome = "lost" if question not in leaders else "carried" if len(leaders) == 1 else None
+            if question not in leaders:
+                question.outcome = "lost"
+            elif len(leaders) == 1:
+                question.outcome = "carried"
+            else:
+                question.outcome = None
         self._pending = [pending for pending in self._pending if pending not in rivals or pending.outcome is None]
         self._tied = leaders if len(leaders) > 1 else []
         self._last_put = leaders[0]

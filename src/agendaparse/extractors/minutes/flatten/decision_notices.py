@@ -137,8 +137,10 @@ def _split_status(blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:
         if number is not None and _STATUS.fullmatch(text, number.end):
             heading.append(block.excerpt(text[: number.end].strip()))
             status.append(block.excerpt(text[number.end :]))
+        elif heading and _STATUS.fullmatch(text):
+            status.append(block)
         else:
-            (status if heading and _STATUS.fullmatch(text) else heading).append(block)
+            heading.append(block)
     return heading, status
 
 

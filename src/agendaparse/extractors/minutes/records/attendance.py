@@ -41,7 +41,7 @@ def _attendance(attendee: Attendee, ctx: Context) -> Attendance:
     return Attendance(
         person=make_person(person, attendee.sources, ctx, where=where),
         status=attendee.status,
-        role="chair" if attendee.role == "chair" else "vice_chair" if attendee.role == "vice_chair" else None,
+        role=attendee.role if attendee.role in ("chair", "vice_chair") else None,
         position=attendee.position,
         substituting_for=make_person(absent, attendee.absent_sources or attendee.sources, ctx) if absent else None,
         where=where,

@@ -215,7 +215,9 @@ def _header(labels: Sequence[LabelledValue]) -> dict[str, str]:
 
 def _also_considered(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
     for entry in labels:
-        for text in entry.texts if entry.kind == "also_considered_by" else ():
+        if entry.kind != "also_considered_by":
+            continue
+        for text in entry.texts:
             if fold(text).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES:
                 yield ContactLine(text, sources_of(entry.blocks))
 

@@ -71,8 +71,9 @@ def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Choice[R
 def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
     """The readings that ignore tables and paragraphs, one for each style of label."""
     fragments = join_wrapped_labels(fragments_of(head))
-    for style, blocks in pair_by_position(fragments) if fragments else ():
-        yield f"labels by {style}", list(blocks)
+    if fragments:
+        for style, blocks in pair_by_position(fragments):
+            yield f"labels by {style}", list(blocks)
 
 
 def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Reading[ReportHead]:
