@@ -17,7 +17,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import FrontSheet, label_front_sheet
 from agendaparse.extractors.rag_tables import has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
-from agendaparse.extractors.work_plans.header import lists_actions
+from agendaparse.extractors.work_plans.header import is_action_plan
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.paper_words import has_cue
@@ -141,7 +141,7 @@ class KindEvidence:
     def _is_action_plan(self) -> bool:
         """Whether its dated rows are rated actions, and not business for meetings under the title of a plan."""
         tables = (item for item in self.paper.items if isinstance(item, Table))
-        return all(map(lists_actions, tables)) and not self._is_titled_plan and self._has_rag_table
+        return all(map(is_action_plan, tables)) and not self._is_titled_plan and self._has_rag_table
 
     @property
     def _is_evident_report(self) -> bool:

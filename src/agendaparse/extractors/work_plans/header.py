@@ -104,7 +104,7 @@ def names_decision_taker(table: Table) -> bool:
     return any(map(is_decision_taker_header, next((texts for texts in rows if len(texts) > 1), ())))
 
 
-def lists_actions(table: Table) -> bool:
+def is_action_plan(table: Table) -> bool:
     """Whether the titles of a table are headed as actions, and its dates are not those of meetings."""
     header = find_header(table)
     names = {role: header.names[column].lower() for column, role in header.roles.items()} if header else {}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 
 _BEFORE_NAME = regex.compile(
     r"^(?:name ?: ?|the applicants? (?:is|are) (?:the )?|.{1,80} on behalf of:? )", regex.IGNORECASE
@@ -24,7 +25,7 @@ _NOT_A_NAME = regex.compile(
 )
 _IS_AGENT = regex.compile(r"\(agent\)", regex.IGNORECASE)  # in a list of speakers: "Applicant: Jo Reed (Agent)"
 _FIRM = regex.compile(r"(?:(?:\p{Lu}\S*|and|&) ){1,6}(?:Ltd|Co)\.?")
-_PARTY = regex.compile(rf"^{COMMON_HONORIFIC}\b | \b(?:ltd|limited|plc|llp)\b", regex.IX)
+_PARTY = regex.compile(rf"^{COMMON_HONORIFIC}\b | \b(?:{COMPANY_SUFFIX})\b", regex.IX)
 
 
 def names_party(text: str) -> bool:

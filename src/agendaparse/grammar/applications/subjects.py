@@ -8,6 +8,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.works import TREE_BEFORE_WORKS, names_building_works, starts_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS, STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
 from agendaparse.utils.grouping import join_consecutive
@@ -107,7 +108,7 @@ _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word be
     regex.VERBOSE,
 )
 _REPORTS_EVENT = regex.compile(r"(?<!\b(?:which|that)) (?:has|have|had|was|were) ")
-_COMPANY = regex.compile(r"\b(?:ltd|limited|plc|llp)$", regex.IGNORECASE)
+_COMPANY = regex.compile(rf"\b(?:{COMPANY_SUFFIX})$", regex.IGNORECASE)
 _AFTER_LICENCE = regex.compile(
     r"""
     (?<= \b (?: licen[cs]e | consent | certificate | notice | act\ \d{4} ) )

@@ -177,6 +177,10 @@ SENIOR_POST = any_title_case(("chief", "director", "head", "executive", "commiss
 PROPER_OFFICER = r"(?:clerk|(?:proper|monitoring)\s+officer|chief\s+executive|director|head\s+of|general\s+counsel)"
 """The posts that may sign a summons, as a pattern."""
 
+COMPANY_SUFFIXES = ("ltd", "limited", "plc", "llp")
+COMPANY_SUFFIX = "|".join(COMPANY_SUFFIXES)
+"""The last word of "Quay Homes Ltd", as lower-case alternatives for a pattern."""
+
 ORGANISATIONS: frozenset[str] = frozenset(
     """academy advertiser advice agency alliance ambulance association bbc charity citizens club college company
     constabulary courier gazette herald examiner tribune council diocese federation foundation gmb gmbh healthwatch

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.tables.payments import names_purpose
 from agendaparse.grammar.text import fold
 
@@ -55,8 +56,8 @@ _PERSON = regex.compile(
     """
 )
 _ABBREVIATION_AND_WORD = regex.compile(rf"(?x) (?: \p{{Lu}} (?: \.\ ? | \  ) ){{2,3}} {_SURNAME}")  # "I.T. Support"
-_COMPANY = regex.compile(r"(?i)\b(?:ltd|limited|plc|llp|cyf|(?:&|and) (?:sons?|co))\.?$")
-_COMPANY_FIRST = regex.compile(r"(?:\S+ ){1,6}?(?i:ltd|limited|plc|llp)\b")
+_COMPANY = regex.compile(rf"(?i)\b(?:{COMPANY_SUFFIX}|cyf|(?:&|and) (?:sons?|co))\.?$")
+_COMPANY_FIRST = regex.compile(rf"(?:\S+ ){{1,6}}?(?i:{COMPANY_SUFFIX})\b")
 _ORGANISATION = regex.compile(  # a kind of body or firm. Unlike "Fencing", none is also a thing that is paid for
     r"^(?:HMRC|Inland Revenue)$"
     r"| (?:Air Ambulance|Associations?|Club|Contract(?:ing|ors)|Council|Legion|PCC|Society|Trust)$"

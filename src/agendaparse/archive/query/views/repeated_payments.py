@@ -9,7 +9,7 @@ from functools import cached_property
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.words import COMMON_HONORIFICS, MEMBER_TITLES
+from agendaparse.grammar.names.words import COMMON_HONORIFICS, COMPANY_SUFFIXES, MEMBER_TITLES
 from agendaparse.grammar.tables.cheques import is_paid_by_mandate, labelled_cheques, serial_numbers
 from agendaparse.matching.titles import Terms, terms_of, words_only
 from agendaparse.models.values import end_date
@@ -21,8 +21,8 @@ MIN_SUMMARY_SPAN = dt.timedelta(days=150)  # of a list that sums up several meet
 
 _Period = tuple[dt.date, dt.date]
 _GENERAL_WORDS = terms_of(
-    "ltd limited plc llp co uk son council service payment paid invoice vat "
-    "cheque chq ch bacs dd so online direct debit standing order " + " ".join((*COMMON_HONORIFICS, *MEMBER_TITLES))
+    "co uk son council service payment paid invoice vat cheque chq ch bacs dd so online direct debit standing order "
+    + " ".join((*COMPANY_SUFFIXES, *COMMON_HONORIFICS, *MEMBER_TITLES))
 )
 _DAY = regex.compile(r"\d\w{0,3}[ ./-]\w{1,9}[ ./-]\d{2,4}")  # "7.5.30", "7th May 2030", "2030-05-07"
 
