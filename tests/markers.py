@@ -40,6 +40,9 @@ SLOW_PATHS = (
     "checks/test_completeness.py", "combinations", "extractors/minutes/debate/test_generated.py",
     "extractors/minutes/test_payments.py", "gate", "invariance", "matching/test_copies.py", "model_reader", "pipeline",
     "profiles", "readers/test_copied_pages.py", "readers/test_mail.py", "robustness", "split", "test_users_files.py",
+    # These read the same words from several formats or programs.
+    "extractors/test_wording_in_every_format.py", "layout/tables/test_spreadsheets.py",
+    "readers/text/test_pdf_libraries.py",
     # This reads the whole source. `make check` runs it too.
     "test_architecture.py",
 )  # fmt: skip

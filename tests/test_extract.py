@@ -33,6 +33,7 @@ def extract(part, *source, **options):
     return getattr(agendaparse, f"extract_{part}")(*source, **options)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("part", PARTS)
 def test_a_whole_pack_gives_what_parse_gives(part):
     assert extract(part, PACK) == getattr(parsed(PACK), part) != ()
@@ -298,6 +299,7 @@ LAST_PAGES = {
 }
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", LAST_PAGES)
 def test_a_scan_behind_the_listed_papers_may_be_a_supplement(name):
     last_page, is_scan = LAST_PAGES[name]
@@ -333,6 +335,7 @@ def pack_without_members(*more):
     return with_last_page([front("Apologies", "Market Fees"), *papers_of(MAX_SHORT_PAGES)[1:], *more], picture(800))
 
 
+@pytest.mark.extended
 def test_later_scans_are_not_read_for_members_unless_ocr_is_required(ocr_pages):
     data = pack_without_members()
     with pytest.warns(AgendaParseWarning, match="1 later page .* a list of members"):

@@ -29,6 +29,7 @@ def modules_after(*arguments: str) -> set[str]:
     return set(done.stderr.split())
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("arguments", [["--help"], ["parse", "--help"]])
 def test_help_loads_no_pdf_engine(arguments: list[str]) -> None:
     modules = modules_after(*arguments)
@@ -66,6 +67,7 @@ def test_only_the_archive_class_needs_its_extra_to_be_imported() -> None:
     assert "pip install" in subprocess.check_output([sys.executable, "-c", WITHOUT_ARCHIVE_EXTRA], text=True)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("arguments", [["batch", ".", "--out", "archive"], ["remove", "archive", "a.pdf"]])
 def test_a_command_names_the_extra_that_it_needs(arguments, tmp_path) -> None:
     script = "import sys; sys.modules.update(fsspec=None, pyarrow=None); from agendaparse.cli import app; app()"

@@ -55,6 +55,7 @@ def run(engine):
     return run_on
 
 
+@pytest.mark.extended
 def test_only_papers_whose_corrections_changed_are_parsed_again(run, papers, tmp_path):
     run(papers, tmp_path)
     saved = {"sha256": sha256((papers / "3.pdf").read_bytes()).hexdigest(), "changes": []}
@@ -290,6 +291,7 @@ def test_a_folder_of_other_files_is_not_an_archive(papers):
         run_batch([str(papers)], papers, parser=QUICK, progress=Progress())
 
 
+@pytest.mark.extended
 def test_a_paper_without_a_council_gets_the_users(run, tmp_path):
     paper = tmp_path / "wall.md"
     paper.write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat the wall be repaired.\n")
@@ -298,6 +300,7 @@ def test_a_paper_without_a_council_gets_the_users(run, tmp_path):
     assert (row["council"], row["council_from"]) == ("Elmbury Town Council", "user")
 
 
+@pytest.mark.extended
 def test_papers_of_an_archive_get_the_users_council_without_being_parsed_again(run, tmp_path):
     papers, archive, options = tmp_path / "papers", tmp_path / "archive", {"parser": "agendaparse.api:parse"}
     papers.mkdir()

@@ -165,6 +165,7 @@ def test_pages_beyond_the_end() -> None:
     assert "16 pages" in result.stderr
 
 
+@pytest.mark.extended
 def test_inspect_draws_a_page(tmp_path: Path) -> None:
     image = pytest.importorskip("PIL.Image")
     target = tmp_path / "page.png"

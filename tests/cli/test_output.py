@@ -143,6 +143,7 @@ def test_several_packs_are_exported_together(papers: list[Path], tmp_path: Path)
         assert len({row["pack"] for row in csv.DictReader(file)}) == 3
 
 
+@pytest.mark.extended
 def test_a_wide_query_result_fits_in_80_columns(archive: Path) -> None:
     wide = run("query", archive, "from rag_rows order by id limit 2", env={"COLUMNS": "80"}).stdout
     assert max(map(len, wide.splitlines())) <= 80
@@ -153,6 +154,7 @@ def test_a_wide_query_result_fits_in_80_columns(archive: Path) -> None:
     assert "│" in narrow
 
 
+@pytest.mark.extended
 @needs_any_file_name
 def test_no_control_character_reaches_a_terminal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     class Terminal(io.TextIOWrapper):

@@ -54,6 +54,7 @@ def test_the_first_examples_of_the_readme_need_no_extra():
     run_examples("README.md", until="## Batch a folder")
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("command", re.findall(r"^\$ agendaparse (.*)", PAGES["text.md"], re.MULTILINE))
 def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):

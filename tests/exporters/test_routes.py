@@ -75,6 +75,7 @@ def test_frames_and_exports_agree_with_the_models_and_cite_their_pages(pack, exp
         assert Counter(zip(frame[column], frame.page, strict=True)) == expected
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("table", COUNTED_BY)
 def test_frames_can_be_saved_and_deduplicated(pack, table):
     for frame in frames_of(pack, table):

@@ -34,6 +34,7 @@ def tables(packs):
     return linked_tables(packs)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", TABLES)
 def test_a_table_keeps_its_rows_and_loses_its_ids(packs, tables, name):
     frame = tables[name].to_pandas(tidy=True)

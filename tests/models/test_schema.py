@@ -46,6 +46,7 @@ def test_schema_accepts_the_example() -> None:
     jsonschema.Draft202012Validator(json_schema()).validate(example.pack().model_dump(mode="json"))
 
 
+@pytest.mark.extended
 def test_schema_is_written_where_asked(tmp_path: Path) -> None:
     write_schema(tmp_path / "new" / "schema.json")
     assert (tmp_path / "new" / "schema.json").read_text(encoding="utf-8") == schema_text()

@@ -60,6 +60,7 @@ def test_the_error_names_the_argument(name, value):
         agendaparse.parse(PAPER, **{name: value})
 
 
+@pytest.mark.extended
 def test_one_path_is_not_taken_for_a_list_of_letters(tmp_path):
     assert run_batch("papers", tmp_path / "archive", engine=shared_engine()).empty == ("papers",)
 

@@ -45,6 +45,7 @@ def first(tmp_path: Path) -> Path:
     return unpack(HERE / "format-1.tar.xz", tmp_path / "archive")
 
 
+@pytest.mark.extended
 def test_a_paper_can_be_removed_from_the_first_format(first: Path) -> None:
     with agendaparse.open_archive(first) as archive:
         removed, *others = sorted(archive.tables.json_names)

@@ -133,6 +133,7 @@ def test_several_threads_can_query_one_archive(folder: str) -> None:
         assert query_counts(0) == (6, 3)
 
 
+@pytest.mark.extended
 def test_a_remote_archive_gives_the_same_results(archive: Archive, remote: Archive) -> None:
     query = "select id, title, meeting_date from rag_rows where status = 'green' order by id"
     assert remote.sql(query).fetchall() == archive.sql(query).fetchall()

@@ -57,6 +57,7 @@ def test_fixtures(path: Path, facts: Path) -> None:
         assert {name: item[name] for name in wanted} == wanted
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("path", "facts"),
     [

@@ -161,6 +161,7 @@ def test_a_corner_label_is_not_the_meeting_date() -> None:
     assert not any("Mar 18" in item.text for item in layout.pages[0].items if isinstance(item, Block))
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(shutil.which("pdftotext") is None, reason="Poppler is not installed")
 @pytest.mark.parametrize("name", sorted(path.stem for path in TEXTS.glob("*.txt")))
 def test_stored_texts_match_pdftotext(name: str) -> None:
