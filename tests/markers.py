@@ -37,12 +37,13 @@ SLOW_PATHS = (
     "readers/pdf/test_compiled.py", "readers/test_libreoffice.py", "runtime", "test_build.py", "test_evidence.py",
     "tools", "triage", "versions",
     # These parse many whole papers, or one many times.
-    "checks/test_completeness.py", "combinations", "extractors/minutes/debate/test_generated.py",
-    "extractors/minutes/test_payments.py", "gate", "invariance", "matching/test_copies.py", "model_reader", "pipeline",
-    "profiles", "readers/test_copied_pages.py", "readers/test_mail.py", "robustness", "split", "test_users_files.py",
-    # These read the same words from several formats or programs.
-    "extractors/test_wording_in_every_format.py", "layout/tables/test_spreadsheets.py",
-    "readers/text/test_pdf_libraries.py",
+    "checks/test_completeness.py", "checks/test_listed_applications.py", "combinations",
+    "extractors/minutes/debate/test_generated.py", "extractors/minutes/test_payments.py", "gate", "invariance",
+    "matching/test_copies.py", "model_reader", "pipeline", "profiles", "readers/test_copied_pages.py",
+    "readers/test_mail.py", "robustness", "split", "test_users_files.py",
+    # These read the same words in many places, or from several formats or programs.
+    "extractors/test_wording_in_every_format.py", "grammar/test_word_lists.py", "layout/tables/test_group_rows.py",
+    "layout/tables/test_spreadsheets.py", "readers/text/test_pdf_libraries.py",
     # This reads the whole source. `make check` runs it too.
     "test_architecture.py",
 )  # fmt: skip

@@ -66,6 +66,7 @@ def test_only_papers_whose_corrections_changed_are_parsed_again(run, papers, tmp
     assert run(papers, tmp_path).parsed == 0
 
 
+@pytest.mark.extended
 def test_a_run_adds_files_and_rewrites_none(run, papers, tmp_path):
     run(papers, tmp_path)
     out = tmp_path / "archive"

@@ -77,6 +77,7 @@ def cases():
                 yield pytest.param(convert(markdown), expected, id=f"{name}: {conversion}", marks=marks)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("markdown", "expected"), list(cases()))
 def test_converted_report(markdown, expected):
     (report,) = agendaparse.parse(markdown.encode(), form="markdown").reports
