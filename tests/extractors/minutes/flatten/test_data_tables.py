@@ -86,10 +86,47 @@ def test_plain_numbers_that_the_text_continues(above, titles, is_minutes):
 def test_minutes_with_a_column_of_costs():
     titles = ["Apologies", "Minutes", "Finance", "Slipway", "Pier", "Lamps"]
     texts = [f"**{title}**\nThis was discussed." for title in titles]
-    found = titles_and_tables(headerless(list("123456"), texts, ["", "", "£40.00", "£80.00", "£12.50", "£9.00"]))
+    costs = ["", "", "£40.00", "£80.00", "£12.50", "£9.00"]
+    found = titles_and_tables("The Chair welcomed everyone.", headerless(list("123456"), texts, costs))
     assert found == [(title, 0) for title in titles]
 
 
 @pytest.mark.parametrize("above", ["**1. Apologies**\n**2. Harbour**", "1. Apologies\nThere were none.\n2. Harbour"])
 def test_titles_are_emphasised_or_have_text_between_them(above):
     assert titles_and_tables(above, headerless(NUMBERS, SUBJECTS)) == [("Apologies", 0), ("Harbour", 1)]
+
+
+COSTS = DATA["cheques"][-1]
+DISCUSSED = [f"**{title}**\nThis was discussed." for title in SUBJECTS]
+
+
+@pytest.mark.parametrize(
+    ("above", "values", "ruled"),
+    [
+        ("", COSTS, True),
+        ("", COSTS, False),
+        ("", DATA["statuses"][-1], True),
+        ("In attendance:\nMr Cy Oak\nMrs Di Fir", COSTS, True),
+    ],
+    ids=["costs", "no borders", "statuses", "below a list of names"],
+)
+def test_a_table_with_all_the_business_holds_the_minutes(above, values, ruled):
+    found = titles_and_tables(above, headerless(NUMBERS, DISCUSSED, values, ruled=ruled), "The meeting closed at 8 pm.")
+    assert found == [(title, 0) for title in SUBJECTS]
+
+
+@pytest.mark.parametrize(
+    ("above", "texts", "below"),
+    [
+        ("**Harbour**", DISCUSSED, ""),
+        ("**Mr Oak's report**", DISCUSSED, ""),
+        ("Mr Oak listed the repairs.", DISCUSSED, ""),
+        ("", DISCUSSED, "**Finance**\nNoted."),
+        ("", DISCUSSED, "1. Finance\nNoted."),
+        ("", SUBJECTS, ""),
+    ],
+    ids=["heading", "name in a heading", "name in a sentence", "later heading", "later number", "no sentences"],
+)
+def test_a_table_of_costs_that_is_not_all_the_business(above, texts, below):
+    found = titles_and_tables(above, headerless(NUMBERS, texts, COSTS), below)
+    assert not {title for title, _ in found} & set(SUBJECTS)

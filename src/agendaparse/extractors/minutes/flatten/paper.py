@@ -100,14 +100,15 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned" and not (id(item) in action_lists or holds_data(item))
+        borderless = not item.ruled and item.method != "aligned"
+        positions_text = borderless and not (id(item) in action_lists or holds_data(item, items))
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
-        elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
+        elif positions_text or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
             yield from blocks_of_table(item, layouts.get(id(item)))
         else:
             yield from _resolutions_in(item)
