@@ -46,6 +46,16 @@ def printed(record: Model, *, colour: bool = False) -> str:
     return out.getvalue()
 
 
+def test_the_end_of_a_meeting_is_not_shown_as_its_start() -> None:
+    def when(text):
+        about, _ = part(minutes_of(text)).body
+        return dict(about.rows)["When"]
+
+    without_start = MINUTES.replace(" commencing at 7.00 pm", "")
+    assert when(without_start) == "Monday 3 March 2031, ended at 21:26"
+    assert when(without_start.replace(" AT 9.26 PM", "")) == "Monday 3 March 2031"
+
+
 def test_minutes_show_attendance_and_decisions() -> None:
     about, items = part(minutes_of(MINUTES)).body
     assert dict(about.rows) == {

@@ -230,6 +230,8 @@ def _minute(item: MinuteItem) -> DisplayPart:
 @part_of.register
 def _minutes(minutes: Minutes) -> DisplayPart:
     times = " to ".join(f"{time:%H:%M}" for time in (minutes.commenced, minutes.concluded) if time)
+    if minutes.concluded and not minutes.commenced:
+        times = f"ended at {times}"
     by_status = minutes.attendance_by_status()
     details = [
         ("When", ", ".join(part for part in (long_date(minutes.date), times) if part)),
