@@ -77,8 +77,8 @@ class _LineSegment(NamedTuple):
 def separate_furniture(text: str) -> SeparatedText:
     """Separate the furniture from a text whose lines end in line feeds."""
     rows = text.replace("\f", "\n\f\n").split("\n")
-    parts = list(_parts(rows))
-    found = _with_numbered_heads(find_furniture([part.line for part in parts]), parts)
+    segments = list(_segments(rows))
+    found = _with_numbered_heads(find_furniture([segment.line for segment in segments]), segments)
     if not found:
         return SeparatedText(text, text, [])
     form_feeds = [row for row, line in enumerate(rows) if line == "\f"]
@@ -86,7 +86,7 @@ def separate_furniture(text: str) -> SeparatedText:
     starts_paper: dict[int, bool] = {}  # for each row with furniture
     stamped_item = None
     for index, (kind, value) in found.items():
-        line, row, (start, end), page = parts[index]
+        line, row, (start, end), page = segments[index]
         feeds = bisect(form_feeds, row)
         source = SourceLine(row + 1 - 2 * feeds, line.text, form_feeds=feeds)
         furniture.append(Furniture(kind, line.text, page, Box(0.0, 0.0, 0.0, 0.0), value=value, source_lines=(source,)))
@@ -98,10 +98,12 @@ def separate_furniture(text: str) -> SeparatedText:
     return SeparatedText(_joined(_closed_up(rows, starts_paper)), _joined(rows), furniture)
 
 
-def _with_numbered_heads(found: dict[int, FurnitureText], parts: Sequence[_LineSegment]) -> dict[int, FurnitureText]:
+def _with_numbered_heads(found: dict[int, FurnitureText], segments: Sequence[_LineSegment]) -> dict[int, FurnitureText]:
     """Add the words before each bare page number on its line, although they may resemble the title of a paper."""
-    numbers = (index for index in found if index and parts[index].line.text.isdecimal())
-    heads = {index - 1: FurnitureText("running_head") for index in numbers if parts[index - 1].row == parts[index].row}
+    numbers = (index for index in found if index and segments[index].line.text.isdecimal())
+    heads = {
+        index - 1: FurnitureText("running_head") for index in numbers if segments[index - 1].row == segments[index].row
+    }
     return dict(sorted((heads | found).items()))
 
 
@@ -109,7 +111,7 @@ def _joined(rows: Sequence[str]) -> str:
     return "\n".join(rows).replace("\n\f\n", "\f")
 
 
-def _parts(rows: Sequence[str]) -> Iterator[_LineSegment]:
+def _segments(rows: Sequence[str]) -> Iterator[_LineSegment]:
     """Yield each line that has text, with what its markup and its neighbours show."""
     texts = [*map(str.strip, rows), ""]  # the last is also the neighbour of the first
     separators = ("", *_RULES)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
-from agendaparse.archive.linking.placement import Member
+from agendaparse.archive.linking.placement import PlacedFile
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.folder import Store
@@ -65,10 +65,13 @@ class LinkedItems:
     moves: Moves = field(default_factory=Moves)
     _last_files: dict[str, _LoadedFile] = field(default_factory=dict)
 
-    def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> None:
+    def add_meeting(
+        self, store: Store, meeting: Meeting, placed_files: Sequence[PlacedFile], not_held: NotHeld | None
+    ) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
         distinct = {
-            _identity(member): member for member in sorted(members, key=lambda member: not member.file.is_duplicate)
+            _identity(placed): placed
+            for placed in sorted(placed_files, key=lambda placed: not placed.file.is_duplicate)
         }
         files = self._load(store, distinct)
         packs = {key: file.pack for key, file in files.items()}
@@ -76,7 +79,7 @@ class LinkedItems:
             [_meeting_file(distinct[key], pack) for key, pack in packs.items()], meeting.name
         )
         matches = dict(zip(packs, matched, strict=True))
-        loaded = [(member, packs[_identity(member)]) for member in members if _identity(member) in packs]
+        loaded = [(placed, packs[_identity(placed)]) for placed in placed_files if _identity(placed) in packs]
         ids = ChainMap(*(file.ids for file in files.values()))
         held = {"meeting": None, "not_held": not_held.not_held} if not_held else {"not_held": None}
         shortened = [warning for file in files.values() for warning in file.shortened]
@@ -84,41 +87,48 @@ class LinkedItems:
             self.items.append(
                 _item_row(meeting, item, position, ids) | held | {"cut_short": _is_cut_short(item, shortened)}
             )
-        appendices = {id(report) for member, pack in loaded if member.file.is_appendix for report in pack.reports}
-        for member, pack in loaded:
-            found = matches[_identity(member)]
-            if not member.file.is_duplicate:
+        appendices = {id(report) for placed, pack in loaded if placed.file.is_appendix for report in pack.reports}
+        for placed, pack in loaded:
+            found = matches[_identity(placed)]
+            if not placed.file.is_duplicate:
                 links = {path: _link(meeting, match) for path, match in found.records.items()}
                 self.records[pack.source.sha256] |= links
-            if member.published:
-                report = _report_of(found.whole, appendices) if member.file.is_appendix else None
+            if placed.published:
+                report = _report_of(found.whole, appendices) if placed.file.is_appendix else None
                 attached = {"appendix_to": ids[id(report)][0], "item_title": report.title} if report else {}
-                self._add_file(meeting, member, pack, found.whole, attached, is_held=not not_held)
+                self._add_file(meeting, placed, pack, found.whole, attached, is_held=not not_held)
 
-    def _load(self, store: Store, members: Mapping[_Identity, Member]) -> dict[_Identity, _LoadedFile]:
+    def _load(self, store: Store, placed_files: Mapping[_Identity, PlacedFile]) -> dict[_Identity, _LoadedFile]:
         """Load the files of a meeting. Those of the last meeting are kept, because a minute book has many meetings."""
         earlier = self._last_files
         self._last_files = {}
         files = {}
-        for key, member in members.items():
-            file_id = member.file.row["id"]
-            file = earlier.pop(file_id, None) or _load_file(store, member.file)
+        for key, placed in placed_files.items():
+            file_id = placed.file.row["id"]
+            file = earlier.pop(file_id, None) or _load_file(store, placed.file)
             if file is not None:
                 files[key] = file
                 self._last_files[file_id] = file
         return files
 
     def _add_file(
-        self, meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None, attached: Row, *, is_held: bool
+        self,
+        meeting: Meeting,
+        placed: PlacedFile,
+        pack: AgendaPack,
+        match: Match | None,
+        attached: Row,
+        *,
+        is_held: bool,
     ) -> None:
-        row = member.file.row
+        row = placed.file.row
         item_id, evidence = _link(meeting, match) if match else (None, None)
         self.files[row["id"]] = {"item_id": item_id, "item_evidence": evidence, "url": _url(row, pack, match)}
-        if member.file.is_duplicate:
-            self.files[row["id"]]["meeting"] = meeting.key if (match or member.certain) and is_held else None
+        if placed.file.is_duplicate:
+            self.files[row["id"]]["meeting"] = meeting.key if (match or placed.certain) and is_held else None
             return
         self.published.add(pack.source.sha256)
-        columns = _meeting_columns(meeting, member, pack, match)
+        columns = _meeting_columns(meeting, placed, pack, match)
         self.moves.add(row, columns if pack.meeting or pack.minutes else columns | attached, pack)
 
 
@@ -138,17 +148,17 @@ def _load_file(store: Store, file: StoredFile) -> _LoadedFile | None:
     return _LoadedFile(pack, _record_ids(pack), shortened)
 
 
-def _identity(member: Member) -> _Identity:
+def _identity(placed: PlacedFile) -> _Identity:
     """What is the same for a file and its duplicate in a moved folder. They are matched once, and not as rivals."""
-    source = member.file.row["source"] or ""
+    source = placed.file.row["source"] or ""
     url = source if source.startswith(("http://", "https://")) else None
-    return member.file.json, member.file.name, url, member.subfolder, member.published, member.minutes
+    return placed.file.json, placed.file.name, url, placed.subfolder, placed.published, placed.minutes
 
 
-def _meeting_file(member: Member, pack: AgendaPack) -> MeetingFile:
-    file = member.file
+def _meeting_file(placed: PlacedFile, pack: AgendaPack) -> MeetingFile:
+    file = placed.file
     return MeetingFile(
-        pack, file.name, member.subfolder, member.published, member.minutes, file.replaces, file.for_old_date
+        pack, file.name, placed.subfolder, placed.published, placed.minutes, file.replaces, file.for_old_date
     )
 
 
@@ -163,11 +173,11 @@ def _url(row: Row, pack: AgendaPack, match: Match | None) -> str | None:
     return next((url for url in urls if url and url.startswith(("http://", "https://"))), None)
 
 
-def _meeting_columns(meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None) -> Row:
+def _meeting_columns(meeting: Meeting, placed: PlacedFile, pack: AgendaPack, match: Match | None) -> Row:
     """The columns of `files` that come from the other papers of its meeting."""
-    file = member.file
+    file = placed.file
     name = meeting.name
-    belongs = match is not None or member.certain
+    belongs = match is not None or placed.certain
     columns: Row = dict.fromkeys(LINKED_COLUMNS)
     if file.own_council is None:
         council = file.council or (name.council if belongs else None)

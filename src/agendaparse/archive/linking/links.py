@@ -20,7 +20,7 @@ from agendaparse.archive.linking.items import LinkedItems, load_result
 from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
-from agendaparse.archive.linking.placement import Member, digest, place_files
+from agendaparse.archive.linking.placement import PlacedFile, digest, place_files
 from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.linking.state import LinkState
@@ -37,7 +37,7 @@ from agendaparse.utils.grouping import group_by, group_pairs
 
 ALLOCATIONS_PER_COLLECTION = 100_000
 
-Groups = Mapping[Meeting, list[Member]]
+Groups = Mapping[Meeting, list[PlacedFile]]
 
 
 @contextmanager
@@ -125,29 +125,29 @@ class _Meetings:
     def __init__(self, files: Sequence[StoredFile], catalogue: Catalogue, state: LinkState) -> None:
         groups, self.schedule = place_files(files, catalogue)
         self._spellings = CommitteeSpellings(files)
-        self._groups = {self._spellings.rename(meeting): members for meeting, members in groups.items()}
+        self._groups = {self._spellings.rename(meeting): placed_files for meeting, placed_files in groups.items()}
         chunks = set(catalogue.chunks_with("files"))
         self._new_chunks = chunks.difference(state.chunks)
         self._keeps_linked_chunks = bool(state.chunks) and chunks.issuperset(state.chunks)
         self.digests = {
-            meeting.id: digest(meeting, members, self.schedule.not_held.get(meeting.id))
-            for meeting, members in self._groups.items()
+            meeting.id: digest(meeting, placed_files, self.schedule.not_held.get(meeting.id))
+            for meeting, placed_files in self._groups.items()
         }
         self.changed = {
-            meeting: members
-            for meeting, members in self._groups.items()
-            if state.meetings.get(meeting.id) != self.digests[meeting.id] or any(map(self._is_new, members))
+            meeting: placed_files
+            for meeting, placed_files in self._groups.items()
+            if state.meetings.get(meeting.id) != self.digests[meeting.id] or any(map(self._is_new, placed_files))
         }
-        self.packs = {member.file.row["pack"] for members in self.changed.values() for member in members}
+        self.packs = {placed.file.row["pack"] for placed_files in self.changed.values() for placed in placed_files}
 
-    def _is_new(self, member: Member) -> bool:
-        return member.file.chunk in self._new_chunks
+    def _is_new(self, placed: PlacedFile) -> bool:
+        return placed.file.chunk in self._new_chunks
 
     def match_changed(self, store: Store) -> LinkedItems:
         """Match the files of each changed meeting to its items."""
         items = LinkedItems()
-        for meeting, members in self.changed.items():
-            items.add_meeting(store, meeting, members, self.schedule.not_held.get(meeting.id))
+        for meeting, placed_files in self.changed.items():
+            items.add_meeting(store, meeting, placed_files, self.schedule.not_held.get(meeting.id))
         return items
 
     def unchanged_items(self, stored_items: Sequence[Row]) -> list[Row]:
@@ -157,15 +157,15 @@ class _Meetings:
 
     def only_adds_files(self, moves: Moves) -> bool:
         """Whether no linked file was replaced or moved. If one was, the meetings and names that it had are unknown."""
-        members = (member for members in self.changed.values() for member in members)
-        linked = (member.file for member in members if not self._is_new(member))
+        placed_files = (placed for group in self.changed.values() for placed in group)
+        linked = (placed.file for placed in placed_files if not self._is_new(placed))
         return self._keeps_linked_chunks and not any(file.row["id"] in moves for file in linked)
 
     def relinked_chunks(self, stored_items: Sequence[Row], ids: Ids) -> set[str]:
         """Return the chunks of the meetings that have changed, or have an item that joins another matter."""
         rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
         relinked = (meeting for meeting in self._groups if meeting in self.changed or meeting.id in rejoined)
-        return {member.file.chunk for meeting in relinked for member in self._groups[meeting]}
+        return {placed.file.chunk for meeting in relinked for placed in self._groups[meeting]}
 
     def relabel(self, table: pa.Table) -> pa.Table:
         """Give the rows of a table the keys of their meetings, and one spelling of each committee."""
@@ -174,7 +174,7 @@ class _Meetings:
 
 def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
     """Build the rows of some moved files again, from their JSON."""
-    published = (member.file for members in groups.values() for member in members if member.published)
+    published = (placed.file for placed_files in groups.values() for placed in placed_files if placed.published)
     by_chunk = group_pairs((file.chunk, moved_row) for file in published if (moved_row := moved.get(file.row["id"])))
     for chunk, rows in sorted(by_chunk.items()):
         write_chunk(store, new_chunk(), rows, [chunk], run)

@@ -23,7 +23,7 @@ MAX_PLAN_DISTANCE = dt.timedelta(days=548)  # from a meeting to the nearest date
 
 
 @dataclass
-class Member:
+class PlacedFile:
     """A file that has something of a meeting.
 
     Attributes:
@@ -47,7 +47,7 @@ class _Place(NamedTuple):
     subfolder: str = ""
 
 
-def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict[Meeting, list[Member]], Schedule]:
+def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict[Meeting, list[PlacedFile]], Schedule]:
     """Group the files of an archive by meeting. A file whose meeting is unknown is a group of its own.
 
     The files of a meeting that was moved are with those of its new date.
@@ -65,25 +65,25 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
             listings.add_reports(file, place.meeting)
     schedule.read_notices({file: place.meeting for file, place in places.items()})
 
-    groups: dict[Meeting, dict[StoredFile, Member]] = defaultdict(dict)
+    groups: dict[Meeting, dict[StoredFile, PlacedFile]] = defaultdict(dict)
     for file in files:
         meeting, certain, subfolder = places[file]
         meeting = schedule.successors.get(meeting.id, meeting)
         file.for_old_date = schedule.is_old_date(meeting, _main_meeting(file).date)
-        groups[meeting][file] = Member(file, True, certain, subfolder)
+        groups[meeting][file] = PlacedFile(file, True, certain, subfolder)
         for index, named in file.minutes.items():
             minuted = schedule.reassigned.get(named.row) or folders[file.folder].meetings[named.row]
             if not file.is_duplicate or minuted == meeting:
-                groups[minuted].setdefault(file, Member(file)).minutes += (index,)
-    return {meeting: list(members.values()) for meeting, members in groups.items()}, schedule
+                groups[minuted].setdefault(file, PlacedFile(file)).minutes += (index,)
+    return {meeting: list(placed_files.values()) for meeting, placed_files in groups.items()}, schedule
 
 
-def digest(meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> str:
+def digest(meeting: Meeting, placed_files: Sequence[PlacedFile], not_held: NotHeld | None) -> str:
     """Return a hash of everything on which the links of a meeting depend."""
     inputs = [
-        (member.file.row["id"], member.file.json, member.file.council, sorted(member.file.replaces),
-         member.file.for_old_date, member.published, member.certain, member.minutes)
-        for member in members
+        (placed.file.row["id"], placed.file.json, placed.file.council, sorted(placed.file.replaces),
+         placed.file.for_old_date, placed.published, placed.certain, placed.minutes)
+        for placed in placed_files
     ]  # fmt: skip
     return hashlib.sha256(repr((meeting.name.committee, inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
 

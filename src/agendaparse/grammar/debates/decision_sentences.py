@@ -15,7 +15,7 @@ from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
-from agendaparse.grammar.debates.refusals import as_granted
+from agendaparse.grammar.debates.refusals import refusal_as_approval
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
@@ -325,17 +325,18 @@ def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]
 
 
 def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
+    """Yield each verb of deciding in the sentence at `start`, and whether it shows a decision of this meeting."""
     before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
-    granted = as_granted(sentence, before)
-    for predicate in find_predicates(granted, past_only=True):
-        verdict = _evidence(predicate, granted, context)
+    reworded = refusal_as_approval(sentence, before)
+    for predicate in find_predicates(reworded, past_only=True):
+        verdict = _evidence(predicate, reworded, context)
         if isinstance(verdict, Evidence) and (
-            _is_elsewhere(predicate, granted, before)
+            _is_elsewhere(predicate, reworded, before)
             or _is_opposition_of_others(predicate, before, context)
             or context.is_subordinate(predicate.body or "")
         ):
             verdict = Evidence.DOUBTFUL
-        yield granted[predicate.start : predicate.end], verdict
+        yield reworded[predicate.start : predicate.end], verdict
 
 
 def _is_opposition_of_others(verb: Predicate, before: str, context: ItemContext) -> bool:

@@ -30,7 +30,7 @@ _OWN_REQUEST = regex.compile(  # which another body turned down
 _OFFER = regex.compile(r"(?i)\b(?:offer\w*|(?:could|can)\sbe)\b")  # what is declined may be this and not the request
 
 
-def as_granted(sentence: str, before: str) -> str:
+def refusal_as_approval(sentence: str, before: str) -> str:
     """Reword the refusal of somebody's request as its approval, so that the rules for approvals can judge it.
 
     Any other sentence is returned as it is.

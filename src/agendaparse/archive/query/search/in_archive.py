@@ -89,11 +89,11 @@ class _ArchiveScope:
         self.parts: dict[int, list[SearchedItem]] = {}
         for number, *values, is_minutes in index.db.execute("select * from parts"):
             own = SearchedItem(*values)
-            parts = [own] if added is None or own.pack in added else []
+            items = [own] if added is None or own.pack in added else []
             if own.pack in reprints and not is_minutes:  # minutes belong only to the meeting that they record
-                parts += [reprint for reprint in reprints[own.pack] if reprint.meeting != own.meeting]
-            if parts := [part for part in parts if passes(*part.meeting)]:
-                self.parts[number] = parts
+                items += [reprint for reprint in reprints[own.pack] if reprint.meeting != own.meeting]
+            if items := [item for item in items if passes(*item.meeting)]:
+                self.parts[number] = items
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
         """Read some rows of `paragraphs` from Parquet, one chunk at a time."""
@@ -108,12 +108,12 @@ class _ArchiveScope:
     @cached_property
     def summary(self) -> Searched:
         """Count what is and is not searched."""
-        parts = [part for same in self.parts.values() for part in same]
-        dates = {dt.date.fromisoformat(part.date) for part in parts if part.date}
+        items = [item for same in self.parts.values() for item in same]
+        dates = {dt.date.fromisoformat(item.date) for item in items if item.date}
         scanned = self._tables["all_diagnostics"].where(code="no-text-layer").rows("pack")
         lacks_text = is_in("pack", {row["pack"] for row in scanned}) | (pc.field("text_layer") == "none")
         return Searched(
-            len({part.pack for part in parts}), min(dates, default=None), max(dates, default=None),
+            len({item.pack for item in items}), min(dates, default=None), max(dates, default=None),
             len(self._files.where(status="failed")), len(self._files.where(status="parsed").filter(lacks_text)),
         )  # fmt: skip
 

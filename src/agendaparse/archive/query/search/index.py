@@ -39,16 +39,16 @@ def index_rows(db: sqlite3.Connection, new_rows: Iterable[Row], tokenizer: Token
     title_tokens = cache(tokenizer.__call__)
     paragraphs = []
     words = []
-    parts: dict[tuple[object, ...], int] = {}
+    part_ids: dict[tuple[object, ...], int] = {}
     for (row_id, row), titles in zip(rows.items(), _titles(rows.values()), strict=True):
         meeting = row["council"] or "", row["committee"] or "", row["iso_date"] or ""
         item = item_key(row["item_id"], row["pack"], row["item_title"], row["iso_date"])
-        part_id = parts.setdefault((row["pack"], item, *meeting, "/minutes/" in row["id"]), row_id)
+        part_id = part_ids.setdefault((row["pack"], item, *meeting, "/minutes/" in row["id"]), row_id)
         checksums = _checksums(row, texts[row_id])
         others = " ".join(map(str, overlaps[row_id])) if row_id in overlaps else ""
         paragraphs.append((row_id, part_id, row["kind"], _weight(row), row["paper"], *checksums, others))
         words.append((row_id, texts[row_id], *map(title_tokens, titles)))
-    db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((parts[part], *part) for part in parts))
+    db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((part_ids[key], *key) for key in part_ids))
     db.executemany("insert into paragraphs values (?, ?, ?, ?, ?, ?, ?, ?)", paragraphs)
     db.executemany("insert into words (rowid, text, heading, context) values (?, ?, ?, ?)", words)
     db.executemany("insert or ignore into vocabulary values (?)", zip(tokenizer.new_words()))
