@@ -22,7 +22,7 @@ DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
 MAX_SIZE_PT = 200.0  # for a size that the field declares
 MAX_SIZE_SHARE = 0.75  # for a size that is chosen here, relative to the height of the field
 LEADING = 1.15  # ems
-FIRST_BASELINE = 0.85  # ems below the top of the field
+FIRST_BASELINE = 0.85  # ems below the top of the first line
 MARGIN_PT = 2.0  # between the edge of a field and its text
 MAX_ANNOTATIONS = 5_000  # on one page
 
