@@ -21,8 +21,9 @@ def test_a_numbered_action_is_an_action_and_ends_the_decision(label, form):
     assert [decision.text for decision in item.resolutions] == ["that the fees be raised."]
 
 
-def test_a_second_label_at_the_end_of_an_action_has_its_task_below():
-    _, item = minutes_of(f"{HEAD}Action: Clerk to write to the owners. Action:\nCllr Elm to inspect the pier.\n").items
+@pytest.mark.parametrize("start", ["Action:", "Noted\nAction"])
+def test_a_second_label_at_the_end_of_an_action_has_its_task_below(start):
+    _, item = minutes_of(f"{HEAD}{start} Clerk to write to the owners. Action:\nCllr Elm to inspect the pier.\n").items
     assert [action.text for action in item.actions] == [
         "Clerk to write to the owners.",
         "Cllr Elm to inspect the pier.",
