@@ -87,7 +87,7 @@ def test_minutes_with_a_column_of_costs():
     titles = ["Apologies", "Minutes", "Finance", "Slipway", "Pier", "Lamps"]
     texts = [f"**{title}**\nThis was discussed." for title in titles]
     costs = ["", "", "£40.00", "£80.00", "£12.50", "£9.00"]
-    found = titles_and_tables("The Chair welcomed everyone.", headerless(list("123456"), texts, costs))
+    found = titles_and_tables(headerless(list("123456"), texts, costs))
     assert found == [(title, 0) for title in titles]
 
 
@@ -97,36 +97,30 @@ def test_titles_are_emphasised_or_have_text_between_them(above):
 
 
 COSTS = DATA["cheques"][-1]
-DISCUSSED = [f"**{title}**\nThis was discussed." for title in SUBJECTS]
+DECIDED = [f"**{title}**\nRESOLVED that the work be ordered." for title in SUBJECTS]
 
 
-@pytest.mark.parametrize(
-    ("above", "values", "ruled"),
-    [
-        ("", COSTS, True),
-        ("", COSTS, False),
-        ("", DATA["statuses"][-1], True),
-        ("In attendance:\nMr Cy Oak\nMrs Di Fir", COSTS, True),
-    ],
-    ids=["costs", "no borders", "statuses", "below a list of names"],
-)
-def test_a_table_with_all_the_business_holds_the_minutes(above, values, ruled):
-    found = titles_and_tables(above, headerless(NUMBERS, DISCUSSED, values, ruled=ruled), "The meeting closed at 8 pm.")
+@pytest.mark.parametrize("values", [COSTS, DATA["statuses"][-1]], ids=["costs", "statuses"])
+def test_rows_with_a_title_and_a_resolution_are_minutes(values):
+    found = titles_and_tables("The Chair welcomed everyone.", headerless(NUMBERS, DECIDED, values))
     assert found == [(title, 0) for title in SUBJECTS]
 
 
+def test_such_minutes_may_continue_in_a_table_without_resolutions():
+    later = headerless(["5", "6"], ["**Staffing**\nNoted.", "**Lease**\nNoted."], COSTS[:2])
+    found = titles_and_tables(headerless(NUMBERS, DECIDED, COSTS), "The public left the room.", later)
+    assert found == [(title, 0) for title in (*SUBJECTS, "Staffing", "Lease")]
+
+
 @pytest.mark.parametrize(
-    ("above", "texts", "below"),
+    ("above", "texts"),
     [
-        ("**Harbour**", DISCUSSED, ""),
-        ("**Mr Oak's report**", DISCUSSED, ""),
-        ("Mr Oak listed the repairs.", DISCUSSED, ""),
-        ("", DISCUSSED, "**Finance**\nNoted."),
-        ("", DISCUSSED, "1. Finance\nNoted."),
-        ("", SUBJECTS, ""),
+        ("**7. Harbour**", DECIDED),
+        (UNNUMBERED, [text.replace("*", "") for text in DECIDED]),
+        (UNNUMBERED, [f"**{title}**\nResolved - part replaced" for title in SUBJECTS]),
+        (UNNUMBERED, [DECIDED[0], *SUBJECTS[1:]]),
     ],
-    ids=["heading", "name in a heading", "name in a sentence", "later heading", "later number", "no sentences"],
+    ids=["below a numbered title", "no titles", "a status", "one resolution"],
 )
-def test_a_table_of_costs_that_is_not_all_the_business(above, texts, below):
-    found = titles_and_tables(above, headerless(NUMBERS, texts, COSTS), below)
-    assert not {title for title, _ in found} & set(SUBJECTS)
+def test_a_table_of_costs_within_a_minute_may_say_resolved(above, texts):
+    assert titles_and_tables(above, headerless(NUMBERS, texts, COSTS))[-1] == ("Harbour", 1)

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import dropwhile, pairwise
+from itertools import pairwise
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.rated_tables import is_rated
+from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.payments import is_table_of_amounts
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.debates.voters import is_name_list
+from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
-from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.sentences import is_finished
@@ -22,32 +21,36 @@ MAX_TITLE_CHARS = 80
 MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 
 
-def holds_data(table: Table, items: Sequence[Item]) -> bool:
+def holds_data(table: Table) -> bool:
     """Whether most rows of a table have an amount of money, a RAG status or the number of a planning application.
 
-    Minutes may have a column of costs too. So a table holds no data if it has apologies or declarations of interest,
-    or if there is no other business among the `items` of its paper.
+    Minutes may have a column of costs too, so a table with apologies or declarations of interest holds no data.
     """
-    if not (is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)):
-        return False
-    has_opening = any(_is_opening_title(text) for texts in _row_starts(table) for text in texts)
-    return not (has_opening or _is_only_business(table, items))
+    has_values = is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
+    return has_values and not any(_is_opening_title(text) for texts in _row_starts(table) for text in texts)
 
 
-def _is_only_business(table: Table, items: Sequence[Item]) -> bool:
-    """Whether a table of sentences directly follows the attendance, and no title comes after it."""
-    rows_of_prose = sum(any(is_finished(cell.text) for cell in row[1:]) for row in table.rows)
-    if 2 * rows_of_prose <= len(table.rows):
-        return False
-    index = next(index for index, item in enumerate(items) if item is table)
-    above = next(dropwhile(_is_listed_person, reversed(items[:index])), None)
-    if not (isinstance(above, Block) and attendance_label(above.full_text)):
-        return False
-    return not any(item.emphasised or _title_number(item) for item in items[index:] if isinstance(item, Block))
+def has_rows_of_minutes(tables: Sequence[Table], items: Sequence[Item]) -> bool:
+    """Whether most rows have a title and a resolution, in a paper that has no numbered title outside its tables.
+
+    Such rows are minutes even if they have a cost or a status. The tables are judged together, because a line
+    such as "The public left" may divide them.
+    """
+    rows = [row for table in tables for row in table.rows]
+    return 2 * sum(map(_is_minute, rows)) > len(rows) and not _title_numbers(items)
 
 
-def _is_listed_person(item: Item) -> bool:
-    return isinstance(item, Block) and starts_with_person(item.text) and is_name_list(item.text)
+def _is_minute(row: Sequence[Cell]) -> bool:
+    has_title = any(cell.blocks[0].emphasised for cell in row[:2] if cell.blocks)
+    return has_title and any(resolution_in(block) for cell in row for block in cell.blocks)
+
+
+def resolution_in(block: Block) -> str | None:
+    """The text of a block from "RESOLVED", if the words of a decision follow. The word alone may be a status."""
+    cues = cues_in(block) if has_capitalised_resolved(block.text) else ()
+    if cues and starts_resolution(block.text[cues[0].end :]):
+        return block.text[cues[0].start :]
+    return None
 
 
 def _is_opening_title(text: str) -> bool:

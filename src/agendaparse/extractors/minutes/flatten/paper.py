@@ -17,12 +17,12 @@ from agendaparse.extractors.common.repair import (
     regroup_listed_titles,
     with_number,
 )
-from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, unlabel_title, working_copy
+from agendaparse.extractors.minutes.blocks import pair, table_block, unlabel_title, working_copy
 from agendaparse.extractors.minutes.body.action_owners import block_beside, block_naming
 from agendaparse.extractors.minutes.body.action_tables import lists_actions
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
-from agendaparse.extractors.minutes.flatten.data_tables import holds_data, is_within_minute
+from agendaparse.extractors.minutes.flatten.data_tables import holds_data, is_within_minute, resolution_in
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
 from agendaparse.extractors.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
@@ -52,7 +52,6 @@ from agendaparse.extractors.minutes.headings.titles import ignore_reference_styl
 from agendaparse.extractors.minutes.payments import mark_payment_lines
 from agendaparse.grammar.debates.action_owners import is_owner
 from agendaparse.grammar.debates.actions import starts_task
-from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.sentences import is_finished
@@ -100,15 +99,14 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned"
-        positions_text = borderless and not (id(item) in action_lists or holds_data(item, items))
+        borderless = not item.ruled and item.method != "aligned" and not (id(item) in action_lists or holds_data(item))
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
-        elif positions_text or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
+        elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
             yield from blocks_of_table(item, layouts.get(id(item)))
         else:
             yield from _resolutions_in(item)
@@ -138,9 +136,9 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
         return
     headers = {cell.column: cell.text for cell in table.cells if cell.row == 0}
     for column, block in ((cell.column, cell.blocks[0]) for cell in table.cells if len(cell.blocks) == 1):
-        cues = cues_in(block) if has_capitalised_resolved(block.text) else ()
-        if cues and starts_resolution(block.text[cues[0].end :]) and not is_decision_log(headers, column):
-            yield working_copy(block).excerpt(block.text[cues[0].start :])
+        resolution = resolution_in(block)
+        if resolution and not is_decision_log(headers, column):
+            yield working_copy(block).excerpt(resolution)
 
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
