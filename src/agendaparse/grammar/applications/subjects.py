@@ -122,14 +122,15 @@ _AFTER_LEAD_IN = regex.compile(
     """,
     regex.IX,
 )
+# Each unbounded lookbehind follows a lookahead, or it would scan a long word again from each of its letters.
 _SEPARATOR = regex.compile(
     rf"{TREE_BEFORE_WORKS}(*SKIP)(*FAIL)"
     r"""| \([^()]{1,200}+\)(*SKIP)(*FAIL)                                # nothing inside brackets
-        | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
+        | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?=\ )(?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
         | (?<=\b\p{Lu}\p{Ll}{3,20})-(?=[Pp]roposed\ )                    # "Hill Farm-proposed barn"
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
-        | (?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                     # but not one between two kinds of works
+        | (?=;)(?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                # but not one between two kinds of works
         | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2}|\b(?:End|Way|Row|Inn))\.\ (?!of\ )  # a stop, but not in "Const. of"
     """,
     regex.VERBOSE,
