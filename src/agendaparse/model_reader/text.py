@@ -178,8 +178,8 @@ class NumberedText:
 
     def end_of(self, word: int) -> Position:
         """The character after the word with this index."""
-        (entry, offset) = self.start_of(word)
-        (first, end) = self.bounds[word]
+        entry, offset = self.start_of(word)
+        first, end = self.bounds[word]
         return Position(entry, offset + end - first)
 
     def span(self, start: int, end: int) -> Span | None:

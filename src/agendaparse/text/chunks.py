@@ -108,7 +108,7 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
                 length = 0
                 first_row = row
             lines.append(line)
-            length = length + len(line) + 1
+            length += len(line) + 1
             last_row = row
     if lines:
         yield "\n".join([*repeated, *lines]), evidence_of_rows(block, first_row, last_row + 1)

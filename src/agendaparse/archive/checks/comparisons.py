@@ -257,8 +257,8 @@ def _number_gaps(council: Sequence[_Meeting]) -> Iterator[_Finding]:
     dates = [meeting.date for meeting in council]
     for body in _grouped((meeting for meeting in council if meeting.numbers), "committee"):
         for before, meeting in pairwise(body):
-            (stem, last) = before.numbers[-1]
-            (next_stem, first) = meeting.numbers[0]
+            stem, last = before.numbers[-1]
+            next_stem, first = meeting.numbers[0]
             if stem != next_stem or not 1 < first - last <= MAX_MISSING_NUMBERS:
                 continue
             between = council[bisect_left(dates, before.date) : bisect(dates, meeting.date)]

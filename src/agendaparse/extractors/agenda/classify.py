@@ -307,7 +307,7 @@ class EntryClassifier:
     def _is_unnumbered_item(self, index: int) -> bool:
         """Whether an entry without a number is an item."""
         entry = self.entries[index]
-        text = self.entries[index].text
+        text = entry.text
         if entry.label is None and is_unnumbered_example(text):
             return all(self.entries[at].text.casefold() != text.casefold() for at in self.numbers)
         if not _has_title_form(entry) or (self.in_points and not self._starts_own_table(index)):

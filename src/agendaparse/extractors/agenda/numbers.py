@@ -147,7 +147,7 @@ def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> 
     found: list[HeadingCandidate] = []
     for index, number in parsed:
         block = entries[index]
-        box = entries[index].first_line_box
+        box = block.first_line_box
         style = BlockStyle(block.size, bold=block.bold, underlined=block.underlined, capitals=block.capitals)
         weight = LABELLED_WEIGHT if block.label is not None or number.raw[0] == "*" else UNLABELLED_WEIGHT
         left = box.x0 if box else 0.0

@@ -374,7 +374,7 @@ def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowe
 def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers) -> bool:
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
     reference = draft.references[0]
-    (site, proposal) = draft.subject
+    site, proposal = draft.subject
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False

@@ -144,7 +144,7 @@ def _height(block: Block) -> tuple[int, int] | None:
 def _level_with(blocks: Sequence[Block], index: int, by_height: Mapping[tuple[int, int], int]) -> int | None:
     """The text beside a label in the margin, if the reading order has put something else after the label."""
     number = blocks[index]
-    height = _height(blocks[index])
+    height = _height(number)
     if height is None or number.text or number.bullet:
         return None
     for below in blocks[index + 1 : index + 2]:

@@ -119,7 +119,7 @@ def _is_in_brackets(above: TextCell, segment: TextCell, later: Sequence[TextCell
     last = segment
     for other in later:
         if has_open_bracket(text) and _is_below(other, last):
-            text = text + other.text
+            text += other.text
             last = other
     return not has_open_bracket(text)
 

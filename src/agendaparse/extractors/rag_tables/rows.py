@@ -190,7 +190,7 @@ class _BodyReader:
             self._group = CONTINUED.sub("", " ".join(cell.text for cell in own if cell.text))
         elif not _is_subheader(own, below):
             self.rows.append(BodyRow(dict(cells), own, self._group))
-            self._rows_since_header = self._rows_since_header + 1
+            self._rows_since_header += 1
             self._row_length = len(own)
 
     def _comment_in(self, row: Sequence[Cell]) -> Cell | None:

@@ -91,7 +91,7 @@ def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[st
     any_named = any(map(_starts_with_appendix, section.blocks))
     for group in _entries(section, rest):
         first = group[0]
-        in_table = group[0].position.grid == "list"
+        in_table = first.position.grid == "list"
         text = " ".join(block.text if _is_appendix(block) else block.full_text for block in group).strip()
         listed = in_table or first.label is not None or _starts_with_appendix(first)
         unlisted = not listed and (any_named or len(text.split()) > _MAX_NAME_WORDS)

@@ -286,8 +286,8 @@ def _names_first(text: str) -> RollText | None:
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:
         return None
-    (first_start, first) = found[0]
-    (last_start, last) = found[-1]
+    first_start, first = found[0]
+    last_start, last = found[-1]
     sides = tuple(side for _, roll in found for side in roll.sides)
     return RollText(sides, first_start + first.start, last_start + last.end)
 

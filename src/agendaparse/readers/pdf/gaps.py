@@ -92,8 +92,8 @@ def split_at_reversals(part: Part, characters: TextPage, to_page: Matrix) -> lis
     reversals = [i for i, ((_, last), (_, box)) in enumerate(pairwise(boxes), 1) if box.x0 < last.x0 - size]
     parts: list[Part] = []
     for low, high in pairwise([0, *reversals, len(boxes)]):
-        (begin, left) = boxes[low]
-        (end, right) = boxes[high - 1]
+        begin, left = boxes[low]
+        end, right = boxes[high - 1]
         text = raw[begin : end + 1]
         box = Box(left.x0, run.box.top, right.x1, run.box.bottom)
         parts.append((replace(run, text=clean(text), box=box), text, start + begin))

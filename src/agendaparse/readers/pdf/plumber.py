@@ -208,7 +208,7 @@ def _append(last: Run, run: Run) -> bool:
             last.text += " "
         return True
     if last.askew and run.askew and last.box.overlap(run.box):  # a watermark
-        last.text = last.text + run.text
+        last.text += run.text
         last.box = Box.around((last.box, run.box))
         return True
     if last.rotation and last.rotation == run.rotation and last.style is run.style:

@@ -228,6 +228,6 @@ def _by_section(elements: list[Element], sections: list[PageSection]) -> Iterato
         part.append(element)
         if element.find(f"{W}pPr/{W}sectPr") is not None and index < len(sections) - 1:
             yield sections[index], part
-            index = index + 1
+            index += 1
             part = []
     yield sections[index], part

@@ -55,7 +55,7 @@ class PageStrip:
         """Move its content down."""
         for run in self.runs:
             run.box = _moved_down(run.box, offset)
-            run.baseline = run.baseline + offset
+            run.baseline += offset
         for shape in self.shapes:
             shape.box = _moved_down(shape.box, offset)
             shape.points = tuple((x, y + offset) for x, y in shape.points)

@@ -111,8 +111,8 @@ def _letters(text: str) -> str:
 
 def paper_shape_changes(before: PageLayout, page: PageLayout) -> bool:
     """Whether the pages differ in their proportions, as A4, US Letter and slides do. A3 has those of A4."""
-    (a, b) = sorted((before.width, before.height))
-    (c, d) = sorted((page.width, page.height))
+    a, b = sorted((before.width, before.height))
+    c, d = sorted((page.width, page.height))
     is_estimate = any(block.style and block.style.font == GRID_FONT for block in islice(blocks_in(page.items), 1))
     return abs(a * d - b * c) > PAPER_SHAPE_SHARE * a * d and not is_estimate  # plain text has no paper
 

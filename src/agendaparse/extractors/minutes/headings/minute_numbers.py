@@ -63,8 +63,8 @@ def split_at_missing_numbers(blocks: Sequence[Block]) -> list[Block]:
 
 def _numbers_between(first: str, last: str) -> list[str]:
     """The numbers that two of one series skip: "57/31" between "56/31" and "58/31"."""
-    (a, b) = first.split("/")
-    (c, d) = last.split("/")
+    a, b = first.split("/")
+    c, d = last.split("/")
     if b == d:
         return [f"{count:0{len(a)}}/{b}" for count in range(int(a) + 1, int(c))[:MAX_RUN_IN]]
     return [f"{a}/{count:0{len(b)}}" for count in range(int(b) + 1, int(d))[:MAX_RUN_IN]] if a == c else []
