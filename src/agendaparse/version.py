@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-VERSION = "0.13.0"
-PARSER_REVISION = 36
+VERSION = "0.14.0"
+PARSER_REVISION = 37
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
