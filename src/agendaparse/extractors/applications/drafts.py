@@ -201,26 +201,32 @@ class Draft:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
         site = self.labelled.get("site") or checked_site(self.site)
         proposal = self.labelled.get("proposal") or checked_proposal(self.proposal or self.structure)
-        match = (
-            None
-            if site and proposal
-            else next(filter(None, map(self._applied_for, self.remarks[:OPENING_REMARKS])), None)
-        )
-        narrated = split_subject(match) if match and site is None else Subject()
-        if match and proposal is None:
-            return Subject(site or narrated.site, narrated.proposal if narrated.site else match)
-        site = site or (narrated.site if narrated.site and address_score(narrated.site) else None)
-        if "proposal" in self.labelled and "site" not in self.labelled and not is_address(site or ""):
+        if not (site and proposal) and (applied_for := self._narrated_proposal()):
+            narrated = split_subject(applied_for) if site is None else Subject()
+            if proposal is None:
+                return Subject(site or narrated.site, narrated.proposal if narrated.site else applied_for)
+            if narrated.site and address_score(narrated.site):
+                site = narrated.site
+        if "site" in self.labelled:
+            return Subject(site, proposal)
+        site = self._site_in_proposal(site, proposal) or site
+        if site and proposal is None:
+            return _split_structure(site)
+        return Subject(site, proposal)
+
+    def _narrated_proposal(self) -> str | None:
+        """What the first remarks say was applied for: "The application was for a porch at 4 Mill Lane"."""
+        return next(filter(None, map(self._applied_for, self.remarks[:OPENING_REMARKS])), None)
+
+    def _site_in_proposal(self, site: str | None, proposal: str | None) -> str | None:
+        """An address within the proposal, if it is better than the site that was found elsewhere."""
+        if "proposal" in self.labelled and not is_address(site or ""):
             address = checked_site(split_description(self.labelled["proposal"]).site)
             if address and (site is None or site.startswith("(") or is_full_address(address)):
-                site = address  # what is beside the number is only a note: "(Amended Plans)"
+                return address  # what is beside the number is only a note: "(Amended Plans)"
         if site is None and proposal and self.proposal and self.references:
-            site = address_in(proposal)
-        if site and proposal is None and "site" not in self.labelled:
-            structure, _, address = site.partition(" at ")
-            if names_structure(structure) and names_building_works(structure.lower()) and address_score(address):
-                return Subject(address, structure)  # "Garage at 4 Mill Lane", but not "Post Office at 4 Mill Lane"
-        return Subject(site, proposal)
+            return address_in(proposal)
+        return None
 
     def _applied_for(self, line: FieldLine) -> str | None:
         match = _APPLIED_FOR.search(line.text) if line.decision is None else None
@@ -270,6 +276,14 @@ class Draft:
         """What a decision may call an application: its number, or the letter in "[A] 31/0412/FUL"."""
         letters = (match for line in self.lines for match in _LETTERED.finditer(line.text))
         return [reference.text, *(match["letter"] for match in letters if match["number"] == reference.text)]
+
+
+def _split_structure(site: str) -> Subject:
+    """Take the works out of a site such as "Garage at 4 Mill Lane". "Post Office at 4 Mill Lane" stays whole."""
+    structure, _, address = site.partition(" at ")
+    if names_structure(structure) and names_building_works(structure.lower()) and address_score(address):
+        return Subject(address, structure)
+    return Subject(site, None)
 
 
 def _rank_as_site(text: str) -> tuple[bool, bool]:

@@ -145,7 +145,7 @@ def table_lines(table: Table) -> Iterator[FieldLine]:
     for cells, columns in rows:
         first = max(filter(_reference_in, cells), key=_has_certain_reference, default=None)
         if first is not None and not _has_certain_reference(first) and columns.get(first.column) != "reference":
-            if not columns and any(read_amount(cell.text) and has_money(cell.text) for cell in cells):
+            if not columns and _has_amount(cells):
                 continue  # a cheque or an invoice
             if first.column in columns:  # its header names something else, such as a grid reference
                 first = None
@@ -154,14 +154,23 @@ def table_lines(table: Table) -> Iterator[FieldLine]:
             cells.remove(first)
             columns = columns or _plain_columns(cells, inferred)
         for cell in cells:
-            if columns.get(cell.column) == "proposal" and "site" not in columns.values():
-                yield from _proposal_and_site(cell)
-            elif cell.column in columns:
-                yield FieldLine(cell.text, columns[cell.column], cell)
-            elif first is not None and len(cell.blocks) > 1 and not any(map(_ends_line, cell.blocks[:-1])):
-                yield FieldLine(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
-            else:
-                yield from (line for block in cell.blocks for line in block_lines(block))
+            yield from _cell_lines(cell, columns, has_reference=first is not None)
+
+
+def _has_amount(cells: Sequence[Cell]) -> bool:
+    return any(read_amount(cell.text) and has_money(cell.text) for cell in cells)
+
+
+def _cell_lines(cell: Cell, columns: dict[int, Field], *, has_reference: bool) -> Iterator[FieldLine]:
+    """The lines of one cell, given the fields of the columns and whether its row has a reference."""
+    if columns.get(cell.column) == "proposal" and "site" not in columns.values():
+        yield from _proposal_and_site(cell)
+    elif cell.column in columns:
+        yield FieldLine(cell.text, columns[cell.column], cell)
+    elif has_reference and len(cell.blocks) > 1 and not any(map(_ends_line, cell.blocks[:-1])):
+        yield FieldLine(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
+    else:
+        yield from (line for block in cell.blocks for line in block_lines(block))
 
 
 def _rows_with_columns(table: Table) -> Iterator[tuple[list[Cell], dict[int, Field]]]:

@@ -91,6 +91,16 @@ class DecisionSpan(Protocol):
         """The decision without its cue."""
 
 
+class _Topic(NamedTuple):
+    """What the title and the words of a minute say about its business."""
+
+    title: str
+    list_title: str  # the title that heads its list, which may be the main item's; its text if it has no title
+    is_planning_item: bool  # by its title, or by the body that met
+    has_subheading: bool  # "Planning:", within other business
+    on_topic: bool  # either of these, or its words are about a permission
+
+
 def powers_of(council: str | None, committee: str | None, preamble: Sequence[Block]) -> BodyPowers:
     """Classify the body that met by its name, or by the lines before the first minute."""
     opening = " ".join(block.text for block in preamble[:HEADING_BLOCKS])
@@ -122,67 +132,134 @@ def label_applications(
         carried: The wording of the motions that were carried.
         parent_title: The title of the main item that it is, or is a sub-item of.
     """
-    text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
-    list_title = parent_title if heads_applications(parent_title) and continues_list(title) else title
-    is_list = powers.consultee and heads_applications(list_title)
-    may_list_works = powers.consultee and bool(_SERIAL_NUMBER.search(text)) and names_building_works(text)
-    if not (powers.regulatory or is_list or may_list_works or "/" in title or contains_any(text.lower(), _KEYWORDS)):
-        return []
-    if OTHER_BUSINESS.match(title) and not (powers.consultee and _reprints_applications(title, blocks)):
-        return []
-    is_planning_item = powers.regulatory or is_list or REGULATORY_BODY.search(title) is not None
-    on_topic = is_planning_item or mentions_permission(text) or (powers.consultee and _numbers_application(title))
-    has_subheading = powers.consultee and any(_PLANNING_SUBHEADING.match(block.text) for block in blocks)
-    on_topic = on_topic or has_subheading
-    if not (on_topic or may_list_works or has_type_code(text)):
+    topic = _read_topic(title, parent_title, blocks, powers)
+    if topic is None:
         return []
     lines = with_whole_addresses(with_values(_lines(blocks, resolutions)))
     title_lines = with_values(block_lines(heading, title)) if heading and title else []
     if powers.consultee:
-        lines = with_list_headings_marked(list(with_verdicts_last(lines)), title)
-    listed = list(without_list_headings(lines)) if powers.consultee else lines
-    entries = split_entries(title_lines, listed, is_consultee=powers.consultee)
-    headings = find_list_outcomes([*title_lines, *lines], entries) if powers.consultee else {}
-    other_cases = lines_of_other_cases(title, listed) if powers.consultee else set()
+        return _consulted_applications(title_lines, lines, resolutions, carried, topic, powers)
+    entries = split_entries(title_lines, lines, is_consultee=False)
+    return _decided_applications(entries, resolutions, carried, topic, powers)
+
+
+def _read_topic(title: str, parent_title: str, blocks: Sequence[Block], powers: BodyPowers) -> _Topic | None:
+    """Classify a minute before its lines are read. Return None if it cannot hold an application, as most cannot."""
+    text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
+    list_title = parent_title if heads_applications(parent_title) and continues_list(title) else title
+    expects_applications = powers.regulatory or (powers.consultee and heads_applications(list_title))
+    may_list_works = powers.consultee and _has_numbered_works(text)
+    if not (expects_applications or may_list_works or "/" in title or contains_any(text.lower(), _KEYWORDS)):
+        return None
+    if _is_other_business(title, blocks, powers):
+        return None
+    is_planning_item = expects_applications or REGULATORY_BODY.search(title) is not None
+    has_subheading = powers.consultee and any(_PLANNING_SUBHEADING.match(block.text) for block in blocks)
+    on_topic = is_planning_item or has_subheading or _mentions_application(title, text, powers)
+    if not (on_topic or may_list_works or has_type_code(text)):
+        return None
+    return _Topic(title, list_title or text, is_planning_item, has_subheading, on_topic)
+
+
+def _has_numbered_works(text: str) -> bool:
+    """Whether a text is like "31/0412 Rear extension", which a parish may list under any title."""
+    return bool(_SERIAL_NUMBER.search(text)) and names_building_works(text)
+
+
+def _is_other_business(title: str, blocks: Sequence[Block], powers: BodyPowers) -> bool:
+    """Whether a minute only refers to applications, as the approval of the last minutes may."""
+    return bool(OTHER_BUSINESS.match(title)) and not (powers.consultee and _reprints_applications(title, blocks))
+
+
+def _mentions_application(title: str, text: str, powers: BodyPowers) -> bool:
+    return mentions_permission(text) or (powers.consultee and _numbers_application(title))
+
+
+def _decided_applications(
+    entries: Sequence[ApplicationEntry],
+    resolutions: Sequence[DecisionSpan],
+    carried: Sequence[str],
+    topic: _Topic,
+    powers: BodyPowers,
+) -> list[ApplicationText]:
+    """The applications in a minute of a council that grants or refuses them."""
+    is_only_entry = len(entries) == 1
+    found: list[ApplicationText] = []
+    for entry in entries:
+        draft = _draft(entry)
+        decisions = _decisions(draft, resolutions, covers_all=is_only_entry)
+        if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
+            continue
+        stated = _decided_outcome(draft, decisions, carried if is_only_entry else ())
+        if not draft.references:
+            draft.references = _mentioned_reference(draft, stated)
+        if entry.unclear or _is_application(draft, stated, powers, on_topic=topic.on_topic):
+            applications = draft.applications(stated, " ".join(decisions))
+            found += [application._replace(unclear=entry.unclear) for application in applications]
+    return _merge_duplicates(found)
+
+
+def _consulted_applications(
+    title_lines: Sequence[FieldLine],
+    lines: Sequence[FieldLine],
+    resolutions: Sequence[DecisionSpan],
+    carried: Sequence[str],
+    topic: _Topic,
+    powers: BodyPowers,
+) -> list[ApplicationText]:
+    """The applications in a minute of a council that comments on them. A list may have a heading: "Refused"."""
+    lines = with_list_headings_marked(list(with_verdicts_last(lines)), topic.title)
+    listed = list(without_list_headings(lines))
+    entries = split_entries(title_lines, listed, is_consultee=True)
+    headings = find_list_outcomes([*title_lines, *lines], entries)
+    other_cases = lines_of_other_cases(topic.title, listed)
     found: list[ApplicationText] = []
     for index, entry in enumerate(entries):
         draft = _draft(entry)
         decisions = _decisions(draft, resolutions, covers_all=len(entries) == 1)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
-        stated = (
-            _comment(draft, decisions)
-            if powers.consultee
-            else _decided_outcome(draft, decisions, carried if len(entries) == 1 else ())
-        )
-        if not draft.references and (is_planning_item or not powers.consultee or decisions or all(draft.subject)):
+        stated = _comment(draft, decisions)
+        if not draft.references and (topic.is_planning_item or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
-        if powers.consultee and not draft.references:
-            is_on_planning = (is_planning_item or (has_subheading and not stated)) and not _FUNDING.search(title)
-            if not stated and any(id(part.line) in other_cases for part in entry.parts if part.details):
-                continue
-            is_application = on_topic and (
-                is_listed_with_comment(draft, stated, is_planning_item=is_on_planning)
-                if stated
-                else is_listed_without_comment(draft, list_title or text, is_planning_item=is_on_planning)
-            )
+        if draft.references:
+            is_set_apart = bool(entry.unclear) or _is_titled_by_reference(draft, topic.title)
+            is_application = is_set_apart or _is_application(draft, stated, powers, on_topic=topic.on_topic)
         else:
-            is_set_apart = bool(entry.unclear) or (powers.consultee and _is_titled_by_reference(draft, title))
-            is_application = is_set_apart or _is_application(draft, stated, powers, on_topic=on_topic)
+            is_application = _is_unnumbered_application(entry, draft, stated, topic, other_cases)
         if is_application:
-            applications = [
-                _with_list_outcome(application._replace(unclear=entry.unclear), headings.get(index))
-                for application in draft.applications(stated, " ".join(decisions))
-            ]
-            only_comments = powers.consultee and not (stated and stated.outcome)
             found += [
-                application._replace(outcome=None, conflicts=False) if only_comments else application
-                for application in applications
+                _with_list_outcome(application._replace(unclear=entry.unclear), headings.get(index))
+                for application in _with_comment(draft, stated, decisions)
             ]
     return [
         _with_list_outcome(application, headings.get(application.reference or ""))
         for application in _merge_duplicates(found)
     ]
+
+
+def _is_unnumbered_application(
+    entry: ApplicationEntry, draft: Draft, stated: StatedOutcome | None, topic: _Topic, other_cases: set[int]
+) -> bool:
+    """Whether a consultee's entry without a reference is an application: "4 Mill Lane - porch. No objection"."""
+    if not topic.on_topic:
+        return False
+    is_on_planning = topic.is_planning_item or (topic.has_subheading and not stated)
+    if _FUNDING.search(topic.title):
+        is_on_planning = False
+    if stated:
+        return is_listed_with_comment(draft, stated, is_planning_item=is_on_planning)
+    if any(id(part.line) in other_cases for part in entry.parts if part.details):
+        return False
+    return is_listed_without_comment(draft, topic.list_title, is_planning_item=is_on_planning)
+
+
+def _with_comment(draft: Draft, stated: StatedOutcome | None, decisions: Sequence[str]) -> list[ApplicationText]:
+    """The applications of a consultee's entry. A comment alone gives them no outcome, whatever its clauses say."""
+    applications = draft.applications(stated, " ".join(decisions))
+    if stated and stated.outcome:
+        return applications
+    return [application._replace(outcome=None, conflicts=False) for application in applications]
 
 
 def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) -> ApplicationText:

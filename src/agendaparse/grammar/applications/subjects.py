@@ -257,26 +257,8 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
 
 
 def _split_heading(text: str, *, named: bool) -> Subject:
-    sites: list[str] = []
-    others: list[str] = []
-    proposals: list[str] = []
-    for segment in filter(None, map(clean, _SEPARATOR.split(_without_last_bracket(_ASIDE.sub("", text))))):
-        site, proposal = _split_segment(segment)
-        site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
-        if site:
-            sites.append(site)
-        if proposal:
-            proposals.append(proposal)
-        if not (site or proposal) and _may_be_works(segment):
-            others.append(segment)
-    site = max(sites, key=lambda candidate: (address_score(candidate), is_address(candidate)), default=None)
-    if site is not None and not address_score(site):
-        names = [
-            candidate
-            for candidate in sites
-            if len(candidate.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(candidate)
-        ]
-        site = max(names, key=len) if names and (named or proposals) else None
+    sites, proposals, others = _classify_segments(text)
+    site = _best_site(sites, may_be_name=named or bool(proposals))
     # "Full application" is the type of the application, and does not describe the works.
     described = [wording for wording in proposals if not wording.lower().endswith("application")] or proposals
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
@@ -291,6 +273,34 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     ):
         described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
+
+
+def _classify_segments(text: str) -> tuple[list[str], list[str], list[str]]:
+    """The parts of a heading that are sites, those that are proposals, and the others that may describe works."""
+    sites: list[str] = []
+    others: list[str] = []
+    proposals: list[str] = []
+    for segment in filter(None, map(clean, _SEPARATOR.split(_without_last_bracket(_ASIDE.sub("", text))))):
+        site, proposal = _split_segment(segment)
+        site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
+        if site:
+            sites.append(site)
+        if proposal:
+            proposals.append(proposal)
+        if not (site or proposal) and _may_be_works(segment):
+            others.append(segment)
+    return sites, proposals, others
+
+
+def _best_site(sites: list[str], *, may_be_name: bool) -> str | None:
+    """The site that is most like an address or, if none is like one, the longest plain name: "Fernlea, Overton"."""
+    best = max(sites, key=lambda site: (address_score(site), is_address(site)), default=None)
+    if best is None or address_score(best):
+        return best
+    if not may_be_name:
+        return None
+    names = [site for site in sites if len(site.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(site)]
+    return max(names, key=len, default=None)
 
 
 def _without_last_bracket(heading: str) -> str:
