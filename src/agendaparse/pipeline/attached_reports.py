@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import dropwhile, islice, takewhile
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Table
 from agendaparse.extractors.common.context import Context
@@ -81,6 +81,15 @@ class _Cover:
         return [fold(item.text) for item in self.paper.items if refers_to_attachment([item.text])]
 
 
+class _Position(NamedTuple):
+    """What the position of a paper behind a report says about it."""
+
+    is_in_item: bool  # it can be of no other agenda item
+    expects_appendices: bool  # the report lists or cites some
+    is_awaited: bool  # and they have not all been found
+    was_cut_off: bool  # the split started it as an attachment
+
+
 def attach_documents(
     papers: Sequence[Paper], reports: Sequence[LabelledReport], agenda: Listing, ctx: Context
 ) -> tuple[list[Paper], list[LabelledReport]]:
@@ -145,38 +154,67 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
     if report is None:
         return False
     expected = len(report.appendices or cover.cited)
-    is_awaited = sum(map(_has_content, cover.appendices)) < expected
-    was_cut_off = any(start.source == "attachment" for start in paper.starts)
+    position = _Position(
+        is_in_item=is_in_item,
+        expects_appendices=expected > 0,
+        is_awaited=sum(map(_has_content, cover.appendices)) < expected,
+        was_cut_off=any(start.source == "attachment" for start in paper.starts),
+    )
     if paper.kind != "report":
-        if is_placeholder(paper.pages[0]) or is_standing_notice(paper.pages, paper.title):
-            return False
-        if paper.kind != "other":  # its records would be lost
-            return is_in_item and is_awaited
-        return was_cut_off or is_awaited or (is_in_item and bool(expected or cover.appendices))
-
+        return _is_attached_document(paper, cover, position)
     own = structures.of(paper)
-    if own is None:
+    return own is not None and _is_attached_report(paper, own, cover, report, position)
+
+
+def _is_attached_document(paper: Paper, cover: _Cover, position: _Position) -> bool:
+    """Whether a paper that does not read like a report is attached."""
+    if is_placeholder(paper.pages[0]) or is_standing_notice(paper.pages, paper.title):
         return False
+    if paper.kind != "other":  # its records would be lost
+        return position.is_in_item and position.is_awaited
+    if position.was_cut_off or position.is_awaited:
+        return True
+    return position.is_in_item and (position.expects_appendices or bool(cover.appendices))
+
+
+def _is_attached_report(
+    paper: Paper, own: ReportStructure, cover: _Cover, report: ReportStructure, position: _Position
+) -> bool:
+    """Whether a paper that reads like a report is attached. `own` is its structure, and `report` that of the cover."""
     has_same_item = paper.agenda_item == cover.paper.agenda_item
-    if (has_same_item or is_in_item) and _is_named_as_earlier(own.title_block, report.title_block, cover):
+    if (has_same_item or position.is_in_item) and _is_named_as_earlier(own.title_block, report.title_block, cover):
         return True
     if _is_for_same_meeting(own, report) or any(map(names_addendum, _top_lines(paper))):
         return False
     if _is_listed(paper, own.title_block, report):
         return True
-    if _is_unaddressed_officer_report(own) or _is_second_subject(own.title_block, report.title_block, cover.item_title):
+    if _is_separate_report(paper, own, report, cover.item_title):
         return False
-    is_addressed = own.title_block.author and own.title_block.committee
-    if is_addressed and _has_same_form(own.title_block, report.title_block):
-        return False
-    is_signed = own.title_block.author or own.contacts
-    if own.recommendations and is_signed and not own.title_block.committee and _is_unnamed(paper, own, report):
-        return False
-    if own.recommendations and (own.title_block.author or own.title_block.committee):
-        return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
-    if is_signed and not is_awaited:
-        return was_cut_off
-    return was_cut_off or (is_in_item and expected > 0)
+    return _is_attached_by_position(own, report, position)
+
+
+def _is_separate_report(paper: Paper, own: ReportStructure, cover: ReportStructure, item_title: str) -> bool:
+    """Whether the author, subject or form of an unlisted paper shows that it is a report in its own right."""
+    block = own.title_block
+    if _is_unaddressed_officer_report(own) or _is_second_subject(block, cover.title_block, item_title):
+        return True
+    if block.committee:
+        return bool(block.author) and _has_same_form(block, cover.title_block)
+    return bool(own.recommendations) and _is_signed(own) and _is_unnamed(paper, own, cover)
+
+
+def _is_attached_by_position(own: ReportStructure, cover: ReportStructure, position: _Position) -> bool:
+    """Decide where the words do not. The more a paper is like a report, the more evidence it needs."""
+    block = own.title_block
+    if own.recommendations and (block.author or block.committee):
+        return position.is_in_item and position.is_awaited and not _has_same_form(block, cover.title_block)
+    if _is_signed(own) and not position.is_awaited:
+        return position.was_cut_off
+    return position.was_cut_off or (position.is_in_item and position.expects_appendices)
+
+
+def _is_signed(report: ReportStructure) -> bool:
+    return bool(report.title_block.author or report.contacts)
 
 
 def _has_content(paper: Paper) -> bool:
