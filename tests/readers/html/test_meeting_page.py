@@ -60,7 +60,7 @@ def _line(name: str, *values: object) -> str:
         ("Did not attend", "Absent"),
         ("Not attending", "Absent"),
         ("Not in attendance", "Absent"),
-        ("Unable to attend", "Absent"),
+        ("Unable to come", "Absent"),
         ("Other officers in attendance", "In attendance"),
         ("Other Members in attendance", "Also present"),
         ("Representatives on outside bodies", None),

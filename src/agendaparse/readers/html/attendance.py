@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.absence_words import APOLOGY
 from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.readers.html.tables import cell_text, rows_of
@@ -20,7 +21,7 @@ _ROLE_HEADER = regex.compile(r"role|position|office|capacity|title", regex.IGNOR
 _ORDINARY_MEMBER = regex.compile(rf"(?:{COMMITTEE}|council)?\s*members?", regex.IGNORECASE)
 # How headings and cells word each status. The first match counts.
 _STATUSES = {
-    "Apologies": regex.compile(r"(?i)apolog|ymddiheur"),
+    "Apologies": regex.compile(rf"(?i)apolog|ymddiheur|^{APOLOGY}\b"),
     "Absent": regex.compile(
         r"""\b absen[ct]                                            # "Absent", "Absence"
           | \b not\ (?:be\ )? (?:present|attend|in\ attendance)     # "Did not attend", "Will not be present"
