@@ -7,6 +7,9 @@ from typing import Literal, NamedTuple
 
 from agendaparse.document.geometry import Box
 
+ASCENT = 0.76  # font sizes from the baseline to the top of a run's box, as in Helvetica
+DESCENT = 0.22  # and to its bottom
+
 
 class Style(NamedTuple):
     """The font and colour of a run. Equal styles are one shared object.

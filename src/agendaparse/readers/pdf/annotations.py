@@ -12,8 +12,8 @@ import pypdfium2.raw as c
 
 from agendaparse import limits
 from agendaparse.document import Box, Page, Run, Shape, Style
+from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.grammar.text_widths import length_of
-from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.metadata import read_utf16
 

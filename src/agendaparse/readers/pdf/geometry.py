@@ -9,9 +9,8 @@ from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Box, Run, Shape
+from agendaparse.document.content import ASCENT, DESCENT
 
-ASCENT = 0.76  # from the baseline to the top of a run's box, as in Helvetica
-DESCENT = 0.22  # and to its bottom
 MIDDLE = 0.3  # from the baseline to the middle of the lower-case letters
 MAX_SLOPE = 0.1  # of a baseline or stem that counts as straight; scans are never exactly straight
 SAME_BASELINE_PT = 0.2

@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 
 from agendaparse.document import Box, Run, Style
-from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
+from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.readers.scan.components import Components, Rect, closed, find_components
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
 from agendaparse.readers.scan.words import Word

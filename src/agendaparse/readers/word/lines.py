@@ -12,13 +12,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
+from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.word.runs import LINE, PAGE, TAB, FormattedText
 from agendaparse.readers.word.styles import Formatting, RunFormat
 
-ASCENT = 0.76  # in font sizes, as in runs read from PDFs
-DESCENT = 0.22
 LEADING = 1.17  # height of a single-spaced line, in font sizes
 MAX_SPACE_WIDTH = 1.5  # in font sizes: typed spaces wider than this separate two runs
 DEFAULT_TAB_WIDTH = 36.0  # points between the default tab stops
