@@ -101,8 +101,9 @@ DECIDED = [f"**{title}**\nRESOLVED that the work be ordered." for title in SUBJE
 
 
 @pytest.mark.parametrize("values", [COSTS, DATA["statuses"][-1]], ids=["costs", "statuses"])
-def test_rows_with_a_title_and_a_resolution_are_minutes(values):
-    found = titles_and_tables("The Chair welcomed everyone.", headerless(NUMBERS, DECIDED, values))
+@pytest.mark.parametrize("ruled", [True, False], ids=["ruled", "borderless"])
+def test_rows_with_a_title_and_a_resolution_are_minutes(values, ruled):
+    found = titles_and_tables("The Chair welcomed everyone.", headerless(NUMBERS, DECIDED, values, ruled=ruled))
     assert found == [(title, 0) for title in SUBJECTS]
 
 

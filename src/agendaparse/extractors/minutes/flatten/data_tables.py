@@ -21,23 +21,26 @@ MAX_TITLE_CHARS = 80
 MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 
 
-def holds_data(table: Table) -> bool:
-    """Whether most rows of a table have an amount of money, a RAG status or the number of a planning application.
+def find_data_tables(tables: Sequence[Table], items: Sequence[Item]) -> set[int]:
+    """The identities of the tables whose rows have an amount of money, a RAG status or a planning reference.
 
-    Minutes may have a column of costs too, so a table with apologies or declarations of interest holds no data.
+    Minutes may have such a column too. They are known by a row for apologies or declarations of interest, or by
+    a title and a resolution in most rows, if the paper has no numbered title outside its tables. The rows are
+    counted together, because a line such as "The public left" may divide a table.
+
+    Args:
+        tables: Tables that may be parts of one.
+        items: The blocks and tables of the paper.
     """
-    has_values = is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
-    return has_values and not any(_is_opening_title(text) for texts in _row_starts(table) for text in texts)
+    data = [table for table in tables if _has_values(table) and not _has_opening_business(table)]
+    rows = [row for table in data for row in table.rows]
+    if 2 * sum(map(_is_minute, rows)) > len(rows) and not _title_numbers(items):
+        return set()
+    return set(map(id, data))
 
 
-def has_rows_of_minutes(tables: Sequence[Table], items: Sequence[Item]) -> bool:
-    """Whether most rows have a title and a resolution, in a paper that has no numbered title outside its tables.
-
-    Such rows are minutes even if they have a cost or a status. The tables are judged together, because a line
-    such as "The public left" may divide them.
-    """
-    rows = [row for table in tables for row in table.rows]
-    return 2 * sum(map(_is_minute, rows)) > len(rows) and not _title_numbers(items)
+def _has_values(table: Table) -> bool:
+    return is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
 
 
 def _is_minute(row: Sequence[Cell]) -> bool:
@@ -53,8 +56,9 @@ def resolution_in(block: Block) -> str | None:
     return None
 
 
-def _is_opening_title(text: str) -> bool:
-    return text.lower().startswith(("apologies", "declarations of interest"))
+def _has_opening_business(table: Table) -> bool:
+    titles = (text.lower() for texts in _row_starts(table) for text in texts)
+    return any(title.startswith(("apologies", "declarations of interest")) for title in titles)
 
 
 def _lists_applications(table: Table) -> bool:

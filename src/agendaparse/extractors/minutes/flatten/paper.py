@@ -22,7 +22,7 @@ from agendaparse.extractors.minutes.body.action_owners import block_beside, bloc
 from agendaparse.extractors.minutes.body.action_tables import lists_actions
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
-from agendaparse.extractors.minutes.flatten.data_tables import holds_data, is_within_minute, resolution_in
+from agendaparse.extractors.minutes.flatten.data_tables import find_data_tables, is_within_minute, resolution_in
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
 from agendaparse.extractors.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
@@ -99,7 +99,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned" and not (id(item) in action_lists or holds_data(item))
+        borderless = id(item) not in action_lists and _is_borderless_text(item, items)
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
@@ -111,6 +111,11 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
         else:
             yield from _resolutions_in(item)
             yield table_block(item)
+
+
+def _is_borderless_text(table: Table, items: Sequence[Item]) -> bool:
+    """Whether a table without borders only lays out text."""
+    return not table.ruled and table.method != "aligned" and not find_data_tables([table], items)
 
 
 def _action_lists(items: Sequence[Item], total: int) -> set[int]:
