@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.posts import has_job_word
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.reports.appendices import cited_appendices, names_addendum
 from agendaparse.grammar.reports.labels import starts_with_report_of
 from agendaparse.grammar.reports.paper_lists import refers_to_attachment
@@ -37,7 +38,7 @@ if TYPE_CHECKING:
     from agendaparse.extractors.reports.structure import ReportStructure, TitleBlock
 
 _ASKS_MEETING = regex.compile(r"(?i)(?:that|(?:it is recommended that )?members)\b")  # "That the pier be let"
-_FIRM = regex.compile(r"(?i)\b(?:ltd|limited|llp|plc|associates|consult(?:ing|ants|ancy))\b")
+_FIRM = regex.compile(rf"(?i)\b(?:{COMPANY_SUFFIX}|associates|consult(?:ing|ants|ancy))\b")
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
 
 

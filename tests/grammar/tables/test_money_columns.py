@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.grammar.tables.money_columns import column_units, read_money
+from agendaparse.grammar.tables.payments import MoneyEntry, are_payments
 from agendaparse.models import Table
 
 
@@ -45,6 +46,7 @@ def test_units_of_columns(title, header, rows, units):
         ("Payments", "Payee|Amount|VAT", "Ash Ltd|600.00|100.00", [600]),
         (None, "Cheque|Payee|Amount", "100231|Ash Ltd|650;100232|Oak Ltd|50;||700", [650, 50]),
         ("Bills to pay", "", "Total Gas Ltd|650.00;Balance of fence contract|50.00", [650, 50]),
+        ("Bills to pay", "", "Total Audit LLP|650.00;Elm Fencing|50.00", [650, 50]),
         ("Payments", "", "Ash Ltd|1.00;Oak Ltd|2.00;Total March outlay|3.00", [1, 2]),
         ("Payments", "", "Balance b/f|9,000.00;Ash Ltd|650.00;Closing balance|8,350.00", [650]),
         ("Payments", "", "Ash Ltd|650.00;Receipts|;Precept|9,000.00;Payments|;Oak Ltd|5.00", [650, 5]),
@@ -59,6 +61,15 @@ def test_units_of_columns(title, header, rows, units):
 def test_payments_leave_out_totals_and_balances(title, header, rows, payments):
     cells = [cell for row in read_money(grid(header)[0], grid(rows), [title]) for cell in row]
     assert [cell.amount.pounds for cell in cells if cell.payment] == payments
+
+
+@pytest.mark.parametrize(("word", "is_payee"), [("Limited", True), ("LTD", True), ("plc", True), ("limited", False)])
+def test_a_company_suffix_shows_that_a_row_has_a_payee(word, is_payee):
+    rows = [
+        MoneyEntry((f"Ash {word} insurance",), ("£12.34",)),
+        MoneyEntry((f"Oak {word} grass cutting",), ("£56.78",)),
+    ]
+    assert are_payments(rows, ["Finance"]) == is_payee
 
 
 def test_the_line_above_a_table_can_call_it_payments():

@@ -139,7 +139,7 @@ _LAST_BRACKET = regex.compile(r"(?P<outside>[^()]++)\((?P<inside>[^()]++)\)\W*")
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
-      | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
+      | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:{COMPANY_SUFFIX}|Homes)\b\.?$""",
     regex.IX,
 )
 _APPLICANT_BEFORE_SITE = regex.compile(

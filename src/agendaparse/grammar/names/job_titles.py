@@ -19,6 +19,7 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.names.words import (
+    COMPANY_SUFFIXES,
     FIRMS,
     JOB_WORDS,
     NEVER_NAMES,
@@ -45,7 +46,7 @@ _INITIAL = regex.compile(r"\p{Lu}\.")
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
 _MAX_NAME_LENGTH = 60  # characters in an organisation's name
 _VOWELS = frozenset("AEIOUY")
-_ENDS_ORGANISATION = frozenset("association club company foundation limited llp ltd plc society trust".split())
+_ENDS_ORGANISATION = frozenset("association club company foundation society trust".split()).union(COMPANY_SUFFIXES)
 _SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
 
 

@@ -184,9 +184,9 @@ COMPANY_SUFFIX = "|".join(COMPANY_SUFFIXES)
 ORGANISATIONS: frozenset[str] = frozenset(
     """academy advertiser advice agency alliance ambulance association bbc charity citizens club college company
     constabulary courier gazette herald examiner tribune council diocese federation foundation gmb gmbh healthwatch
-    hospital institute limited llp ltd network nhs partnership plc police probation rescue rotary school societies
-    society surgery trust uk union unison unite university wildlife""".split()
-)
+    hospital institute network nhs partnership police probation rescue rotary school societies society surgery trust
+    uk union unison unite university wildlife""".split()
+).union(COMPANY_SUFFIXES)
 """Words that name an organisation, in lower case."""
 
 FIRMS: frozenset[str] = frozenset(

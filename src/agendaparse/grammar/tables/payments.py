@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
@@ -127,7 +128,8 @@ _INCOME = regex.compile(
 )
 _MAY_BE_INCOME = regex.compile(r"(?i)\b(?:refund|grant|donation|contribution|share|plot|sale|from)s?\b")
 _PAYEE = regex.compile(
-    rf"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.?\ \p{{Lu}} )
+    rf"""(?x) \b (?!limited) (?i:{COMPANY_SUFFIX})                                  # "Elm Ltd", not "limited funds"
+    | \b(?: HMRC | (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.?\ \p{{Lu}} )          # "Mrs Ash"
     | (?: ^ | \t ) (?: \p{{Lu}} \.?\ ){{1,3}} \p{{Lu}}\p{{Ll}}                      # "J Ash"
     | \p{{L}} (?: \t | \ [-–]\  | ,\  | \ \( ) \p{{L}}{{3}}                         # a name, then a purpose
     """

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.numbers.amounts import Amount, decimal_places
 from agendaparse.grammar.tables.payments import MAX_LIST_ROWS, PENNY, is_sum_of_last
 
@@ -15,8 +16,8 @@ MIN_FIGURE_DIGITS = 3  # significant digits; rounder figures often add up by cha
 MIN_ROW_DIGITS = 5  # in all the sums of a row whose words do not suggest a total
 
 _STARTS_TOTAL = regex.compile(
-    r"""(?: grand\  | overall\  | sub[ -]? )? (?: totals? | cyfanswm ) \b  # "Grand total", "Total for May"
-        (?! .* \b (?:ltd|limited|plc) \b )                                 # not "Total Hedge Care Ltd"
+    rf"""(?: grand\  | overall\  | sub[ -]? )? (?: totals? | cyfanswm ) \b  # "Grand total", "Total for May"
+        (?! .* \b (?:{COMPANY_SUFFIX}) \b )                                  # not "Total Hedge Care Ltd"
     """,
     regex.IX,
 )
