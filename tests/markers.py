@@ -45,10 +45,8 @@ SLOW_PATHS = (
     "extractors/test_wording_in_every_format.py", "grammar/test_word_lists.py", "layout/tables/test_group_rows.py",
     "layout/tables/test_spreadsheets.py", "readers/text/test_pdf_libraries.py",
     # These parse a paper for each case, and are not about the five parts.
-    "checks/test_lost_business.py", "extractors/applications/test_other_business.py",
     "extractors/applications/test_parish_lists.py", "extractors/applications/test_report_forms.py",
-    "extractors/applications/test_unnumbered.py", "matching/test_deferrals.py", "matching/test_interests.py",
-    "matching/test_notices.py", "readers/html/test_meeting_page.py",
+    "extractors/applications/test_unnumbered.py", "matching/test_interests.py", "readers/html/test_meeting_page.py",
     # This reads the whole source. `make check` runs it too.
     "test_architecture.py",
 )  # fmt: skip

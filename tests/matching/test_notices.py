@@ -146,6 +146,11 @@ def test_the_name_of_the_file_counts_unless_it_is_for_the_new_date(name, not_hel
     assert agendaparse.parse(agenda(), name=name).meeting.not_held == not_held
 
 
+def test_the_notice_with_a_new_date_wins():
+    pack = agendaparse.parse([agenda("MEETING POSTPONED"), agenda(MOVED)], name=["a.txt", "b.txt"])
+    assert status(pack) == ("moved", LATER)
+
+
 def test_a_mark_beside_the_venue_cancels_the_meeting():
     pack = agendaparse.parse(agenda("Guildhall - cancelled"), form="text")
     meeting = pack.meeting.model_copy(update={"venue": "The Guildhall"})

@@ -23,6 +23,18 @@ def test_the_line_below_the_last_title(line, is_joined):
     assert agendaparse.parse_text(text).agenda[2].title.endswith(line) == is_joined
 
 
+def test_two_skipped_numbers_are_the_councils_slip():
+    pack = agendaparse.parse_text(f"{HEADING}1. Apologies\n\n2. Minutes\n\n3. Pier\n\n6. Fees\n\n7. Lamps")
+    assert [found.severity for found in pack.diagnostics if found.code == "agenda-number-gap"] == ["info"]
+
+
+def test_the_item_that_excludes_the_public_keeps_its_ground():
+    ground = "The next report is exempt under paragraph 3 of Schedule 12A."
+    lines = ["1. Apologies", "2. Minutes", "3. Exclusion of the Press and Public", ground, "4. Lease"]
+    item = agendaparse.parse_text(HEADING + "\n\n".join(lines)).agenda[2]
+    assert (item.exempt, item.description) == (False, ground)
+
+
 def test_a_heading_above_the_first_item_gives_the_kind_of_meeting():
     lines = ["Annual General Meeting", "1. Rents", "2. Loans", "Seafront", "3. Pier", "4. Huts"]
     assert agendaparse.parse_text(HEADING + "\n\n".join(f"**{line}**" for line in lines)).meeting.kind == "annual"

@@ -21,6 +21,11 @@ TOTALS = table(
 )
 
 
+def test_percentages_are_not_added_up_to_find_a_subtotal() -> None:
+    rows = [["Paper recycled", "20%", "Green"], ["Glass recycled", "30%", "Red"], ["Total Occupancy", "50%", "Amber"]]
+    assert len(read_one(table(["Measure", "Actual", "Status"], *rows)).rows) == 3
+
+
 def test_totals_with_a_row_for_each_status() -> None:
     (totals,) = read_totals(TOTALS)
     assert totals.counts == {"green": 2, "amber": 0, "red": 1, "missing": 0}

@@ -23,6 +23,11 @@ def recommendations(text: str) -> tuple[Recommendation, ...]:
     return build.report(HEAD + text).recommendations
 
 
+def test_a_recommendation_that_names_nobody_has_no_addressee():
+    (found,) = report(f"{NUMBERED_HEAD}That the pier be let.").recommendations
+    assert found.to is None
+
+
 @pytest.mark.parametrize(
     ("text", "to", "clauses"),
     [

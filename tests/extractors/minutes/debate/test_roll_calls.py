@@ -245,6 +245,13 @@ def test_votes_and_voters_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(with_names, motions_of(text))) == expected
 
 
+def test_a_vote_stays_unanimous_when_its_voters_follow():
+    (motion,) = motions_of(
+        MOTION + "The motion was carried unanimously.\nFor: Councillors Ash, Elm and Oak\nAgainst: None"
+    )
+    assert motion.vote.unanimous
+
+
 def test_a_civic_head_who_is_not_the_chair_votes_under_their_own_name():
     present = "**PRESENT: Lord Provost Ann Ash, Bailie Ben Elm (Convener), Bailie Cy Fir and Bailie Di Oak**\n"
     vote = "For: the Convener, Bailies Fir and Oak (3)\nAgainst: the Lord Provost (1)\n"
