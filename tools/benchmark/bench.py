@@ -273,7 +273,6 @@ def _two_decimals(figure: float) -> str:
 
 def command_table(trees: Sequence[Tree], short: Workload) -> str:
     unit = "billion instructions" if trees[0].instructions else "s"
-    long = f"{LONG_PACK_PAGES}-page pack"
     rows: list[tuple[str, str, Callable[[Costs], float]]] = [
         (f"`agendaparse parse` on one short paper, with start-up ({unit})", "start-up", lambda c: c["cost"]),
         (
@@ -281,16 +280,12 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
             "folder",
             lambda c: c["cost"],
         ),
-        (f"{long} as the first long pack of a process ÷ PDFium", "first", lambda c: c["parse"] / c["pdfium"]),
-        (f"peak memory for each page of the {long} (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
-        (f'`parts=["agenda"]` on the {long} ÷ its full parse', ASSEMBLED, lambda c: c["agenda"] / c["parse"]),
-        (f"displaying the {long} ÷ its parse (should be under 0.25)", "explore", lambda c: c["display"] / c["parse"]),
-        (
-            "the same for its first search, with imports and display",
-            "explore",
-            lambda c: c["first search"] / c["parse"],
-        ),
-        ("the same for a later search", "explore", lambda c: c["next search"] / c["parse"]),
+        (f"first parse of a {LONG_PACK_PAGES}-page pack ({unit})", "first", lambda c: c["parse"]),
+        ("peak memory for each page of that pack (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
+        (f'only its agenda, with `parts=["agenda"]` ({unit})', ASSEMBLED, lambda c: c["agenda"]),
+        ("its display, as a share of its parse (should be under 0.25)", "explore", lambda c: c["display"] / c["parse"]),
+        (f"its first search, with imports and display ({unit})", "explore", lambda c: c["first search"]),
+        (f"a later search ({unit})", "explore", lambda c: c["next search"]),
         (f"{len(measure.FRAMES)} data frames of a pack ({unit})", "frames", lambda c: c["cost"]),
         (f"`batch` with nothing new among {len(short.files)} papers ({unit})", "idle batch", lambda c: c["cost"]),
     ]
