@@ -12,8 +12,17 @@ EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.fin
 
 def run_examples(page, until=None):
     """Run the examples of a page in order, or those above the heading `until`, and check the output that they show."""
+    run_code(PAGES[page][: PAGES[page].index(until)] if until else PAGES[page], page)
+
+
+def sections_with_code(page):
+    """The text of each section of a page that has Python, by its heading."""
+    return {text.partition("\n")[0]: text for text in PAGES[page].split("\n## ") if BLOCK.search(text)}
+
+
+def run_code(text, page):
+    """Run the examples in some text of a page, starting with no names defined."""
     names = {}
-    text = PAGES[page][: PAGES[page].index(until)] if until else PAGES[page]
     for language, code in BLOCK.findall(text):
         if language == "python":
             exec(compile(code, page, "exec"), names)

@@ -14,10 +14,11 @@ import pytest
 from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
 from tests.docs.archive_pages import NEED_AN_ARCHIVE
-from tests.docs.examples import EXAMPLES, PAGES, run_examples
+from tests.docs.examples import EXAMPLES, PAGES, run_code, run_examples, sections_with_code
 from tests.systems import symlink
 
 FIRST_PAGES = ("getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
+README_SECTIONS = sections_with_code("README.md")
 BINARY_FILES = """
 import gzip, tempfile, typing, zipfile
 import agendaparse
@@ -44,14 +45,22 @@ def page_case(page):
 
 
 @pytest.mark.usefixtures("_folder_with_a_pack")
-@pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
+@pytest.mark.parametrize(
+    "page", [page_case(page) for page in sorted(EXAMPLES.keys() - {"README.md", *NEED_AN_ARCHIVE})]
+)
 def test_the_examples_of_a_page_run_in_order(page):
     run_examples(page)
 
 
+def section_case(heading):
+    """The short run leaves out a batch, which starts processes to parse a whole folder."""
+    return pytest.param(heading, marks=[pytest.mark.extended] if "run_batch" in README_SECTIONS[heading] else [])
+
+
 @pytest.mark.usefixtures("_folder_with_a_pack")
-def test_the_first_examples_of_the_readme_need_no_extra():
-    run_examples("README.md", until="## Batch a folder")
+@pytest.mark.parametrize("heading", [section_case(heading) for heading in README_SECTIONS])
+def test_each_section_of_the_readme_runs_alone(heading):
+    run_code(README_SECTIONS[heading], "README.md")
 
 
 @pytest.mark.extended
