@@ -3,7 +3,6 @@
 An empty column hides the type of its cells, so the rows of an archive's tables are generated from their schemas.
 """
 
-import datetime as dt
 import io
 import json
 import pickle
@@ -25,27 +24,8 @@ from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.exporters.frames import table_frame
 from agendaparse.models.lists import RecordTuple
 from agendaparse.utils.grouping import group_by
+from tests.exporters.arrow_samples import sample_of
 from tests.models import example
-
-SAMPLES = {
-    pa.types.is_string: "a/rows/0",
-    pa.types.is_boolean: True,
-    pa.types.is_integer: 3,
-    pa.types.is_floating: 1.5,
-    pa.types.is_date: dt.date(2031, 5, 7),
-    pa.types.is_time: dt.time(19, 30),
-    pa.types.is_timestamp: dt.datetime(2031, 5, 7, tzinfo=dt.UTC),
-}
-
-
-def sample_of(kind):
-    if pa.types.is_struct(kind):
-        return {field.name: sample_of(field.type) for field in kind}
-    if pa.types.is_map(kind):
-        return [(sample_of(kind.key_type), sample_of(kind.item_type))]
-    if pa.types.is_nested(kind):
-        return [sample_of(kind.value_type)] * 4
-    return next(value for has_type, value in SAMPLES.items() if has_type(kind))
 
 
 def filled_dataset(reader):

@@ -52,12 +52,15 @@ class _MapCell(_JsonCell, list[Any]):
 
 
 class ListColumn(pd.arrays.ArrowExtensionArray):  # type: ignore[misc]
-    """The values of such a column. Its `dtype` and the type of its frame are pandas' own."""
+    """The values of such a column. Its `dtype` and the type of its frame are pandas' own.
+
+    pandas gives this class to the results of `explode` and `map` too, so it may hold values of any type.
+    """
 
     def astype(self, dtype: Any, copy: bool = True) -> Any:
         """Convert the values. `DataFrame.to_sql` asks for objects, which it passes to the database."""
         values = super().astype(dtype, copy=copy)
-        if isinstance(values, np.ndarray) and values.dtype == object:
+        if _holds_lists(self.dtype) and isinstance(values, np.ndarray) and values.dtype == object:
             for position, scalar in enumerate(self.__arrow_array__()):
                 if scalar.is_valid:
                     value = values[position]
@@ -71,8 +74,12 @@ class ListColumn(pd.arrays.ArrowExtensionArray):  # type: ignore[misc]
         return pd.arrays.ArrowExtensionArray(self.__arrow_array__()).__reduce__()
 
 
+def _holds_lists(dtype: object) -> bool:
+    return isinstance(dtype, pd.ArrowDtype) and isinstance(dtype.pyarrow_dtype, pa.ListType)  # a map is one too
+
+
 def convert_list_columns(frame: pd.DataFrame) -> None:
     """Give each column of Arrow lists or maps a `ListColumn`, in place."""
     for position, dtype in enumerate(frame.dtypes):
-        if isinstance(dtype, pd.ArrowDtype) and isinstance(dtype.pyarrow_dtype, pa.ListType):  # a map is one too
+        if _holds_lists(dtype):
             frame.isetitem(position, ListColumn(frame.iloc[:, position].array.__arrow_array__()))
