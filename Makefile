@@ -108,7 +108,7 @@ lowest:
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
 		--editable '.[all,fixtures,http,polars]' 'hypothesis>=6.131' 'jsonschema>=4.20' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
-		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
+		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli tests/display/test_pyplot.py
 
 # Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
 archives: $(VENV)/installed-check

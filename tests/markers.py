@@ -53,6 +53,7 @@ SLOW_PATHS = (
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
     "gate/test_sources.py", "tools/scoring/test_spreadsheets.py",
+    "display/test_pyplot.py",
     "archive/query/test_queries.py", "batch/test_run.py", "gate/test_floors.py", "model_reader/test_pointers.py",
     "model_reader/test_reading.py", "pipeline/test_kinds.py", "profiles/test_effects.py", "split/test_bookmarks.py",
     "split/test_cases.py", "split/test_packs.py", "split/test_ranges.py", "split/test_split.py",

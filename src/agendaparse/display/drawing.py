@@ -11,12 +11,15 @@ from typing import Any
 import matplotlib
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.layout_engine import ConstrainedLayoutEngine, TightLayoutEngine
 from matplotlib.text import Text
 
 from agendaparse.utils.paths import expand_home
 
 PIXEL_RATIO = 2  # for sharp output on high-density screens
 FILE_BACKENDS = ("agg", "cairo", "pdf", "pgf", "ps", "svg", "template")  # these show nothing
+TITLE_MARGIN_INCHES = 0.05  # below the top of the figure
+_LAYOUT_ENGINES = (ConstrainedLayoutEngine, TightLayoutEngine)
 
 
 class Drawing(Axes):
@@ -65,6 +68,19 @@ def new_drawing(width: float, height: float) -> Drawing:
     return axes
 
 
+def fit_title(axes: Axes) -> None:
+    """Lower the top of a caller's axes if their title would be cut off. A layout engine does this by itself."""
+    figure = axes.figure
+    if not isinstance(figure, Figure) or isinstance(figure.get_layout_engine(), _LAYOUT_ENGINES):
+        return
+    top = axes.title.get_window_extent().y1 + TITLE_MARGIN_INCHES * figure.dpi
+    excess = top / figure.bbox.height - 1
+    left, bottom, width, height = axes.get_position().bounds
+    if 0 < excess < height:
+        axes.set_position((left, bottom, width, height - excess))
+        axes.set_in_layout(True)  # `set_position` would exclude them from a later layout
+
+
 def _uses_pyplot() -> bool:
     """Whether the caller is a notebook, or has imported pyplot. A server's threads cannot share pyplot's state."""
     if threading.current_thread() is not threading.main_thread():
@@ -78,16 +94,33 @@ def _has_display() -> bool:
 
 
 def _new_figure(width: float, height: float) -> Figure:
-    """A figure. If the caller uses pyplot, it is the current one, unless the caller has a figure of its own open."""
+    """A figure. If the caller uses pyplot, it is the current one, unless the caller has a chart of its own open."""
     if not _uses_pyplot():
         return Figure(figsize=(width, height), layout="constrained")
     from matplotlib import pyplot
 
     label = None if _has_display() else __name__
-    if label:
-        pyplot.close(label)  # without a display, nothing else would close the previous figure
+    if label in pyplot.get_figlabels():  # without a display, nothing else would close the previous figure
+        _close_previous(__name__)
     current = pyplot.gcf() if pyplot.get_fignums() else None
     figure = pyplot.figure(label, figsize=(width, height), layout="constrained")
-    if current is not None and not any(isinstance(axes, Drawing) for axes in current.axes):
+    if current is not None and _has_callers_chart(current):
         pyplot.figure(current)
     return figure
+
+
+def _close_previous(label: str) -> None:
+    """Close the figure of the previous plot, unless the caller has cleared it and drawn a chart there."""
+    from matplotlib import pyplot
+
+    current = pyplot.gcf()
+    previous = pyplot.figure(label)
+    pyplot.figure(current)
+    if _has_callers_chart(previous):
+        previous.set_label("")
+    else:
+        pyplot.close(previous)
+
+
+def _has_callers_chart(figure: Figure) -> bool:
+    return bool(figure.axes) and not any(isinstance(axes, Drawing) for axes in figure.axes)

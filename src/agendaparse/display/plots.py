@@ -356,6 +356,8 @@ def _bar_style(status: RagStatus | None) -> dict[str, Any]:
 
 def _add_legend_and_title(axes: Axes, title: str) -> None:
     """List the statuses drawn, in the order of `COLOURS`, and then the caller's own labels. Its own title stays."""
+    from agendaparse.display.drawing import fit_title  # it imports Matplotlib
+
     handles, labels = axes.get_legend_handles_labels()
     order = [status_word(status) for status in COLOURS] + labels
     pairs = sorted(zip(labels, handles, strict=True), key=lambda pair: order.index(pair[0]))
@@ -363,6 +365,7 @@ def _add_legend_and_title(axes: Axes, title: str) -> None:
     if not any(axes.get_title(side) for side in ("left", "center", "right")):
         pad = TITLE_GAP_POINTS + lines * LEGEND_LINE_POINTS
         axes.set_title(_on_two_lines(title, MAX_CENTRED_CHARS), pad=pad, fontsize=11, parse_math=False)
+        fit_title(axes)
     if pairs:
         names, patches = zip(*pairs, strict=True)
         axes.legend(

@@ -1,0 +1,73 @@
+"""Plots in a program that has figures of its own. Released programs rely on each of these sequences."""
+
+import io
+
+import pytest
+
+from agendaparse.models import RagRow, RagTable
+
+plt = pytest.importorskip("matplotlib.pyplot")
+
+TABLE = RagTable(title="Harbour works", rows=[RagRow(title="Paint the railings", status="red")])
+CALLS = {
+    "figure": plt.figure,
+    "clf": plt.clf,
+    "chart": lambda: plt.plot([3, 1, 2]),
+    "rag": TABLE.plot,
+    "rag-on-gca": lambda: TABLE.plot(ax=plt.gca()),
+    "rag-saved": lambda: TABLE.plot().savefig(io.BytesIO(), dpi=20),
+}
+
+
+@pytest.fixture(autouse=True)
+def _no_figures():
+    plt.switch_backend("agg")
+    plt.close("all")
+    yield
+    plt.close("all")
+
+
+@pytest.mark.parametrize(
+    ("calls", "current", "figures"),
+    [
+        # As in 0.11.0, the program's chart is left alone.
+        ("chart rag-saved", "chart", 1),
+        ("rag-saved chart", "chart", 1),
+        ("figure rag-saved chart", "chart", 1),
+        ("figure rag-on-gca", "rag", 1),
+        ("rag clf chart rag", "chart", 2),
+        # As in 0.12.0, pyplot saves the plot, and a loop collects no figures.
+        ("rag", "rag", 1),
+        ("rag rag", "rag", 1),
+        ("figure rag", "rag", 2),
+        ("clf rag", "rag", 2),
+        ("rag clf rag", "rag", 1),
+        ("chart clf rag", "rag", 2),
+        ("chart figure rag", "rag", 3),
+        # As in 0.13.0, the chart stays current beside a plot that is open.
+        ("chart rag rag", "chart", 2),
+        ("rag figure chart rag", "chart", 2),
+    ],
+)
+def test_what_pyplot_would_save(calls, current, figures):
+    for call in calls.split():
+        CALLS[call]()
+    (axes,) = plt.gcf().axes
+    assert (len(axes.lines), len(axes.patches)) == {"chart": (1, 0), "rag": (0, 1)}[current]
+    assert len(plt.get_fignums()) == figures
+
+
+@pytest.mark.parametrize(("size", "layout"), [((7, 3), None), ((7, 2), None), ((7, 3), "constrained")])
+def test_the_title_is_inside_a_callers_figure(size, layout):
+    figure, axes = plt.subplots(figsize=size, layout=layout)
+    TABLE.plot(ax=axes)
+    figure.draw_without_rendering()
+    title = axes.title.get_window_extent()
+    assert axes.get_legend().get_window_extent().y1 <= title.y0 < title.y1 < figure.bbox.y1
+    assert axes.get_in_layout()
+
+
+def test_axes_with_room_for_the_title_do_not_move():
+    _, axes = plt.subplots(figsize=(7, 7))
+    before = axes.get_position().bounds
+    assert TABLE.plot(ax=axes).get_position().bounds == before
