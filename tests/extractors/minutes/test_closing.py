@@ -5,6 +5,7 @@ import datetime as dt
 
 import pytest
 
+import agendaparse
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLE_BLOCK, TOWN_COUNCIL
 
@@ -82,3 +83,16 @@ def test_an_adjournment_before_the_end_time_is_skipped():
 def test_the_next_meeting_is_not_the_first_date_of_a_diary() -> None:
     items = "**8. Forthcoming Meetings**\nPlaygroup, 5 June 2031\n**9. Date of Next Meeting**\n9 July 2031 at 7 pm"
     assert str(minutes_of(f"{TITLE_BLOCK}Present: Cllrs Ash and Elm\n{items}").next_meeting) == "2031-07-09"
+
+
+@pytest.mark.parametrize("later_dates", range(3, 9))
+def test_the_next_meeting_is_read_at_any_distance_above_a_summary_of_actions(later_dates):
+    lines = [
+        "# Harnwell Town Council\n\nMinutes of the meeting held on 4 June 2030\n\nPresent: Cllrs Ash and Elm",
+        "## 1. Apologies\n\nNone.\n\n## 2. Finance\n\nThe accounts were noted.\n\nThe meeting closed at 8.40 pm",
+        "Dates of next meetings:\n\nAll are in the Guildhall\n\nTuesday 2 July 2030",
+        *(f"July {2031 + year}" for year in range(later_dates)),
+        "Summary of actions\n\n| Action | Owner |\n| --- | --- |\n| Order a gate | Clerk |\n| Write to the county | Cllr Elm |",
+    ]
+    (minutes,) = agendaparse.parse("\n\n".join(lines).encode(), form="markdown").minutes
+    assert (minutes.next_meeting, minutes.concluded) == (dt.date(2030, 7, 2), dt.time(20, 40))

@@ -53,20 +53,21 @@ def read_closing(outline: Outline, date: dt.date | None) -> Closing:
         date: The date of the meeting; the next meeting is after it.
     """
     body = [block for item in outline.items[-2:] for block in item.body]
-    last = [
-        block
-        for index, block in enumerate(body)
-        if index >= len(body) - LAST_BLOCKS or block.has_role(RoleName.CLOSING)
-    ]
+    last = [block for index, block in enumerate(body) if _is_in_ending(body, index)]
     found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
     ending = [block.text for block in (*last, *outline.closing)]
     found.concluded = found.concluded or time_above_signature(ending)
     first = next((at for at, item in enumerate(outline.items) if item.sources), 0)  # with a heading
     opening = [*outline.preamble, *(block for item in outline.items[: first + 1] for block in item.body[:FIRST_BLOCKS])]
     found.commenced = found.commenced or next(filter(None, (start_time(block.text) for block in opening)), None)
-    dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body[:-LAST_BLOCKS], ending))
+    dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body))
     found.next_meeting = next(filter(None, dates), None)
     return found
+
+
+def _is_in_ending(body: Sequence[Block], index: int) -> bool:
+    """Whether a block is one of the last or below them, or has closing words."""
+    return index >= len(body) - LAST_BLOCKS or body[index].has_role(RoleName.CLOSING)
 
 
 def _titled(outline: Outline, title: regex.Pattern[str]) -> list[Block]:
@@ -91,20 +92,19 @@ def _times(blocks: Sequence[Block]) -> Closing:
     return found
 
 
-def _about_next_meeting(outline: Outline, earlier: Sequence[Block], ending: Sequence[str]) -> Iterator[str]:
+def _about_next_meeting(outline: Outline, body: Sequence[Block]) -> Iterator[str]:
     """Yield the texts that may hold the date of the next meeting, the most likely first.
 
     Args:
         outline: The minutes.
-        earlier: The blocks of the last items before `ending`, in which only a label counts.
-        ending: The last texts of the minutes, in which any mention counts.
+        body: The blocks of the last items. Any mention counts in their ending, and only a label before it.
     """
     titled = [item for item in outline.items if NEXT_MEETING.search(item.title or "")]
     for item in sorted(titled, key=lambda item: "next" not in (item.title or "").lower()):  # before a diary of events
         yield from (block.text for block in (*item.sources, *item.body))
     if outline.items and NEXT_MEETING.search(outline.items[-1].title or ""):
         yield from (block.text for block in outline.closing)
-    texts = [*(block.text for block in earlier), *ending]
+    texts = [block.text for block in (*body, *outline.closing)]
     for index, text in enumerate(texts):
-        if NEXT_LABEL.match(text) or (index >= len(earlier) and NEXT_MEETING.search(text)):
+        if NEXT_LABEL.match(text) or (_is_in_ending(body, index) and NEXT_MEETING.search(text)):
             yield from texts[index : index + BLOCKS_WITH_DATE]
