@@ -19,3 +19,8 @@ def test_a_date_is_not_a_reference(text, expected):
 def test_a_labelled_code_needs_three_digits_in_one_word():
     assert read_whole_number("W 31 / 412").text == "W 31 / 412"
     assert read_whole_number("1.5 2.5") is None
+
+
+@pytest.mark.parametrize("number", ["R/61/38A", "R/61/38b", "30/00412/FULH", "30/00412/TEL56", "30/00412/Ful"])
+def test_a_reference_is_whole(number):
+    assert [found.text for found in find_references(f"{number} - Boathouse at Quay Lane")] == [number]

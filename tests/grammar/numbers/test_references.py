@@ -35,6 +35,11 @@ from agendaparse.grammar.numbers.references import find_reference
         ("LA10/2024/0117/F - dwelling on a farm", "LA10/2024/0117/F"),
         ("Appeal APP/X1234/W/24/3345678", "APP/X1234/W/24/3345678"),
         ("Minutes", None),
+        ("31/00412/FULLand at the mill", "31/00412/FUL"),
+        ("DC/31/00412/FUL-ERECTION OF A BARN", "DC/31/00412/FUL"),
+        ("31/00412/FUL/31/00413/LBC", "31/00412/FUL"),
+        ("31/123/A Finance", None),
+        ("Budget 2031/2032/Q1", None),
     ],
 )
 def test_find_reference(text: str, want: str | None) -> None:
@@ -44,3 +49,9 @@ def test_find_reference(text: str, want: str | None) -> None:
 @given(st.integers(10, 99), st.integers(0, 99999))
 def test_round_trip(year: int, number: int) -> None:
     assert find_reference(f"{year}/{number:05d} - A title") == f"{year}/{number:05d}"
+
+
+@pytest.mark.parametrize("number", ["R/61/38", "30/00412", "DC/30/00412", "P/1234/30", "30/AP/1234", "S30/1234"])
+@pytest.mark.parametrize("ending", ["A", "b", "/FULH", "/TEL56", "/S106", "/O", "/DISCOND", "A/FUL", "/COND/2"])
+def test_a_reference_is_whole(number, ending):
+    assert find_reference(f"{number}{ending} - Boathouse at Quay Lane") == number + ending
