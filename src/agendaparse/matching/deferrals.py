@@ -10,6 +10,8 @@ from agendaparse.grammar.debates.deferrals import (
     has_inner_list,
     mentions_deferral,
     names_one_matter,
+    reschedules,
+    without_terms,
 )
 from agendaparse.grammar.sentences import first_sentence, has_subject_heading
 from agendaparse.matching.titles import is_procedural, terms_of, words_only
@@ -45,6 +47,8 @@ def reads_as_deferred(item: MinuteItem) -> bool:
     outcomes = {application.outcome for application in item.applications}
     if len(item.applications) > 1 or outcomes - {None}:
         return outcomes == {"deferred"}
+    if _defers_under_subheading(item):
+        return False
     decisions = [decision for decision in item.resolutions if decision.kind != "noted"]
     if formal := [decision for decision in decisions if decision.basis != "narrative"]:
         return _defers_formally(item, list(_clauses(formal))) or _ends_in_deferral(item, decisions)
@@ -74,7 +78,7 @@ def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:
         verb = first_verb(text)
         if verb == "settles":
             return False
-        if verb == "defers" and (index == 0 or _names_the_item(item, text)):
+        if verb == "defers" and (index == 0 or _names_the_item(item, text)) and _leaves_undecided(text, clauses):
             return not _gathers_matters(item) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
     return False
 
@@ -102,12 +106,32 @@ def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> b
         return False
     if not decisions:
         return defers_the_item(text)
-    return first_verb(text) == "defers" and _names_the_item(item, text)
+    if first_verb(text) != "defers" or not _names_the_item(item, text):
+        return False
+    return _leaves_undecided(text, [decision.text for decision in decisions])
+
+
+def _leaves_undecided(deferral: str, decisions: Sequence[str]) -> bool:
+    """Whether a deferral is of all the business. It may only move an event, or be of a part whose rest is settled."""
+    if defers_the_item(deferral):
+        return True
+    others = (text for text in decisions if "authoris" not in text.lower())  # an officer may act in the meantime
+    return not reschedules(deferral) and all(first_verb(text) != "settles" for text in others)
+
+
+def _defers_under_subheading(item: MinuteItem) -> bool:
+    """Whether a minute turns to another matter, and puts off only that: "Gates – One sticks. This was deferred"."""
+    deferrals = [paragraph for paragraph in item.paragraphs if mentions_deferral(paragraph.text)]
+    if len(deferrals) != 1 or deferrals[0] is item.paragraphs[0]:
+        return False
+    opening = first_sentence(deferrals[0].text)
+    is_decision = any(first_sentence(decision.text) in opening for decision in item.resolutions)  # "RESOLVED: To ask."
+    return has_subject_heading(opening) and not (is_decision or mentions_deferral(opening))
 
 
 def _names_the_item(item: MinuteItem, deferral: str) -> bool:
-    """Whether a deferral is of "the item", "this matter" or the like, or has a word of the title."""
-    shared = words_only(terms_of(item.title) & terms_of(deferral)) - _WORDS_OF_ANY_DEFERRAL
+    """Whether a deferral is of "the item", "this matter" or the like, or of something with a word of the title."""
+    shared = words_only(terms_of(item.title) & terms_of(without_terms(deferral))) - _WORDS_OF_ANY_DEFERRAL
     return bool(shared) or defers_the_item(deferral)
 
 

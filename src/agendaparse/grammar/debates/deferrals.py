@@ -63,6 +63,35 @@ _DEFERS_THE_ITEM = regex.compile(
     """,
     regex.IX,
 )
+_TERMS_OF_DEFERRAL = regex.compile(  # "The bench was deferred| until the pier is mended"
+    r"""\b(?: defer | postpone | adjourned ) .{0,200}? \K
+        \ (?: until | till | pending | awaiting | because | due | owing | as | so | to\ (?: allow | enable ) ) \b""",
+    regex.IX,
+)
+_BEFORE_DECISION = regex.compile(  # "After discussion it was agreed| that the fete be postponed"
+    r"^(?:(?!defer|postpone).){0,200}\b(?:agreed|decided|resolved)\b", regex.IGNORECASE
+)
+_NAMES_BUSINESS = regex.compile(
+    rf"""\b(?: {_BUSINESS} | vote | election | appointment | co-?option | adoption | review | setting
+             | minutes | accounts | budget | precept | policy | plan | strategy )s?\b""",
+    regex.IX,
+)
+_TO_A_MEETING = regex.compile(
+    rf"\b(?: to | until | till | for )\ (?:\S+\ ){{0,4}} (?: {MEETING_NOUN} | meeting | agenda | discussion )\b",
+    regex.IX,
+)
+_EVENT = regex.compile(
+    r"""\b(?: event | f[eê]te | fair | fayre | festival | carnival | regatta | gala | concert | (?<!working\ )party
+            | parade | ceremony | (?: open | fun )\ day | litter\ pick )
+        (?= \W*$ | \ (?: be | is | was | has | will | would | should | to | for )\b )  # not "the festival grant"
+    """,
+    regex.IX,
+)
+_POSTPONED_TO_A_DATE = regex.compile(
+    rf"""\b postpone [^.;]{{0,80}} \ (?: to | until | till )\ (?:\w+\ ){{0,3}}
+        (?: {MONTH} | spring | summer | autumn | winter | year | 20\d\d )\b""",
+    regex.IX,
+)
 _INNER_LIST = regex.compile(r"•|(?:^|\s)\(?(?:b|ii)[.)]\s")  # "a. The pier ... b. The lido ..."
 _SUPPOSITION = regex.compile(  # in the same clause: not "Ann Ash asked about the rent and the matter was deferred"
     r"\b(?:if|unless|whether|asked|requested|suggested|said(?=.{0,80}\bshould\b))\b(?!.{0,200}\b(?:and|so)\b)",
@@ -91,6 +120,20 @@ def defers_the_item(text: str) -> bool:
         if found and not _SUPPOSITION.search(sentence, 0, found.end()):
             return True
     return False
+
+
+def without_terms(deferral: str) -> str:
+    """Return the words that say what is put off, without those that say until when or why."""
+    terms = _TERMS_OF_DEFERRAL.search(deferral)
+    return deferral[: terms.start()] if terms else deferral
+
+
+def reschedules(deferral: str) -> bool:
+    """Whether a text moves an event or works, which decides the business: "that the mowing be postponed until May"."""
+    subject = _BEFORE_DECISION.sub("", without_terms(deferral))
+    if _NAMES_BUSINESS.search(subject) or _TO_A_MEETING.search(deferral) or defers_the_item(deferral):
+        return False
+    return bool(_EVENT.search(subject) or _POSTPONED_TO_A_DATE.search(deferral))
 
 
 def has_inner_list(paragraph: str) -> bool:

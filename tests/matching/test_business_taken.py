@@ -1,0 +1,46 @@
+"""An item is not deferred if the meeting moved an event, or put off only a part of the business."""
+
+import pytest
+
+import agendaparse
+from tests.archive.papers import minutes
+
+
+def deferred(title, text):
+    return agendaparse.parse(minutes((title, text)).encode(), form="markdown").minutes[0].items[1].deferred
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "expected"),
+    [
+        ("Regatta", "It was agreed that the regatta should be postponed until August.", False),
+        ("Regatta", "RESOLVED that the regatta be deferred because the report on the tides is bad.", False),
+        ("Raft Race", "RESOLVED to postpone the race until the spring.", False),
+        ("Dredging", "After discussion, it was agreed that the dredging should be postponed to 4 May.", False),
+        ("Regatta", "RESOLVED to defer the regatta to the next meeting.", True),
+        ("Regatta", "RESOLVED to postpone a decision on the regatta until May.", True),
+        ("Regatta", "RESOLVED to defer the regatta grant.", True),
+        ("Regatta", "RESOLVED to postpone this until May.", True),
+        ("Precept", "RESOLVED to postpone setting the precept until January.", True),
+    ],
+)
+def test_to_move_an_event_or_works_is_to_decide(title, text, expected):
+    assert deferred(title, text) is expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("The new bench was deferred until the pier is mended.", False),
+        ("The pier lighting was deferred to the next meeting. The new rent was approved.", False),
+        ("RESOLVED that:\n\n(a) the painting be deferred; and\n\n(b) the lease be approved.", False),
+        ("RESOLVED that:\n\n(a) the item be deferred; and\n\n(b) a survey be approved.", True),
+        ("RESOLVED that:\n\n(a) the lease be deferred; and\n\n(b) the Clerk be authorised to get a survey.", True),
+        ("The warden reported.\n\nGates – One of them sticks. It was agreed to defer this issue.", False),
+        ("Gates – One of them sticks. It was agreed to defer this issue.", True),
+        ("The warden was away.\n\nNo quotes had come in – deferred to next meeting.", True),
+        ("The warden was away.\n\nRESOLVED: To get quotes. The item was deferred.", True),
+    ],
+)
+def test_one_part_does_not_defer_the_item(text, expected):
+    assert deferred("Pier", text) is expected
