@@ -121,10 +121,10 @@ def _lost_works(minutes: Minutes, applications: Sequence[Application]) -> Iterat
         for paragraph in _listed_paragraphs(item.paragraphs):
             opening = paragraph.text[:ENTRY_CHARS]
             parts = _PART_BREAK.split(opening) if _has_private_works(opening) else []
-            if any(map(_is_description, parts)) and not _OTHER_CASE.search(opening):
-                printed = key_of(paragraph.text)
-                if not any(_is_printed(application, printed) for application in applications):
-                    yield paragraph.text, paragraph.where
+            if not any(map(_is_description, parts)) or _OTHER_CASE.search(opening):
+                continue
+            if not any(_is_printed(application, paragraph.text) for application in applications):
+                yield paragraph.text, paragraph.where
 
 
 def _listed_paragraphs(paragraphs: Sequence[MinuteParagraph]) -> Iterator[MinuteParagraph]:
@@ -144,8 +144,11 @@ def _is_description(text: str) -> bool:
     return describes_building_works(text) and not _DEBATE.search(text)
 
 
-def _is_printed(application: Application, printed: str) -> bool:
-    """Whether a text has any detail of an application."""
+def _is_printed(application: Application, text: str) -> bool:
+    """Whether a text has any detail of an application, or is a part of its proposal."""
+    printed = key_of(text)
+    if printed.removeprefix("proposal") in key_of(application.proposal):
+        return True
     return any(_is_in(value, printed) for value in (application.reference, application.site, application.proposal))
 
 

@@ -58,6 +58,9 @@ _APPLIED_FOR = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
+_TYPE_OF_CONSENT = regex.compile(  # "Full planning permission", which says nothing of the works
+    r"(?:(?:full|outline|householder|planning|listed building) ){1,3}(?:application|consent|permission)", regex.I
+)
 _NEXT_VERDICT = regex.compile(r"(?<=ed),? and (?=\S+ )")  # "permission be granted and consent be refused"
 _LETTERED = regex.compile(r"(?P<letter>\[[A-Z]\]) (?P<number>\S+)")
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
@@ -111,6 +114,10 @@ class Draft:
             self.remarks.append(line)
         elif line.field in ("site", "proposal") and (value := clean(text)):
             self._read_labelled(line, line.field, value)
+        elif not references and (proposal := self._continued_proposal(line)):
+            self.proposal = proposal
+            if "proposal" in self.labelled:
+                self.labelled["proposal"] = proposal
         elif line.field in (None, "reference") and (references or is_title or self._may_be_detail(line)):
             follows_reference = bool(references) or (bool(self.references) and len(self.lines) == self.lines_above + 2)
             if not self._read_subject(line, text, named=follows_reference) and not references and not is_title:
@@ -119,6 +126,20 @@ class Draft:
             self.applicant = self.applicant or applicant_in(line)
         elif line.field not in ("agent", "case_officer", "other"):
             self.remarks.append(line)
+
+    def _continued_proposal(self, line: FieldLine) -> str | None:
+        """The whole proposal, if it ends the line above and this line has only more works; otherwise None."""
+        proposal = self.labelled.get("proposal") or self.proposal
+        if proposal is None or line.field is not None or line.decision is not None:
+            return None
+        _, found, stop = self.lines[-2].text.rpartition(proposal)
+        if not found or stop not in ("", ".", ",", ";") or not _has_only_works(line.text):
+            return None
+        if _TYPE_OF_CONSENT.fullmatch(proposal):
+            return clean(line.text)
+        is_wrapped = line.text[0].islower() or proposal.endswith((" and", " of", " with", " to", " for"))
+        is_next_sentence = bool(stop and self.references) and starts_proposal(line.text)
+        return clean(f"{proposal}{stop} {line.text}") if is_wrapped or is_next_sentence else None
 
     def _read_labelled(self, line: FieldLine, name: str, value: str) -> None:
         detail, *verdicts = _BEFORE_VERDICT.split(value, maxsplit=1)
@@ -284,6 +305,13 @@ def _split_structure(site: str) -> Subject:
     if names_structure(structure) and names_building_works(structure.lower()) and address_score(address):
         return Subject(address, structure)
     return Subject(site, None)
+
+
+def _has_only_works(text: str) -> bool:
+    """Whether a line names building works, with no site, verdict or discussion."""
+    if not names_building_works(text) or NARRATIVE.search(text):
+        return False
+    return not (split_subject(text).site or split_remark(text)[1])
 
 
 def _rank_as_site(text: str) -> tuple[bool, bool]:

@@ -12,7 +12,7 @@ from agendaparse.extractors.applications.order import SUBJECT
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.comments import NOTIFIED_OUTCOMES, read_comment, starts_terms
 from agendaparse.grammar.applications.outcomes import read_outcome
-from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.references import find_references, linked_references
 from agendaparse.grammar.applications.subjects import (
     describes_building_works,
     is_address,
@@ -62,6 +62,13 @@ _NARRATED_ENTRY = regex.compile(  # "An application for| a porch at 4 Mill Lane|
            (?:received|considered|discussed|noted|supported|approved|granted|refused|withdrawn)\b.*)""",
     regex.VERBOSE,
 )
+_CITES_ANOTHER = regex.compile(  # between the verb of such an entry and a number
+    r"""  \b(?: previous | earlier | original | similar | another | see\b | replac | supersed | resubmi )
+        | \b(?: of | to | for | with | as | was | like | after | alongside | following )\ (?:application\ )?\S+$
+        | \.\ (?! \(? (?:(?:the|its)\ )? ref ) (?-i:\p{Lu}\p{Ll})  # a later sentence, except "The reference is"
+    """,
+    regex.IX,
+)
 _LEADING_VERDICT = regex.compile(
     r"""(?P<reference>(?:ref\w*\W{1,3}(?:no\W{1,3})?)?\S{1,12}/[\w/]{3,20}\W{1,3})?
         (?P<verdict>(?:(?:\w+\ ){0,2}(?:permission|consent)\ (?:is\ |was\ |has\ been\ )?)?
@@ -84,12 +91,23 @@ def with_verdicts_last(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
             yield plain._replace(text=(match["reference"] or "") + match["details"])
             yield line._replace(text=match["verdict"], field="decision")
         elif narrated and _is_entry(narrated["details"]):
-            yield line._replace(text=(narrated["reference"] or "") + narrated["details"])
+            yield line._replace(text=(narrated["reference"] or _late_references(line, narrated)) + narrated["details"])
             yield line._replace(text=narrated["remark"])
         elif line.field == "decision" and _is_numbered_entry(plain):
             yield plain
         else:
             yield line
+
+
+def _late_references(line: FieldLine, narrated: regex.Match[str]) -> str:
+    """The numbers that follow the verb, "was discussed (31/0412/F)", as a prefix for details that have none."""
+    if heading_references(line._replace(text=narrated["details"])):
+        return ""
+    remark = narrated["remark"]
+    found = [reference for reference in find_references(remark) if reference.certain]
+    if not found or _CITES_ANOTHER.search(remark, 0, found[0].end):
+        return ""
+    return " and ".join(reference.text for reference in linked_references(remark, found)) + " - "
 
 
 def _describes_application(verdict: regex.Match[str]) -> bool:

@@ -54,11 +54,13 @@ from agendaparse.grammar.applications.subjects import address_score, is_address
 from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.text import contains_any
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
 PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_HOUSE_NAME_WORDS = 3  # "The Old Rectory"
+CELLS_TO_AMOUNT = 3  # from any other cell in a row of payments, at most
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _PLANNING_SUBHEADING = regex.compile(
@@ -154,7 +156,7 @@ def _read_topic(title: str, parent_title: str, blocks: Sequence[Block], powers: 
     if _is_other_business(title, blocks, powers):
         return None
     is_planning_item = expects_applications or REGULATORY_BODY.search(title) is not None
-    has_subheading = powers.consultee and any(_PLANNING_SUBHEADING.match(block.text) for block in blocks)
+    has_subheading = powers.consultee and _has_planning_subheading(blocks)
     on_topic = is_planning_item or has_subheading or _mentions_application(title, text, powers)
     if not (on_topic or may_list_works or has_type_code(text)):
         return None
@@ -260,6 +262,21 @@ def _with_comment(draft: Draft, stated: StatedOutcome | None, decisions: Sequenc
     if stated and stated.outcome:
         return applications
     return [application._replace(outcome=None, conflicts=False) for application in applications]
+
+
+def _has_planning_subheading(blocks: Sequence[Block]) -> bool:
+    """Whether a block such as "Planning:" heads part of a minute. Beside an amount, it is the purpose of a payment."""
+    for index, block in enumerate(blocks):
+        if heading := _PLANNING_SUBHEADING.match(block.text):
+            row = blocks[max(index - CELLS_TO_AMOUNT, 0) : index + CELLS_TO_AMOUNT + 1]
+            is_purpose = heading.end() < len(block.text) and any(_is_amount(cell.text) for cell in row)
+            if not is_purpose or find_references(block.text):
+                return True
+    return False
+
+
+def _is_amount(text: str) -> bool:
+    return " " not in text.removeprefix("£ ") and has_money(text)
 
 
 def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) -> ApplicationText:
@@ -452,12 +469,20 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
     reference = draft.references[0]
     site, proposal = draft.subject
+    if not reference.is_planning and _is_payment(draft):
+        return False
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
     if not (proposal or stated or powers.regulatory or address_score(site or "") or _is_set_out_as_entry(draft)):
         return False  # a mention: any capitalised words near it could be the name of a site
     return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
+
+
+def _is_payment(draft: Draft) -> bool:
+    """Whether a number is a cheque's or an invoice's, in a row of payments that has a paragraph for each cell."""
+    number, *cells = draft.lines[draft.lines_above : draft.lines_above + CELLS_TO_AMOUNT + 1]
+    return number.text == draft.references[0].text and any(_is_amount(cell.text) for cell in cells)
 
 
 def _is_set_out_as_entry(draft: Draft) -> bool:

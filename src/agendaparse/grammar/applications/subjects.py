@@ -152,6 +152,7 @@ _NOT_A_SITE = regex.compile(
     r"|\b(?:appeal|awaiting|comments?|conditions?|consultation|deadline|decisions?|notification|pending|received"
     r"|required|status|validated)\b"
     r"|^(?:details?|description|enforcement|housing|notes?|subject|summary|type|update|works?)$"  # a label
+    r"|\b(?:approval|consent|permission|plans|refusal|request|resubmission)$"  # "Approval| for a barn"
     r"|\b(?:plan|order)$"  # a document
     r"|\d/|\d{6}|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
     r"|^(?-i:[A-Z]{1,3}(?:[BCD]C|NPA))$"  # the initials of a planning authority
@@ -358,7 +359,7 @@ def _split_segment(text: str) -> Subject:
     if not starts_proposal(text):
         split = _PROPOSAL_AFTER_SITE.search(text) or _SENTENCE_AFTER_SITE.search(text)
         if split is not None and _is_name(text[: split.start()]):
-            return Subject(clean(text[: split.start()]), clean(text[split.end() :]))
+            return _split_after_name(text, split)
         works, _, address = text.partition(", ")
         is_works = _is_in_sentence_case(works) and not (address_score(works) or _SITE_AFTER_PROPOSAL.search(text))
         if is_works and address_score(address) > 1 and _is_name(address):
@@ -369,6 +370,18 @@ def _split_segment(text: str) -> Subject:
         return subject
     names_works = _MENTIONS_WORKS.search(text) and not _COMPANY.search(text)  # not "Quay Homes Ltd"
     return Subject(None, text) if starts_proposal(text) or names_works else Subject()
+
+
+def _split_after_name(text: str, split: regex.Match[str]) -> Subject:
+    """Split a name from the works after it. It is no site if they have their own: "Plans for a barn at Hill Farm"."""
+    name = text[: split.start()]
+    works = text[split.end() :]
+    if not address_score(name):
+        own = _split_before_site(works)
+        is_lead_in = split[0].lower().startswith(" for ")  # unlike the house in "Fernlea, new gate at Back Lane"
+        if own.site and (is_lead_in or is_address(own.site) or _NAMED_PLACE.fullmatch(own.site)):
+            return own
+    return Subject(clean(name), clean(works))
 
 
 def _has_works_before_site(text: str) -> bool:
