@@ -55,3 +55,20 @@ def test_a_typographic_hyphen_is_a_hyphen(hyphen, form):
         ("Bo Elm", "vice_chair"),
         ("Cy Oak-Yew", None),
     ]
+
+
+@pytest.mark.parametrize(
+    ("note", "status"),
+    [
+        ("District Councillor", "also_present"),
+        ("County Cllr", "also_present"),
+        ("Elmshire County Councillor", "also_present"),
+        ("Councillor for Quay Ward", "also_present"),
+        ("Cynghorydd Sir", "also_present"),
+        ("Councillor Support", "officer"),
+        ("with Councillor Ash", "officer"),
+    ],
+)
+def test_a_councillor_in_brackets_beside_the_clerk_is_a_visitor(note, status):
+    minutes = minutes_from_diagram(f"{PRESENT}\n\n#In attendance:\nTom Reed ({note})\nMary Sedge (Clerk)")
+    assert [entry.status for entry in minutes.attendance[3:]] == [status, "officer"]
