@@ -300,10 +300,16 @@ def test_values_from_the_properties_get_a_diagnostic() -> None:
 
 @pytest.mark.parametrize(("more", "place"), [("", "Ambry"), (" They are in Ashby.", "Ashby")])
 def test_the_text_overrides_a_council_that_only_the_properties_name(more: str, place: str) -> None:
-    items = "1. To hear from Ambry Parish Council.\n2. To see the swings of Ambry Parish Council."
-    paper = paper_of(f"Ambry Annual Parish Meeting\nTuesday 4 June 2024\nAgenda\n{items}{more}")
+    items = "1. To hear from Ambry Parish Council.\n2. To see the swings (ask clerk@ambry.example)."
+    paper = paper_of(f"Annual Parish Meeting\nTuesday 4 June 2024\nAgenda\n{items}{more}")
     meeting = read_meeting([paper], context({"Author": "Ashby Parish Council"}))
     assert meeting.council == f"{place} Parish Council"
+
+
+@pytest.mark.parametrize(("heading", "committee"), [("Pier Committee", "Pier Committee"), ("Mill Hall", "Cabinet")])
+def test_a_printed_committee_overrides_the_title_of_another_meeting(heading: str, committee: str) -> None:
+    ctx = context({"Title": "(Public Pack)Agenda Document for Cabinet, 11/06/2024 10:00"})
+    assert read_meeting([paper_of(f"{heading}\nTuesday 4 June 2024 at 10 am\n{ITEMS}")], ctx).committee == committee
 
 
 def test_a_printed_date_overrides_the_properties() -> None:

@@ -42,7 +42,7 @@ def test_a_committee_is_read_whole(council, name):
     [
         "Serving Our Village", "# Working for you", "# The Old Forge, Mill Lane", "# Parish Office", "# Annual Meeting",
         "# Clerk: Ann Ash", "# Mrs Ann Ash", "# Notice of Meeting", "# May Meeting", "# Meeting at Ambry Barn",
-        "# Ambry Annual Parish Meeting", "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
+        "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
         "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Ambry Barn on",
         "# Cyngor Cymuned Ambri", "# Serving the Village", "# Amended Agenda", "# Precept Meeting", "# Tuesday",
         "# Municipal Year 2031/32", "# Local Government Act 1972", "# To All Councillors", "# Chairman Ann Ash",

@@ -116,7 +116,10 @@ def find_announcement(
     chooser = FieldChooser()
     venue = venue_of(front, [mention for mention in mentions if mention.date.date == date], chooser)
     council = council_of(front, properties, pack_text, venue[0] if venue else None)
-    committee = committee_of(front, council, title, chooser)
+    committee = None
+    if title is not None and title.date != date:  # the title may be left over from another meeting's file
+        committee = committee_of(front, council, None, FieldChooser())
+    committee = committee or committee_of(front, council, title, chooser)
     if date is None and committee is None and council is None:
         return None
     signatures = signatures_of(front)

@@ -14,6 +14,7 @@ from agendaparse.document.rows import follows_below
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.extractors.meeting.parish_meeting import find_parish_meeting
 from agendaparse.extractors.meeting.positions import lines_under_council, names_in_position
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
@@ -95,7 +96,8 @@ def committee_of(
 ) -> NamedBody | None:
     """The body that meets, or None if none is named.
 
-    A parish or town council meets as itself. A principal council in full session is "Council" or "County Council".
+    A parish or town council meets as itself, and the annual meeting of its electors is another body. A principal
+    council in full session is "Council" or "County Council".
 
     Args:
         front: The text around the agenda, or the heading of minutes.
@@ -109,6 +111,8 @@ def committee_of(
         body = chooser.choose("committee", _completed(body, front, council), _NAME) or body
     if (known := find_known_committee(front.before_items, body.name if body else None)) is not None:
         body = NamedBody(known[0], "printed", known[1])
+    elif electors := _meeting_of_electors(front, body):
+        body = electors
     elif council is not None and _meets_under_own_name(council.name, body):
         body = council
     elif council is None and body is not None and (own := active().council) and _meets_under_own_name(own, body):
@@ -116,6 +120,15 @@ def committee_of(
     elif body is None and title is not None:
         body = NamedBody(title.committee, "properties")
     return chooser.choose("committee", chain([body], _named_by_function(front), [_whole_body(front, council)]), _NAME)
+
+
+def _meeting_of_electors(front: FrontMatter, body: NamedBody | None) -> NamedBody | None:
+    """An Annual Parish or Town Meeting, unless a committee is named first."""
+    found = find_parish_meeting(front, body.lines if body and not is_full_council(body.name) else ())
+    if found is None:
+        return None
+    meeting, lines = found
+    return NamedBody(meeting.name, "printed", lines)
 
 
 def _completed(body: NamedBody | None, front: FrontMatter, council: NamedBody | None) -> Iterator[NamedBody]:

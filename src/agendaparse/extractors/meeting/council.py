@@ -11,6 +11,7 @@ from agendaparse.document import Block, Box
 from agendaparse.extractors.common.known_bodies import find_known_council
 from agendaparse.extractors.meeting.dates import MEETING_WORDS
 from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.extractors.meeting.parish_meeting import find_parish_meeting
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
@@ -36,7 +37,7 @@ from agendaparse.grammar.meetings.publishers import (
     organisation_in_heading,
 )
 from agendaparse.grammar.reports.contacts import find_emails
-from agendaparse.grammar.text import contains_any, fold
+from agendaparse.grammar.text import contains_any, fold, folded_words
 from agendaparse.grammar.vocabulary import active
 
 CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
@@ -106,7 +107,8 @@ def council_of(
 ) -> NamedBody | None:
     """The council: printed, in a picture's alternative text, in the properties, or else in the text.
 
-    The text comes before the properties if it never mentions their place.
+    The properties are ignored if the heading is of another parish. The text comes before them if it never mentions
+    their place.
 
     Args:
         front: The front matter.
@@ -125,13 +127,26 @@ def council_of(
     if shown := printed or _pictured_council(front):
         return shown
     stored = _council_of_properties(properties)
-    if stored is None:
+    if stored is None or _is_of_other_parish(front, stored.name, venue):
         return _council_of_text(front, texts, venue)
     blocks = list(front.texts if texts is None else texts)
     place = _place_of(fold(stored.name))
     if any(place in fold(block.text) for block in blocks):
         return stored
     return _council_of_text(front, None, venue) or stored  # a template keeps the properties of its first user
+
+
+def _is_of_other_parish(front: FrontMatter, council: str, venue: str | None) -> bool:
+    """Whether the heading has another place than a council's, as "Elm Annual Parish Assembly" has for Ambry's."""
+    if (found := find_parish_meeting(front)) and (place := found[0].place):
+        return _place_of(" ".join(folded_words(place))) not in folded_words(council)
+    if not is_local_council(council):  # a district has an "Elm Area Committee"
+        return False
+    title = fold(" ".join(_titles(front))).replace(fold(venue or ""), "")
+    if _place_of(fold(council)) in title:
+        return False
+    mentions = _mentions_in(front.texts, front).counts.items()
+    return any(is_local_council(name) and _is_place_in_title(name, title, count, venue) for name, count in mentions)
 
 
 def _printed_council(front: FrontMatter) -> NamedBody | None:
@@ -327,7 +342,7 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: s
     found = _mentions_in(front.texts if texts is None else texts, front)
     if not found.counts:
         return None
-    ranked = found.counts.most_common()
+    ranked = [(key, count) for key, count in found.counts.most_common() if "youth" not in key.split()]
     if kind := _kind_that_meets(front):  # "the Parish Council" is not a district
         ranked = [(key, count) for key, count in ranked if is_local_council(key) == is_local_council(kind)]
     title = fold(" ".join(_titles(front)))

@@ -14,6 +14,7 @@ from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.names import body_in_heading, is_full_council
+from agendaparse.grammar.meetings.parish_meetings import is_name_split
 from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.sentences import ends_clause
 
@@ -98,7 +99,7 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
         return True  # "Minutes of Ashby Council" / "Harbour Committee Meeting"
     if _OPEN_PLACE.search(last.text) and _ends_place(last.text, text):
         return True
-    if is_date_split(last.text, text):
+    if is_date_split(last.text, text) or is_name_split(last.text, text):
         return True
     return _UNFINISHED.search(last.text) is not None and not find_dates(last.text) and not find_dates(text)
 

@@ -66,7 +66,7 @@ _BEFORE_HELD = regex.compile(  # "meeting of the Area Committee - North to be he
           (?: (?:which\s)? (?:(?:will|is\sto|to)\sbe\s|was\s)? held | (?:will|to)\stake\splace
             | on \s (?:\p{L}{3,6}day|\d{1,2}\w{0,2}) ) \b"""
 )
-_MEETING_WORDS = frozenset(
+WORDS_OF_MEETING = frozenset(
     """a an and the of for to be agenda minute minutes notes notice summons pack papers document supplement
     supplementary draft proceedings public private open meeting session annual general agm egm full main additional
     ordinary extraordinary extra special emergency budget precept setting mayor making regular monthly quarterly
@@ -229,7 +229,7 @@ def has_only_meeting_words(text: str) -> bool:
     A past participle says what happened to either: "Amended Agenda", "Reconvened Meeting".
     """
     words = (word for word in folded_words(text) if word.isalpha() and len(word) > 2)
-    return all(word in _MEETING_WORDS or word.endswith("ed") for word in words)
+    return all(word in WORDS_OF_MEETING or word.endswith("ed") for word in words)
 
 
 def starts_with_time_or_place(text: str) -> bool:
