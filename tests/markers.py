@@ -58,6 +58,7 @@ MAIN_FILES = (
     "model_reader/test_reading.py", "pipeline/test_kinds.py", "profiles/test_effects.py", "split/test_bookmarks.py",
     "split/test_cases.py", "split/test_packs.py", "split/test_ranges.py", "split/test_split.py",
     "versions/test_interface.py", "versions/test_parser_identity.py", "versions/test_versions.py",
+    "pipeline/test_meeting_evidence.py",
 )  # fmt: skip
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
 NEEDS_DEV = "tests of tools that `make test-more` installs"

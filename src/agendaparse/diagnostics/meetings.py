@@ -48,7 +48,8 @@ ENTRIES = (
         "warning",
         "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "
         "structure of its likeliest kind is `other` and gives no record. It is only `info` if the choice is between "
-        "a report, an appendix and `other`. It is also given if two appendices seem to have run together.",
+        "a report, an appendix and `other`, or if a newsletter, notice or form only resembles the paper of a meeting. "
+        "It is also given if two appendices seem to have run together.",
         "Check the section's `kind` and first page against the document. To read a paper that is joined to another, "
         "parse only its `pages`.",
         parts=("start", "kind"),

@@ -25,8 +25,9 @@ from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
-from agendaparse.models.section import SectionKind
+from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.pipeline.enclosures import is_from_other_meeting
+from agendaparse.pipeline.meeting_evidence import calls_meeting, has_agenda_heading, is_titled_as_publication
 from agendaparse.pipeline.report_evidence import (
     TITLE_BLOCKS,
     has_full_title_block,
@@ -211,6 +212,15 @@ class KindEvidence:
     def _has_rag_table(self) -> bool:
         return bool(self._ctx.guarded(has_rag_table, self.paper))
 
+    def only_resembles_meeting(self, kind: SectionKind) -> bool:
+        """Whether what was taken for a front sheet or minutes is a newsletter, a notice, a form or a set of rules."""
+        if kind == "front_sheet":
+            return not has_agenda_heading(self.paper) and not calls_meeting(self.paper, self._front_sheet)
+        if kind == "minutes" and is_titled_as_publication(self.paper, within=TITLE_BLOCKS):
+            outline = self.minutes
+            return outline is not None and not outline.attendance.entries and not _has_resolution(outline)
+        return False
+
     def is_plausible(self, kind: SectionKind) -> bool:
         """Whether the paper can give a record of a kind. Only one whose first page does not say so is labelled."""
         paper = self.paper
@@ -293,7 +303,7 @@ class KindEvidence:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble if not states_adoption(block.text))
         present = sum(entry.status in ("present", "virtual") for entry in outline.attendance.entries)
-        decided = any(decision.basis == "cue" for item in outline.items for decision in item.decisions)
+        decided = _has_resolution(outline)
         return _share_found(present >= MIN_LIST_LENGTH, (dated, decided, len(outline.items) >= MIN_LIST_LENGTH))
 
     def _front_sheet_support(self) -> float:
@@ -301,6 +311,10 @@ class KindEvidence:
         details = (meeting.date, meeting.time, meeting.venue) if meeting else (None, None, None)
         items = sum(entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM) for entry in self._front_sheet.agenda.entries)
         return _share_found(items > MIN_LIST_LENGTH, details)
+
+
+def _has_resolution(outline: Outline) -> bool:
+    return any(decision.basis == "cue" for item in outline.items for decision in item.decisions)
 
 
 def _share_found(has_main_list: bool, details: Sequence[object]) -> float:
@@ -334,6 +348,7 @@ def resolve_kinds(
     printed = [paper for paper in papers if paper.kind != "blank"]
     previous = {paper.place: before for before, paper in pairwise(printed)}
     standalone = len(printed) == 1
+    is_pack = any(paper.agenda_item or paper.kind in (*FRONT_KINDS, "minutes") for paper in printed[1:])
     labelled: list[tuple[Paper, Outline]] = []
 
     def resolve(paper: Paper) -> Paper:
@@ -344,6 +359,10 @@ def resolve_kinds(
         else:
             evidence = KindEvidence(paper, ctx, known.get(paper.place))
         kind = evidence.likeliest_kind
+        if not is_pack and paper.place not in previous and evidence.only_resembles_meeting(kind):
+            note = "This paper neither calls nor records a meeting, so it gives no meeting, agenda or minutes."
+            ctx.add_diagnostic("section-uncertain", note, list(paper.blocks)[:1], severity="info")
+            return replace(paper, kind="other", kind_probabilities={"other": 1.0})
         message = None
         kinds = {kind}
         is_enclosure = has_agenda and is_from_other_meeting(paper, kind, previous.get(paper.place))

@@ -143,7 +143,7 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     papers = list(with_profile_kind(papers, ctx))
     for paper in papers:
         logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
-    has_agenda = starts is None or any(paper.kind in FRONT_KINDS for paper in papers)
+    has_agenda = any(paper.kind in FRONT_KINDS for paper in papers)
     agenda = index.agenda if has_agenda else Agenda()
     notes = [_diagnostic(note, ctx) for note in linked.notes if "sections" in (pack.parts or ALL_PARTS)]
     labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, reports)
