@@ -105,3 +105,11 @@ def test_the_view_cites_the_minutes_and_keeps_the_rest_of_the_years_list(tmp_pat
     with archive_of(tmp_path, papers) as archive:
         found = sorted((row["row_text"][:3], row["file"]) for row in archive.tables["payments"].rows())
     assert found == [("431", "may.md"), ("432", "may.md"), ("433", "year.md")]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "complete"), [("Elmbury", None, False), (None, "Elmbury", False), ("Elmbury", "Ashby", True)]
+)
+def test_a_payment_without_a_council_may_be_any_councils(first, second, complete):
+    papers = [[paid("Oak Ltd", MAY, council=first)], [paid("Oak Ltd", council=second)]]
+    assert [row["complete"] for row in without_repeats(papers)] == [True, complete]

@@ -70,8 +70,7 @@ class _Payment:
 
     def may_repeat(self, other: _Payment) -> bool:
         """Whether it may be an earlier payment of the same amount, although nothing shows that it is."""
-        councils = {self.row["council"], other.row["council"]} - {None}
-        if len(councils) > 1 or not (self.words & other.words or self.cheques & other.cheques):
+        if not (self.words & other.words or self.cheques & other.cheques):
             return False
         if self.cheques and other.cheques and self.cheques.isdisjoint(other.cheques):
             return False
@@ -80,12 +79,33 @@ class _Payment:
         return self.date is None or other.date is None or abs(self.date - other.date) <= MAX_DELAY
 
 
+class _EarlierPayments:
+    """The payments so far, by amount and council."""
+
+    def __init__(self) -> None:
+        self._by_amount: dict[float, dict[str | None, list[_Payment]]] = {}
+
+    def add(self, payment: _Payment) -> None:
+        self._by_amount.setdefault(payment.row["pounds"], {}).setdefault(payment.row["council"], []).append(payment)
+
+    def of_same_council(self, payment: _Payment) -> Sequence[_Payment]:
+        """Those with the amount and council of a payment."""
+        return self._by_amount.get(payment.row["pounds"], {}).get(payment.row["council"], ())
+
+    def of_possible_councils(self, payment: _Payment) -> Iterator[_Payment]:
+        """Those with the amount of a payment, unless they are known to be another council's."""
+        by_council = self._by_amount.get(payment.row["pounds"], {})
+        own = payment.row["council"]
+        for council in (own, None) if own else by_council:
+            yield from by_council.get(council, ())
+
+
 def without_repeats(papers: Sequence[Sequence[Row]]) -> Iterator[Row]:
     """Yield the payments of each paper, except those that an earlier paper has. Each is repeated once in a paper.
 
     A payment that may be a repeat is kept, and is not `complete`.
     """
-    earlier: dict[float, list[_Payment]] = {}
+    earlier = _EarlierPayments()
     for rows in papers:
         listed = [_Payment(row) for row in rows]
         period = _period_summed_up(listed)
@@ -93,23 +113,21 @@ def without_repeats(papers: Sequence[Sequence[Row]]) -> Iterator[Row]:
         kept = [payment for payment in listed if payment not in repeats]
         is_monthly_report = rows[0]["record_table"] != "minutes" and rows[0]["meeting_date"] and not period
         for new in kept:
-            others = () if is_monthly_report else earlier.get(new.row["pounds"], ())
+            others = () if is_monthly_report else earlier.of_possible_councils(new)
             is_doubtful = any(new.may_repeat(old) for old in others if old not in repeats)
             yield new.row | {"complete": False} if is_doubtful else new.row
         for new in kept:
-            earlier.setdefault(new.row["pounds"], []).append(new)
+            earlier.add(new)
 
 
-def _repeats(listed: Sequence[_Payment], earlier: dict[float, list[_Payment]], period: _Period | None) -> set[_Payment]:
+def _repeats(listed: Sequence[_Payment], earlier: _EarlierPayments, period: _Period | None) -> set[_Payment]:
     """The payments of a paper that have the amount and payee of an earlier one, and its cheque number or its date.
 
     The result also has the earlier payments that they repeat.
     """
     repeats: set[_Payment] = set()
-    for pounds, equal in group_pairs((payment.row["pounds"], payment) for payment in listed).items():
-        pairs = [
-            (new, old) for new in equal for old in earlier.get(pounds, ()) if new.row["council"] == old.row["council"]
-        ]
+    for equal in group_pairs((payment.row["pounds"], payment) for payment in listed).values():
+        pairs = [(new, old) for new in equal for old in earlier.of_same_council(new)]
         by_cheque = [(new, old) for new, old in pairs if new.has_cheque_of(old)]
         by_period = _nearest_in(period, pairs) if period else ()
         for new, old in [*by_cheque, *by_period]:
