@@ -55,7 +55,7 @@ def _archive(archive: Archive) -> DisplayPart:
     meetings: dict[tuple[str | None, str | None], list[str]] = {}
     for row in archive.tables["meetings"].rows("council", "committee", "meeting_date"):
         meetings.setdefault((row["council"], row["committee"]), []).append(str(row["meeting_date"] or ""))
-    rows = [(*name, str(len(set(dates))), min(dates), max(dates)) for name, dates in sorted(meetings.items(), key=str)]
+    rows = [(*name, str(len(dates)), min(dates), max(dates)) for name, dates in sorted(meetings.items(), key=str)]
     files = archive.tables["files"]
     flagged = len(files.where(status="parsed", needs_review=True))
     counts = Line(f"{len(files):,} {plural('file', len(files))}; {flagged:,} flagged when parsed")

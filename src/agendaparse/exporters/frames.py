@@ -24,12 +24,6 @@ if TYPE_CHECKING:
 CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
 """Columns for the meeting, agenda item and table of a row."""
 
-_TABLE_OF_FIELD = {
-    "membership": "members",
-    "agenda": "agenda_items",
-    "rag_tables": "rag_rows",
-    "work_plans": "work_plan_entries",
-}
 _FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
     "source": Source,
     "meeting": Meeting,
@@ -46,13 +40,13 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False) -> pd.DataFr
     with archive_needed():
         import pyarrow as pa
 
-        from agendaparse.archive.definitions.schema import TABLES
-    names = {*_TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
+        from agendaparse.archive.definitions.schema import TABLE_OF_FIELD, TABLES
+    names = {*TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
     if name not in names:
         raise UsageError(
             f"There is no table {name!r}. The names are: {', '.join(sorted(names))}.", remedy="Use one of these."
         )
-    reader = _tables_of(pack)[_TABLE_OF_FIELD.get(name, name)]
+    reader = _tables_of(pack)[TABLE_OF_FIELD.get(name, name)]
     if tidy:
         return reader.to_frame(tidy=True)
     table = reader.to_arrow()

@@ -15,7 +15,7 @@ import pyarrow.dataset as ds
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
-from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLE_OF_FIELD, TABLES
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
@@ -266,13 +266,15 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
 
     def __getitem__(self, name: str) -> TableReader:
         """A table by name."""
+        if name not in self._readers:
+            raise KeyError(_no_such_table(name))
         return self._readers[name]
 
     def __getattr__(self, name: str) -> TableReader:
         """A table by name."""
         if not name.startswith("_") and name in self._readers:
             return self._readers[name]
-        raise AttributeError(f"an archive has no table {name!r}; it has {', '.join(TABLES)}")
+        raise AttributeError(_no_such_table(name))
 
     def __dir__(self) -> list[str]:
         """Its attributes and the names of the tables, for completion with Tab."""
@@ -292,6 +294,11 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
     def __repr__(self) -> str:
         """Names and sizes."""
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
+
+
+def _no_such_table(name: str) -> str:
+    advice = f"use {TABLE_OF_FIELD[name]!r}" if name in TABLE_OF_FIELD else f"it has {', '.join(TABLES)}"
+    return f"an archive has no table {name!r}; {advice}"
 
 
 def _iso_date(column: str, text: str) -> dt.date:
