@@ -99,10 +99,15 @@ def essential_name(committee: str, council: str) -> str:
 
     In Elm Parish Council, "Elm Annual Parish Assembly" and "Parish Assembly" both give "assembly".
     """
-    place = normalise_name(_KIND_OF_COUNCIL.sub("", council))
+    place = place_of(council)
     optional = {"annual", *normalise_name(council).removeprefix(place).split()}
     words = f" {normalise_name(committee)} ".replace(f" {place} ", " ").split()
     return " ".join(word for word in words if word not in optional)
+
+
+def place_of(council: str) -> str:
+    """Return a council's normalised name without its kind: "long ambry" for Long Ambry Parish Council."""
+    return normalise_name(_KIND_OF_COUNCIL.sub("", council))
 
 
 def is_variant(name: str, council: str) -> bool:
@@ -130,6 +135,22 @@ def spelling_rank(name: str) -> tuple[int, int, str]:
 def differ_by_a_letter(name: str, other: str) -> bool:
     """Whether two names differ only in one letter that is added, changed or swapped with the next."""
     return OSA.distance(name.casefold(), other.casefold(), score_cutoff=1) == 1
+
+
+def differ_by_words(name: str, other: str) -> bool:
+    """Whether two councils are of one kind, and one name has all the words of the other and more.
+
+    "Elm Parish Council" may be short for "Elm with Ambry Parish Council", but "Elm Council" is of another kind.
+    """
+    words, kind = _place_and_kind(name)
+    other_words, other_kind = _place_and_kind(other)
+    return kind == other_kind and (words < other_words or other_words < words)
+
+
+@lru_cache(maxsize=4096)
+def _place_and_kind(council: str) -> tuple[frozenset[str], str]:
+    place = _KIND_OF_COUNCIL.sub("", council)
+    return frozenset(normalise_name(place).split()), council.removeprefix(place)
 
 
 def is_whole_council(committee: str) -> bool:

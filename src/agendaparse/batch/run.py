@@ -11,7 +11,12 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.inputs.sources import FoundFile
-from agendaparse.archive.linking.files import count_councils, files_in_conflict, many_without_council, meetings_not_held
+from agendaparse.archive.linking.files import (
+    count_councils,
+    count_without_council,
+    files_in_conflict,
+    meetings_not_held,
+)
 from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
 from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
@@ -74,7 +79,7 @@ class Summary(Displayed):
             did not store these. They are parsed again when a run is given the corrections.
         dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
         model: The requests and tokens, if the run named a model.
-        without_council: How many of the archive's papers have no council, if more than one in ten have none.
+        without_council: How many of the archive's agendas, minutes, reports and appendices have no council.
         unmatched_entries: The entries of the profile that match nothing in the files parsed. It is empty if files were
             skipped or the run was interrupted, because the entries may match in the others.
         moved: Files that are no longer where they were read, and that the run found elsewhere.
@@ -249,7 +254,7 @@ class BatchRun:
     def _summarise_archive(self, catalogue: Catalogue) -> None:
         """Fill in the parts of the summary that are about the whole archive."""
         summary = self._summary
-        summary.without_council = many_without_council(catalogue)
+        summary.without_council = count_without_council(catalogue)
         summary.partly_read, summary.failed_earlier = count_unfinished(catalogue, self._failed)
         summary.councils = count_councils(catalogue)
         summary.conflicts = tuple(files_in_conflict(catalogue))

@@ -191,13 +191,13 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
         yield f"{summary.reassigned} of the unchanged files are now assigned to {council}."
     if summary.without_council and not council:
         advice = (
-            f"The archive has {summary.councils} councils, so name one only in a run on its own folder"
+            f'The archive has {summary.councils} councils, so use --council "NAME" only on the papers of one'
             if summary.councils > 1
             else 'If they are all of one council, run again with --council "NAME"'
         )
         yield (
-            f"The council of {summary.without_council} papers is not known (in the whole archive), so they are not "
-            f"linked to their meetings or people. {advice}; nothing is parsed again."
+            f"The council of {_counted(summary.without_council, 'paper')} is not known (in the whole archive). "
+            f"Such papers are not linked to their meetings or people. {advice}; nothing is parsed again."
         )
 
 

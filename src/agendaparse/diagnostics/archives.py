@@ -28,6 +28,13 @@ ENTRIES = (
         "Add those minutes to the archive. If they are there, check their date and council in `meetings`.",
     ),
     CatalogueEntry(
+        "meeting-date-doubtful",
+        "warning",
+        "An agenda's weekday does not match its date, and no other paper confirms that date. If the date is a "
+        "misprint, `meetings` has a meeting that never took place.",
+        "Check the council's calendar, and correct the date with `agendaparse review`.",
+    ),
+    CatalogueEntry(
         "minute-series-gap",
         "warning",
         "The minute numbers continue from meeting to meeting, but some are missing between two meetings.",

@@ -62,4 +62,4 @@ def test_batch_does_not_advise_one_council_for_a_mixed_archive(tmp_path):
     archive_of(tmp_path / "archive", {"a/m.md": minutes(), "b/m.md": minutes(council=ASHWICK)}).close()
     output = run(*command).output
     assert "The archive has 2 councils" in output
-    assert "--council" not in output
+    assert 'use --council "NAME" only on the papers of one' in output

@@ -7,7 +7,7 @@ import json
 import pytest
 
 import agendaparse
-from agendaparse.archive.linking.files import many_without_council
+from agendaparse.archive.linking.files import count_without_council
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, open_store
@@ -124,7 +124,7 @@ def test_an_agenda_takes_the_council_of_its_minutes_but_not_of_other_meetings(tm
     with linked(tmp_path, papers) as archive:
         councils = column(archive, "files", "source", "council")
         assert (councils["/a/1.md"], councils["/b/1.md"]) == (small.ELMBURY, None)
-        assert many_without_council(archive.catalogue) == 3
+        assert count_without_council(archive.catalogue) == 3
 
 
 def test_each_decision_is_listed_once(archive):

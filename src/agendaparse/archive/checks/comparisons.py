@@ -16,6 +16,8 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.checks.approvals import YEAR, Approval, find_approvals
 from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.linking.files import LINK_WARNINGS
 from agendaparse.archive.people import surname_of
 from agendaparse.archive.query.citations import lines_of_row
 from agendaparse.archive.query.rows import Row
@@ -73,8 +75,8 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
         findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, accounted_for))
         findings += _number_gaps(council)
     by_pack: dict[str, list[Diagnostic]] = defaultdict(list)
-    for row in archive.tables["diagnostics"].where(code="editions-conflict").rows("pack", "code", "message"):
-        # Linking finds this, so it is in no stored result.
+    for row in archive.tables["diagnostics"].filter(is_in("code", LINK_WARNINGS)).rows("pack", "code", "message"):
+        # Linking finds these, so they are in no stored result.
         by_pack[row["pack"]].append(Diagnostic(code=row["code"], message=row["message"]))
     for meeting, diagnostic in findings:
         by_pack[meeting.row["pack"]].append(diagnostic)

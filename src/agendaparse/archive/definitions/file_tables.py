@@ -59,7 +59,11 @@ FILES = define_table(
         ("producer", TEXT, "Program that made the file."),
         ("meeting", TEXT, "The meeting it announces, or is written for.", "meetings.id"),
         ("council", TEXT, "The council that published it."),
-        ("council_from", TEXT, "Source of `council`: `front`, `spelling`, `user`, `text`, `pack` or `folder`."),
+        (
+            "council_from",
+            TEXT,
+            "Source of `council`: `front`, `spelling`, `user`, `text`, `members`, `pack` or `folder`.",
+        ),
         ("committee", TEXT, "The committee."),
         ("meeting_date", DATE, "Date of the meeting; for a work plan, the date it was drawn up."),
         ("meeting_from", TEXT, "Source of committee and date: `front`, `text`, `pack` or `folder`."),
@@ -79,6 +83,7 @@ FILES = define_table(
         ITEM_EVIDENCE,
         ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
         ("notice", TEXT, "The first lines of a paper that says that a meeting was cancelled or moved; else null."),
+        ("printed_council", TEXT, "The paper's own name for its council, if `council` is another form; else null."),
     ),
     label="name",
 )

@@ -9,6 +9,7 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    MORE_EVIDENCE,
     NOT_HELD,
     PERSON_ID,
     TEXT,
@@ -51,6 +52,8 @@ MEETING_TABLES: Final = (
             ("needs_review", BOOLEAN, "True if parsing its minutes gave a warning; null if it has none."),
             NOT_HELD,
             ("moved_to", DATE, "The new date of a meeting that was moved, if that is known."),
+            *MORE_EVIDENCE,
+            ("printed_committee", TEXT, "The form of `committee` that its agenda or minutes use."),
         ],
     ),
     define_record_table(

@@ -16,7 +16,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.linking.files import CONFLICT, StoredFile
+from agendaparse.archive.linking.files import CONFLICT, DOUBTFUL_DATE, LINK_WARNINGS, StoredFile
 from agendaparse.archive.names import ID_HASH_CHARS, normalise_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
@@ -27,7 +27,7 @@ from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import line_columns
-from agendaparse.utils.grouping import group_by
+from agendaparse.utils.grouping import group_by, group_pairs
 
 UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped
 
@@ -43,7 +43,7 @@ _TITLES: Final[dict[Kind, tuple[str, str]]] = {
 _FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
 """Kinds of document without an agenda, and the evidence for linking them to one."""
 _EDITIONS: Final = "/editions/"
-"""Is in the id of each row that linking adds to `diagnostics`."""
+"""Is in the id of each warning about editions that linking adds to `diagnostics`."""
 
 
 @dataclass
@@ -56,7 +56,7 @@ class Comparison:
         successors: Key of a moved meeting → key of the one that took its place. Their documents are compared together.
         links: The rows of `links`.
         copies: The rows of `copies`.
-        warnings: The rows of `diagnostics` for editions that conflict.
+        warnings: The rows of `diagnostics` that linking adds.
     """
 
     files: Mapping[str, StoredFile]
@@ -156,12 +156,12 @@ class Comparison:
         files = tables["files"].to_pylist()
         packs = {row["pack"] for row in files if row["json"]}
         rows = tables["diagnostics"].to_pylist() if "diagnostics" in tables else []
-        rows = [row for row in rows if _EDITIONS not in row["id"] or row["meeting_key"] not in keys]
+        rows = [row for row in rows if not _is_from_linking(row) or row["meeting_key"] not in keys]
         rows += [row for row in self.warnings if row["pack"] in packs]
-        warned = {row["pack"] for row in rows if row["code"] == CONFLICT}
+        codes = group_pairs((row["pack"], row["code"]) for row in rows)
         for row in files:
             if row["json"]:
-                _set_conflict(row, has_conflict=row["pack"] in warned)
+                _set_reasons(row, codes[row["pack"]])
         changed = to_arrow("files", files)
         table = tables["files"]
         for column in ("review_reasons", "needs_review"):
@@ -169,13 +169,18 @@ class Comparison:
         return {**tables, "files": table, "diagnostics": to_arrow("diagnostics", rows)}
 
 
-def _set_conflict(file: Row, *, has_conflict: bool) -> None:
-    """Add conflicting editions to the reasons to review a file, or remove that reason."""
-    reasons = file["review_reasons"] or ()
-    if has_conflict or CONFLICT in reasons:
-        others = [code for code in reasons if code != CONFLICT]
-        file["review_reasons"] = [CONFLICT, *others] if has_conflict else others
-        file["needs_review"] = bool(file["review_reasons"])
+def _is_from_linking(diagnostic: Row) -> bool:
+    return _EDITIONS in diagnostic["id"] or diagnostic["code"] == DOUBTFUL_DATE
+
+
+def _set_reasons(file: Row, codes: Collection[str]) -> None:
+    """Update the warnings of linking among the reasons to review a file, given the codes of its diagnostics."""
+    before = file["review_reasons"] or []
+    reasons = [code for code in LINK_WARNINGS if code in codes]
+    reasons += [code for code in before if code not in LINK_WARNINGS]
+    if reasons != before:
+        file["review_reasons"] = reasons
+        file["needs_review"] = bool(reasons)
 
 
 def _in_several_packs(rows: Iterable[Row]) -> bool:

@@ -4,29 +4,28 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.linking.misprints import find_misprints
 from agendaparse.archive.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
-from agendaparse.archive.writing.meeting_context import date_from_path
+from agendaparse.archive.writing.meeting_context import FROM_OTHER_PAPERS, date_from_path
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 
-MIN_WITHOUT_COUNCIL = 3
-MAX_SHARE_WITHOUT_COUNCIL = 0.1
 CONFLICT: Final = "editions-conflict"
-"""The code of the warning that linking adds to `diagnostics` and to `files.review_reasons`."""
+DOUBTFUL_DATE: Final = "meeting-date-doubtful"
+LINK_WARNINGS: Final = (CONFLICT, DOUBTFUL_DATE)
+"""The codes of the warnings that linking adds to `diagnostics` and to `files.review_reasons`."""
 
 _MEETING_COLUMNS: Final = (
     "id", "pack", "source", "council", "committee", "meeting_date", "meeting_key", "items", "supplement", "time",
-    "concluded", "not_held",
+    "concluded", "not_held", "printed_committee",
 )  # fmt: skip
 
 
@@ -62,6 +61,13 @@ class NamedMeeting:
         name = MeetingName(council, committee_name(self.committee, council), self.date)
         return Meeting(meeting_key(*name) or self.row, name)
 
+    def with_council(self, old: str | None, new: str) -> NamedMeeting:
+        """Return it with a new name for its council, unless it is a meeting of another."""
+        if self.council != old:
+            return self
+        committee = committee_name(self.committee, old)
+        return replace(self, council=new, committee=new if old and committee == old else committee)
+
     def agrees(self, other: MeetingName) -> bool:
         """Whether nothing that it states contradicts a meeting."""
         is_own_council = self.council is None or other.council in (None, self.council)
@@ -80,8 +86,7 @@ class Meeting:
     def key(self) -> str | None:
         """Its `meeting_key`, if its council, committee and date are known."""
         day = meeting_key(*self.name)
-        is_own_key = day is not None and key_of_day(self.id).replace(" ", "") == day.replace(" ", "")  # "Well-being"
-        return self.id if is_own_key else day
+        return self.id if key_of_day(self.id) == day else day
 
 
 @dataclass(eq=False)
@@ -92,8 +97,11 @@ class StoredFile:
         row: Its row of `files`.
         chunk: The chunk of that row.
         json: The name of its stored JSON, or of that of the file it duplicates.
-        own_council: The council that it names or that the user gave.
+        printed_council: The council that it names or that the user gave.
+        own_council: That council under the archive's name for it, or else the one whose members it lists.
         council: That council, or else the one that the other papers of its meeting name.
+        council_from: How `own_council` is known, as in `files`.
+        ruled_out: The councils in its folder whose members are not those that it lists.
         agenda: The meeting that it announces.
         minutes: The meeting of each of its sets of minutes, by index.
         reports: Some columns of its rows of `reports`.
@@ -106,8 +114,11 @@ class StoredFile:
     row: Row
     chunk: str
     json: str
+    printed_council: str | None
     own_council: str | None
     council: str | None
+    council_from: str | None
+    ruled_out: set[str] = field(default_factory=set)
     agenda: NamedMeeting | None = None
     minutes: dict[int, NamedMeeting] = field(default_factory=dict)
     reports: list[Row] = field(default_factory=list)
@@ -115,6 +126,18 @@ class StoredFile:
     replaces: frozenset[str] = frozenset()
     for_old_date: bool = False
     unusual_keys: tuple[str, ...] = ()
+
+    def set_council(self, council: str) -> None:
+        """Replace its own council, also in its meetings. Do this before `written_for` is first read."""
+        old = self.own_council
+        self.agenda = self.agenda and self.agenda.with_council(old, council)
+        self.minutes = {index: named.with_council(old, council) for index, named in self.minutes.items()}
+        self.own_council = self.council = council
+
+    @property
+    def is_attributed(self) -> bool:
+        """Whether its heading, its members or the user gave its council, and not just a mention or a folder's name."""
+        return self.council_from in ("front", "spelling", "members", "user")
 
     @property
     def named(self) -> list[NamedMeeting]:
@@ -147,7 +170,10 @@ class StoredFile:
         """The meeting that its reports name; nothing is known of it if they name several."""
         named = {(row["written_for"], row["report_date"]) for row in self.reports}
         committee, date = named.pop() if len(named) == 1 else (None, None)
-        return NamedMeeting(self.row["pack"][:ID_HASH_CHARS], self.own_council, committee, date)
+        meeting = NamedMeeting(self.row["pack"][:ID_HASH_CHARS], self.printed_council, committee, date)
+        if self.own_council and self.own_council != self.printed_council:
+            return meeting.with_council(self.printed_council, self.own_council)
+        return meeting
 
     @cached_property
     def path_date(self) -> dt.date | None:
@@ -155,10 +181,10 @@ class StoredFile:
         return date_from_path(self.row["source"] or "")
 
 
-def read_files(catalogue: Catalogue, given: Collection[str] = ()) -> list[StoredFile]:
+def read_files(catalogue: Catalogue) -> list[StoredFile]:
     """Read the files of an archive that have a parsed result, in the order of their sources.
 
-    `given` has the councils that the user has named.
+    Names that earlier runs took from other papers are left out, because those papers may have changed.
     """
     rows = [
         (chunk, row)
@@ -166,26 +192,26 @@ def read_files(catalogue: Catalogue, given: Collection[str] = ()) -> list[Stored
         for row in read_part(catalogue.store, "files", chunk).to_pylist()
     ]
     parsed = {row["pack"]: row for _, row in rows if row["json"]}
-    members = (row for table in ("attendance", "members") for row in rows_in(catalogue, table, "council", "name"))
-    misprints = find_misprints(list(parsed.values()), members, given)
     by_pack: dict[str, list[StoredFile]] = defaultdict(list)
     for chunk, row in rows:
         original = row if row["json"] else parsed.get(row["pack"])
         if original and row["status"] != "failed":
-            by_pack[row["pack"]].append(_stored_file(row, chunk, original, misprints))
+            by_pack[row["pack"]].append(_stored_file(row, chunk, original))
     _add_records(by_pack, catalogue, parsed)
     _add_replacements(by_pack)
     files = (file for same in by_pack.values() for file in same)
     return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))
 
 
-def _stored_file(row: Row, chunk: str, original: Row, misprints: Mapping[str, str]) -> StoredFile:
+def _stored_file(row: Row, chunk: str, original: Row) -> StoredFile:
     """Describe a file. A duplicate was not parsed, so what depends on its content comes from the original."""
-    is_inherited = original["council_from"] == "pack"  # from other papers, which may have changed since
-    council = None if is_inherited else misprints.get(original["council"], original["council"])
+    if original["council_from"] in FROM_OTHER_PAPERS:
+        council, council_from = None, None
+    else:
+        council, council_from = original["printed_council"] or original["council"], original["council_from"]
     if row is not original:
         row = row | {"appendix": original["appendix"], "notice": original["notice"]}
-    return StoredFile(row, chunk, original["json"], council, council)
+    return StoredFile(row, chunk, original["json"], council, council, council, council_from)
 
 
 def _add_records(by_pack: Mapping[str, list[StoredFile]], catalogue: Catalogue, parsed: Mapping[str, Row]) -> None:
@@ -223,9 +249,9 @@ def _add_replacements(by_pack: Mapping[str, list[StoredFile]]) -> None:
 def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
     """Add a row of `all_meetings`, without the council that an earlier run took from other papers."""
     council = canonical_name(row["council"]) if row["council"] != inherited else file.own_council
-    committee = (
-        "Full Council" if council != inherited and row["committee"] == inherited is not None else row["committee"]
-    )
+    committee = row["printed_committee"] or row["committee"]
+    if council != inherited and committee == inherited is not None:
+        committee = council or "Full Council"
     start, end = (dt.time.fromisoformat(row[name]) if row[name] else None for name in ("time", "concluded"))
     named = NamedMeeting(
         row["id"], council, committee, row["meeting_date"], row["items"] or 0, row["source"] == "minutes",
@@ -239,11 +265,11 @@ def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
         file.minutes[int(row["id"].rpartition("/")[2])] = named
 
 
-def many_without_council(catalogue: Catalogue) -> int:
-    """Return the number of parsed files that have no council, or 0 if they are too few to matter."""
-    councils = [row["council"] for row in rows_in(catalogue, "files", "json", "council") if row["json"]]
-    unknown = councils.count(None)
-    return unknown if unknown >= MIN_WITHOUT_COUNCIL and unknown > MAX_SHARE_WITHOUT_COUNCIL * len(councils) else 0
+def count_without_council(catalogue: Catalogue) -> int:
+    """Return the number of papers for meetings that have no council. A policy or a map needs none."""
+    rows = rows_in(catalogue, "files", "json", "council", "committee", "meeting_from", "appendix")
+    unknown = (row for row in rows if row["json"] and not row["council"])
+    return sum(1 for row in unknown if row["meeting_from"] == "front" or row["committee"] or row["appendix"])
 
 
 def count_councils(catalogue: Catalogue) -> int:

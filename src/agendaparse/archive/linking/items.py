@@ -182,8 +182,10 @@ def _meeting_columns(meeting: Meeting, placed: PlacedFile, pack: AgendaPack, mat
     if file.own_council is None:
         council = file.council or (name.council if belongs else None)
         columns |= {"council": council, "council_from": council and "pack"}
+    elif file.council_from == "members":
+        columns |= {"council": file.own_council, "council_from": "members"}
     elif file.own_council != file.row["council"]:
-        columns |= {"council": file.own_council, "council_from": "spelling"}
+        columns |= {"council": file.own_council, "printed_council": file.printed_council}
     if pack.meeting or pack.minutes or not belongs:
         return columns
     if match and (match.item.entries or match.item.minutes or file.is_appendix):

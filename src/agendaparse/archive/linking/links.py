@@ -14,15 +14,17 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, link_indicators
 from agendaparse.archive.linking.copies import Comparison
-from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files, rows_in
+from agendaparse.archive.linking.councils import infer_councils
+from agendaparse.archive.linking.files import LINK_WARNINGS, Meeting, StoredFile, read_files, rows_in
 from agendaparse.archive.linking.ids import Ids
 from agendaparse.archive.linking.items import LinkedItems, load_result
 from agendaparse.archive.linking.matters import affected_by, find_matters
+from agendaparse.archive.linking.misdated import doubtful_dates
+from agendaparse.archive.linking.misprints import correct_misprints
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import PlacedFile, digest, place_files
 from agendaparse.archive.linking.schedule import Schedule
-from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.people import Aliases, namesakes_key
 from agendaparse.archive.query.stored_files import BEFORE_DERIVED_VALUES
@@ -77,7 +79,9 @@ def update_links(
 
     aliases = wanted.aliases
     councils = wanted.councils
-    files = read_files(catalogue, councils)
+    files = read_files(catalogue)
+    correct_misprints(files, catalogue, councils)
+    infer_councils(files, catalogue)
     meetings = _Meetings(files, catalogue, state)
     items = meetings.match_changed(store)
     _rebuild_files(store, meetings.changed, items.moves.rebuilt, run)
@@ -124,7 +128,7 @@ class _Meetings:
 
     def __init__(self, files: Sequence[StoredFile], catalogue: Catalogue, state: LinkState) -> None:
         groups, self.schedule = place_files(files, catalogue)
-        self._spellings = CommitteeSpellings(files)
+        self._spellings = self.schedule.spellings
         self._groups = {self._spellings.rename(meeting): placed_files for meeting, placed_files in groups.items()}
         chunks = set(catalogue.chunks_with("files"))
         self._new_chunks = chunks.difference(state.chunks)
@@ -237,7 +241,7 @@ def _update_persons(
 def _update_documents(
     catalogue: Catalogue, files: Sequence[StoredFile], schedule: Schedule, packs: set[str], run: str | None
 ) -> None:
-    """Update `links`, `copies` and the warnings about editions, for the meetings that some packs have or had."""
+    """Update `links`, `copies` and the warnings of linking, for the meetings that some packs have or had."""
     parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
     stored = {table: list(rows_in(catalogue, table)) for table in ("links", "copies")}
@@ -247,12 +251,16 @@ def _update_documents(
     holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
     parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
     found = Comparison(parsed, partial(load_result, catalogue.store), successors)
-    found.add_meetings(replace(catalogue, chunks=holding), keys)
+    relevant = replace(catalogue, chunks=holding)
+    found.add_meetings(relevant, keys)
+    found.warnings += doubtful_dates(relevant, keys)
     for table, rows in (("links", found.links), ("copies", found.copies)):
         kept = [row for row in stored[table] if row["meeting_key"] not in keys]
         _update_table(catalogue, table, stored[table], [*kept, *rows], run)
     warned = {row["pack"] for row in found.warnings}
-    warned.update(pack for pack in packs & parsed.keys() if CONFLICT in (parsed[pack].row["review_reasons"] or ()))
+    for pack in packs & parsed.keys():
+        if any(code in LINK_WARNINGS for code in parsed[pack].row["review_reasons"] or ()):
+            warned.add(pack)
     if warned:
         chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
         rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)

@@ -2,29 +2,36 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations
 
-from agendaparse.archive.names import differ_by_a_letter, is_variant, normalise_name, spelling_rank
-from agendaparse.archive.people import surname_of
-from agendaparse.archive.writing.collect import Row
-from agendaparse.utils.grouping import group_by
+from agendaparse.archive.linking.files import StoredFile
+from agendaparse.archive.linking.rosters import Roster, read_rosters
+from agendaparse.archive.names import differ_by_a_letter, differ_by_words, is_variant, normalise_name, spelling_rank
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.utils.grouping import group_by, group_pairs
 
-MIN_SHARED_MEMBERS = 2
+MIN_SHARED_SURNAMES = 2
 MIN_SHARED_FRACTION = 0.6  # of the surnames under the misprinted name
 
 
-def find_misprints(files: Sequence[Row], members: Iterable[Row], given: Collection[str]) -> dict[str, str]:
-    """Return printed name → right name. That is the one which the user gave, or else the commoner or better spelled.
+def correct_misprints(files: Sequence[StoredFile], catalogue: Catalogue, given: Collection[str]) -> None:
+    """Give the files of a council one name for it: that which the user gave, or else the commoner or better spelled.
 
     Args:
-        files: The rows of `files` that were parsed.
-        members: Rows with the `council` and `name` of members. They are read only if two councils' names are alike.
+        files: All files of the archive.
+        catalogue: The archive. Members are read from it only if two councils' names are alike.
         given: The councils that the user has named. None of them is a misprint.
     """
-    variants = _variants({row["council"] for row in files if row["council"]}, given)
-    return variants | _misprints([row for row in files if row["council"] not in variants], members, given)
+    _rename(files, _variants({file.own_council for file in files if file.own_council}, given))
+    _rename(files, _misprints([file for file in files if not file.is_duplicate], catalogue, given))
+
+
+def _rename(files: Sequence[StoredFile], names: Mapping[str, str]) -> None:
+    for file in files:
+        if file.own_council and file.own_council in names:
+            file.set_council(names[file.own_council])
 
 
 def _variants(names: set[str], given: Collection[str]) -> dict[str, str]:
@@ -39,20 +46,44 @@ def _variants(names: set[str], given: Collection[str]) -> dict[str, str]:
     return found
 
 
-def _misprints(files: Sequence[Row], members: Iterable[Row], given: Collection[str]) -> dict[str, str]:
-    counts = Counter(row["council"] for row in files if row["council"])
-    ranked = sorted(counts, key=lambda name: (name in given, counts[name], len(name), name))
-    pairs = [pair for pair in combinations(ranked, 2) if pair[0] not in given and differ_by_a_letter(*pair)]
-    if not pairs:
-        return {}
-    surnames: dict[str, set[str]] = defaultdict(set)
-    for row in members:
-        surnames[row["council"]].add(surname_of(row["name"]))
-    dates = {name: {row["meeting_date"] for row in files if row["council"] == name} for pair in pairs for name in pair}
+def _misprints(files: Sequence[StoredFile], catalogue: Catalogue, given: Collection[str]) -> dict[str, str]:
+    """The names that differ from a better one by a letter or by some words, and have the same members."""
+    papers = group_pairs((file.own_council, file) for file in files if file.own_council)
+    headings = Counter(file.own_council for file in files if file.is_attributed)
+    best_first = sorted(
+        papers, key=lambda name: (name in given, headings[name], len(papers[name]), len(name), name), reverse=True
+    )
+    pairs = [
+        (right, wrong)
+        for right, wrong in combinations(best_first, 2)
+        if wrong not in given and (differ_by_a_letter(wrong, right) or differ_by_words(wrong, right))
+    ]
+    alike = {name for pair in pairs for name in pair}
+    rosters = group_by(
+        read_rosters(catalogue, [file for name in alike for file in papers[name]]),
+        lambda roster: roster.meeting.council,
+    )
+    dates = {name: {file.row["meeting_date"] for file in papers[name]} for name in alike}
 
     def is_misprint(wrong: str, right: str) -> bool:
-        if own := surnames[wrong]:
-            return len(own & surnames[right]) >= max(MIN_SHARED_MEMBERS, MIN_SHARED_FRACTION * len(own))
+        if not differ_by_a_letter(wrong, right):
+            return _mostly_fit(rosters[wrong], rosters[right])
+        if own := _surnames(rosters[wrong]):
+            return len(own & _surnames(rosters[right])) >= max(MIN_SHARED_SURNAMES, MIN_SHARED_FRACTION * len(own))
         return right in given and dates[wrong] <= dates[right] - {None}  # an agenda may name nobody
 
-    return {wrong: right for wrong, right in pairs if is_misprint(wrong, right)}
+    found: dict[str, str] = {}
+    for right, wrong in pairs:
+        if wrong not in found and is_misprint(wrong, right):
+            found[wrong] = found.get(right, right)
+    return found
+
+
+def _surnames(rosters: Sequence[Roster]) -> set[str]:
+    return {surname for roster in rosters for surname in roster.by_surname}
+
+
+def _mostly_fit(rosters: Sequence[Roster], others: Sequence[Roster]) -> bool:
+    """Whether most lists fit one of the others from their time. One paper under a neighbour's name joins nothing."""
+    fitting = [any(map(roster.fits, others)) for roster in rosters if any(map(roster.is_near, others))]
+    return 2 * sum(fitting) > len(fitting)

@@ -19,7 +19,7 @@ from agendaparse.models import AgendaPack
 
 _MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key", "meeting")
 _ITEM_COLUMNS: Final = ("agenda_item", "item_title")
-_MOVED_COLUMNS: Final = frozenset({*LINKED_COLUMNS, *_MEETING_COLUMNS, "council_from"})
+_MOVED_COLUMNS: Final = frozenset({*LINKED_COLUMNS, *_MEETING_COLUMNS, "council_from", "printed_council"})
 _REVIEW_COLUMNS: Final = frozenset({"needs_review", "review_reasons"})  # to which linking adds its own warnings
 
 

@@ -81,8 +81,8 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
 def digest(meeting: Meeting, placed_files: Sequence[PlacedFile], not_held: NotHeld | None) -> str:
     """Return a hash of everything on which the links of a meeting depend."""
     inputs = [
-        (placed.file.row["id"], placed.file.json, placed.file.council, sorted(placed.file.replaces),
-         placed.file.for_old_date, placed.published, placed.certain, placed.minutes)
+        (placed.file.row["id"], placed.file.json, placed.file.council, placed.file.council_from == "members",
+         sorted(placed.file.replaces), placed.file.for_old_date, placed.published, placed.certain, placed.minutes)
         for placed in placed_files
     ]  # fmt: skip
     return hashlib.sha256(repr((meeting.name.committee, inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
@@ -140,7 +140,8 @@ class _Folder:
             if file.council is None:
                 own = _main_meeting(file)
                 peers = (peer for peer, named in by_date[own.date] if same_body(own.committee, named.committee))
-                file.council = _stated_council(list(peers)) or of_folder
+                council = _stated_council(list(peers)) or of_folder
+                file.council = None if council in file.ruled_out else council
 
     def _listed_meetings(self) -> dict[str, Meeting]:
         """Agendas and minutes of one date are of one meeting even if one has a shorter name for the committee."""
@@ -152,6 +153,7 @@ class _Folder:
         for file, named in (*agendas, *minutes):
             own = named.in_council(file.council)
             same = [meeting for meeting in announced[named.date] if named.date and named.agrees(meeting.name)]
+            same = [meeting for meeting in same if meeting.name.council not in file.ruled_out]
             is_second_agenda = named is file.agenda and named.items > 1 and own.id != named.row
             found[named.row] = same[0] if len(same) == 1 and own not in same and not is_second_agenda else own
             if named is file.agenda and found[named.row] not in announced[named.date]:
@@ -171,7 +173,7 @@ def _are_one_meeting(named: Sequence[NamedMeeting]) -> bool:
 
 def _stated_council(files: Sequence[StoredFile]) -> str | None:
     """The only council that some files name. One that is only inferred from the text of an appendix does not count."""
-    printed = [file for file in files if file.row["council_from"] in ("front", "user", "spelling")]
+    printed = [file for file in files if file.is_attributed]
     printed = [file for file in printed if file.named] or printed  # a report may be a neighbour's
     return _only([file.own_council for file in printed] or (file.own_council for file in files if not file.is_appendix))
 
@@ -207,6 +209,8 @@ def _may_be_in(file: StoredFile, meeting: MeetingName) -> bool:
     """Whether a file can be a paper for a meeting: it names no other, or it is a reprint from an earlier one."""
     own = _main_meeting(file)
     if own.council and meeting.council and own.council != meeting.council:
+        return False
+    if meeting.council in file.ruled_out:
         return False
     if own.date in (None, *file.planned_dates) and _plans_other_years(file, meeting.date):
         return False

@@ -14,7 +14,8 @@ from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
-from agendaparse.archive.names import ID_HASH_CHARS, SITTING, essential_name, key_of_day, meeting_key
+from agendaparse.archive.linking.spellings import CommitteeSpellings
+from agendaparse.archive.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.rows import with_column
@@ -41,6 +42,7 @@ class Schedule:
     Attributes:
         meetings: The meeting of each agenda and set of minutes, by its row in `all_meetings`.
         reassigned: Those of them that are a committee's later meeting of the day, or have another form of its name.
+        spellings: The name of each committee.
         not_held: The meetings that were cancelled or moved, by id.
         successors: Id of a moved meeting → the meeting that took its place, if the archive has that.
     """
@@ -51,11 +53,11 @@ class Schedule:
         self.not_held: dict[str, NotHeld] = {}
         self.successors: dict[str, Meeting] = {}
         self._documents = {named.row: (file, named) for file in files if not file.is_duplicate for named in file.named}
-        similar = _under_other_names(files)
-        self._assign(meetings, similar)
-        same = {key: day for key, day in similar.items() if day not in self._sittings}
-        if same != similar:  # two meetings with different names are of two bodies
-            self._assign(meetings, same)
+        names = {named.in_council(file.council).name for file in files for named in (*file.named, file.written_for)}
+        self._assign(meetings, CommitteeSpellings(names))
+        similar = self._joined
+        if distinct := self._distinct_bodies(meetings):
+            self._assign(meetings, CommitteeSpellings(names, distinct))
         self.reassigned = {row: meeting for row, meeting in self.meetings.items() if meeting != meetings[row]}
         self._in_folder: dict[str, set[Meeting]] = defaultdict(set)
         if self._sittings:
@@ -65,14 +67,25 @@ class Schedule:
         self._of_file: dict[tuple[str, str], str] = {}
         self._unusual = {key_of_day(key) for file in files for key in file.unusual_keys}
         self._unusual.update(day.id for day in self._sittings)
-        self._unusual.update(similar)
+        self._unusual.update(similar, self._joined)
 
-    def _assign(self, meetings: Mapping[str, Meeting], joined: Mapping[str, Meeting]) -> None:
+    def _assign(self, meetings: Mapping[str, Meeting], spellings: CommitteeSpellings) -> None:
         """Give each document its meeting: join the forms of a name, and then split each day into its meetings."""
-        self._joined = joined
-        self.meetings: dict[str, Meeting] = {row: joined.get(day.id, day) for row, day in meetings.items()}
+        self.spellings = spellings
+        self._joined: dict[str, Meeting] = spellings.joined_meetings()
+        self.meetings: dict[str, Meeting] = {row: self._joined.get(day.id, day) for row, day in meetings.items()}
         self._sittings: dict[Meeting, dict[Meeting, list[Outline]]] = {}
         self._split_days()
+
+    def _distinct_bodies(self, printed: Mapping[str, Meeting]) -> set[tuple[str | None, str | None]]:
+        """The council and name of bodies that only seem to be one, because each held its own meeting on one day."""
+        days = group_pairs((self._joined.get(own.id, own), own) for own in printed.values())
+        return {
+            (own.name.council, own.name.committee)
+            for day in self._sittings
+            if len(set(days[day])) > 1
+            for own in days[day]
+        }
 
     def _split_days(self) -> None:
         dated = ((self.meetings[row], named) for row, (_, named) in self._documents.items())
@@ -246,20 +259,6 @@ class Schedule:
             values = pa.array([row[name] for row in rows], table.schema.field(name).type)
             table = with_column(table, name, pa.chunked_array([values]))
         return table
-
-
-def _under_other_names(files: Sequence[StoredFile]) -> dict[str, Meeting]:
-    """Key of a meeting → the same meeting, where other papers of that day give its body a shorter name."""
-    forms: dict[tuple[object, ...], set[Meeting]] = defaultdict(set)
-    for meeting in {named.in_council(file.council) for file in files for named in (*file.named, file.written_for)}:
-        council, committee, date = meeting.name
-        if council and committee and date and (name := essential_name(committee, council)):
-            forms[council, name, date].add(meeting)
-    joined: dict[str, Meeting] = {}
-    for same in forms.values():
-        shortest, *others = sorted(same, key=lambda meeting: (len(meeting.id), meeting.id))
-        joined |= {other.id: shortest for other in others}
-    return joined
 
 
 def _may_be_several(documents: Sequence[NamedMeeting]) -> bool:

@@ -1,46 +1,113 @@
-"""Give a committee one name, although its papers differ in capitals and punctuation."""
+"""Give a committee one name, although its papers differ in capitals, punctuation or optional words."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import datetime as dt
+from collections import Counter
+from collections.abc import Collection, Container, Iterable
 from dataclasses import replace
 
 import pyarrow as pa
 
-from agendaparse.archive.linking.files import Meeting, StoredFile
-from agendaparse.archive.names import normalise_name, spelling_rank
+from agendaparse.archive.linking.files import Meeting
+from agendaparse.archive.names import essential_name, meeting_key, normalise_name, place_of, spelling_rank
 from agendaparse.archive.writing.rows import with_column
-from agendaparse.utils.grouping import group_pairs
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.matching.papers import MeetingName
+from agendaparse.utils.grouping import group_by, group_pairs
+
+_ASSEMBLY = regex.compile(r"(?<=\b(?:parish|town) )assembly$")  # another name for the meeting of the electors
 
 
 class CommitteeSpellings:
-    """The preferred spelling of each committee of each council. A meeting keeps its stored `meeting_key`."""
+    """The preferred name of each committee of each council: the commonest form, in its best spelling."""
 
-    def __init__(self, files: Iterable[StoredFile]) -> None:
-        """Choose among the spellings in the agendas, minutes and reports of some files."""
-        meetings = (named.in_council(file.council).name for file in files for named in (*file.named, file.written_for))
-        spellings = group_pairs(((council, _letters(name)), name) for council, name, _ in meetings if name)
-        self._preferred = {key: max(set(names), key=spelling_rank) for key, names in spellings.items()}
+    def __init__(
+        self, meetings: Iterable[MeetingName], distinct: Container[tuple[str | None, str | None]] = ()
+    ) -> None:
+        """Choose among the names that papers give their meetings.
+
+        Args:
+            meetings: The meetings.
+            distinct: The council and name of committees that are known not to be those with similar names.
+        """
+        self._meetings = set(meetings)
+        self._distinct = distinct
+        self._preferred: dict[tuple[str | None, str], str] = {}
+        self._forms: dict[tuple[str | None, str], list[str]] = {}
+        for council, names in group_pairs((council, name) for council, name, _ in self._meetings if name).items():
+            counts = Counter(map(_letters, names))
+            for forms in self._bodies(council, set(names)):
+                ranks = {form: (form == council, counts[_letters(form)], -len(_letters(form))) for form in forms}
+                *_, best = max((ranks[form], spelling_rank(form), form) for form in forms)
+                self._forms[council, best] = forms
+                self._preferred |= {(council, _letters(form)): best for form in forms}
+
+    def _bodies(self, council: str | None, names: Collection[str]) -> Iterable[list[str]]:
+        """Group the names of a council's committees by the body that they mean."""
+        spellings = group_by(sorted(names), _letters).values()
+        bodies: dict[tuple[str, bool], list[str]] = {}
+        for same in spellings:
+            if council is None or any((council, name) in self._distinct for name in same):
+                bodies[same[0], True] = same
+            else:
+                bodies.setdefault((_short_name(same[0], council, names), False), []).extend(same)
+        return bodies.values()
+
+    def joined_meetings(self) -> dict[str, Meeting]:
+        """Return the key of a meeting under any form of its body's name → the meeting under the preferred one.
+
+        The papers of one day are also joined if only `essential_name` agrees.
+        """
+        days: dict[tuple[str, str, dt.date], set[str]] = {}
+        for council, printed, date in self._meetings:
+            if council and date and (name := self.preferred(council, printed)):
+                essence = None if (council, name) in self._distinct else essential_name(name, council)
+                days.setdefault((council, essence or name, date), set()).add(name)
+        joined = {}
+        for (council, _, date), names in days.items():
+            shortest = MeetingName(council, min(sorted(names), key=len), date)
+            meeting = Meeting(meeting_key(*shortest) or "", shortest)
+            keys = (meeting_key(council, form, date) for name in names for form in self._forms[council, name])
+            joined |= {key: meeting for key in keys if key and key != meeting.id}
+        return joined
 
     def rename(self, meeting: Meeting) -> Meeting:
         """Return a meeting with the preferred spelling."""
         name = meeting.name
-        return replace(meeting, name=name._replace(committee=self._spelling(name.council, name.committee)))
+        return replace(meeting, name=name._replace(committee=self.preferred(name.council, name.committee)))
 
     def relabel(self, table: pa.Table) -> pa.Table:
         """Return a table with the preferred spellings in `committee`."""
         if not {"council", "committee"}.issubset(table.column_names):
             return table
         distinct = table.group_by(["council", "committee"], use_threads=False).aggregate([]).to_pylist()
-        if all(self._spelling(row["council"], row["committee"]) == row["committee"] for row in distinct):
+        if all(self.preferred(row["council"], row["committee"]) == row["committee"] for row in distinct):
             return table
-        names = list(map(self._spelling, table["council"].to_pylist(), table["committee"].to_pylist()))
+        names = list(map(self.preferred, table["council"].to_pylist(), table["committee"].to_pylist()))
         return with_column(table, "committee", pa.chunked_array([names], table.schema.field("committee").type))
 
-    def _spelling(self, council: str | None, committee: str | None) -> str | None:
+    def preferred(self, council: str | None, committee: str | None) -> str | None:
+        """Return the preferred name of a committee."""
         if committee is None:
             return None
         return self._preferred.get((council, _letters(committee)), committee)
+
+
+def _short_name(name: str, council: str, names: Collection[str]) -> str:
+    """The letters of a name without "Annual", and without the council's place at its start.
+
+    The place stays if it tells the body from another: "Elm Area Committee" beside "Ambry Area Committee".
+    """
+    full = _plain(name)
+    short = full.removeprefix(f"{place_of(council)} ")
+    if short != full and any(other != full and other.endswith(f" {short}") for other in map(_plain, names)):
+        return _letters(full)
+    return _letters(short)
+
+
+def _plain(name: str) -> str:
+    return _ASSEMBLY.sub("meeting", " ".join(word for word in normalise_name(name).split() if word != "annual"))
 
 
 def _letters(name: str) -> str:

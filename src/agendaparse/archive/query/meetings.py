@@ -89,6 +89,8 @@ def find_meeting(
     rows = candidates.where(meeting_key=f"{exact}{sign}{time}").rows() if exact else []
     if not rows:
         rows = _by_partial_names(candidates, council, committee, wanted_date)
+    if not rows and committee:
+        rows = _by_partial_names(candidates.named("printed_committee", committee), council, None, wanted_date)
     keys = sorted({row["meeting_key"] for row in rows})
     if not keys:
         return None

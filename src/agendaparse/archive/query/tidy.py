@@ -45,6 +45,7 @@ _FIRST: Final = {
 _FIRST_ADDED: Final = {
     "actions": "due_date",
     "decisions": "number",
+    "files": "printed_council",
     "plan_outcomes": "first_planned_date",
     "rag_periods": "period_end",
     "rag_rows": "due_date",

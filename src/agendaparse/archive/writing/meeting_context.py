@@ -21,6 +21,9 @@ from agendaparse.models import AgendaPack
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
 
+FROM_OTHER_PAPERS: Final = ("pack", "members")
+"""The values of `council_from` for a paper that names no council, and was given one by linking."""
+
 _INFERRED_CODES: Final = ("council-from-text", "meeting-from-properties")
 _HEADING_LINES: Final = 6
 _SEPARATORS: Final = regex.compile(r"[-_+\s]+")
@@ -50,12 +53,14 @@ class MeetingContext:
         council: Its council, under the name the archive gives it.
         committee: The body that meets.
         date: Its date.
-        council_from: How the council is known: "front", "user", "text", "pack", "folder" or "spelling".
+        council_from: How the council is known: "front", "user", "text", "pack", "members", "folder" or "spelling".
         meeting_from: How committee and date are known: "front", "text", "pack" or "folder".
         document_row: The id of the paper's own row in `all_meetings`, or None.
         agenda_item: The agenda item that a paper published alone was matched to.
         item_title: Title of that item.
         overruled: Names that the parser inferred for the council and that the user's name replaces.
+        printed_council: The paper's name for the council, if the archive has another.
+        printed_committee: The body's name without anything that other papers have shown.
     """
 
     council: str | None = None
@@ -67,6 +72,8 @@ class MeetingContext:
     agenda_item: str | None = None
     item_title: str | None = None
     overruled: frozenset[str] = frozenset()
+    printed_council: str | None = None
+    printed_committee: str | None = None
 
     @cached_property
     def key(self) -> str | None:
@@ -83,9 +90,16 @@ class MeetingContext:
     ) -> MeetingContext:
         """Return the context for a part of the paper. The council is inherited unless the part names another."""
         name = self.council if self._means_own_council(council) else canonical_name(council) or self.council
+        if self.printed_council:
+            committee = committee_name(committee, self.printed_council)
         committee = name if self._means_own_council(committee) else committee
         return replace(
-            self, council=name, committee=committee_name(committee, name), date=date, document_row=document_row
+            self,
+            council=name,
+            committee=committee_name(committee, name),
+            printed_committee=committee_name(committee, None if self.council_from in FROM_OTHER_PAPERS else name),
+            date=date,
+            document_row=document_row,
         )
 
     def for_later_pack(self) -> MeetingContext:
@@ -98,7 +112,7 @@ class MeetingContext:
         if printed in self.overruled:
             return True
         name = canonical_name(printed)
-        return bool(name and self.council and may_be_spelling_of(name, self.council))
+        return any(may_be_spelling_of(name, own) for own in (self.council, self.printed_council) if name and own)
 
 
 def context_of(
@@ -110,13 +124,13 @@ def context_of(
         pack: The paper.
         council: The council that the user named.
         source: Its path or URL. Folder and file names are used as hints for what the paper does not state.
-        spelling: The right name of its council, if other papers show that it has a misprint.
+        spelling: The right name of its council, if other papers show that it has a misprint or another form.
     """
     name, council_from = _council_of(pack, council, source or "")
-    if name and spelling and name != spelling and may_be_spelling_of(name, spelling):
-        name = spelling
-        council_from = "spelling"
     base = MeetingContext(name, council_from=council_from, overruled=_inferred_names(pack) if council else frozenset())
+    if name and spelling and name != spelling:
+        council_from = "spelling" if council_from == "front" else council_from
+        base = replace(base, council=spelling, council_from=council_from, printed_council=name)
     if pack.meeting or pack.minutes:
         heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
         own = base.for_meeting(heading.council, heading.committee, heading.date) if heading else base
@@ -136,11 +150,16 @@ def _with_meeting_of_papers(base: MeetingContext, pack: AgendaPack, source: str)
 
 def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:
     """Return the meeting that a paper names, completed from its row of `files` by what it was matched to."""
-    named = row.get("council") if row.get("council_from") in (None, "user", "pack") else None
-    spelling = row["council"] if row.get("council_from") == "spelling" else None
-    own = context_of(pack, named, row.get("source"), spelling=spelling)
-    if row.get("council_from") == "pack" and own.council_from == "user":
-        own = replace(own, council_from="pack")
+    council_from = row.get("council_from")
+    if council_from in (None, "user", *FROM_OTHER_PAPERS):
+        own = context_of(pack, row.get("council"), row.get("source"))
+    else:
+        is_renamed = council_from == "spelling" or row.get("printed_council")
+        own = context_of(pack, None, row.get("source"), spelling=row["council"] if is_renamed else None)
+    if council_from in FROM_OTHER_PAPERS and own.council_from == "user":
+        own = replace(own, council_from=council_from)
+        if pack.meeting:
+            own = replace(own, printed_committee=committee_name(pack.meeting.committee, None))
     if own.meeting_from == "front":
         return own
     own = replace(own, agenda_item=row.get("agenda_item"), item_title=row.get("item_title"))

@@ -81,6 +81,7 @@ def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | N
         "meeting": context.key or (f"{source.sha256[:ID_HASH_CHARS]}/meeting" if pack.meeting else None),
         "council": context.council,
         "council_from": context.council_from,
+        "printed_council": context.printed_council,
         "committee": context.committee,
         "meeting_date": context.date,
         "meeting_from": context.meeting_from,
@@ -125,6 +126,7 @@ def _add_meeting(paper: RowNode, pack: models.AgendaPack) -> RowNode:
     context = replace(paper.context, document_row=f"{paper.id}/meeting")
     node = paper.add(
         "meetings", "meeting", meeting, context=context, source="agenda", items=len(pack.agenda), papers=[paper.pack],
+        printed_committee=context.printed_committee,
         not_held=None, moved_to=None,  # linking sets these, because another file may show that the meeting was held
     )  # fmt: skip
     for index, notice in enumerate(meeting.notices):
@@ -170,7 +172,7 @@ def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: mo
         "meetings", path, minutes, context=context,
         source="minutes", time=minutes.commenced and f"{minutes.commenced:%H:%M}", items=len(minutes.items),
         papers=[paper.pack], attendance_read=any(entry.status in ATTENDING for entry in minutes.attendance),
-        needs_review=quality and quality.needs_review,
+        needs_review=quality and quality.needs_review, printed_committee=context.printed_committee,
     )  # fmt: skip
     for index, entry in enumerate(minutes.attendance):
         substituted = entry.substituting_for

@@ -1,0 +1,114 @@
+"""The members that each agenda or set of minutes lists, as evidence of whose paper it is."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Final
+
+from agendaparse.archive.definitions.minutes_tables import ATTENDING, MEMBER_STATUSES
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.linking.files import NamedMeeting, StoredFile
+from agendaparse.archive.names import committee_name, is_whole_council
+from agendaparse.archive.people import surname_of
+from agendaparse.archive.posts import is_principal_councillor, is_staff
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.writing.collect import Row
+from agendaparse.grammar.names.parse import same_person
+from agendaparse.utils.grouping import group_by
+
+MIN_SHARED_MEMBERS: Final = 3  # the smallest quorum
+MIN_SHARE_PRESENT: Final = 2 / 3  # of those present at a meeting, whom another list of their council also has
+MAX_TIME_APART: Final = dt.timedelta(days=2 * 366)  # of two lists that are compared
+
+
+@dataclass(frozen=True, eq=False)
+class Roster:
+    """The members in one document, without officers and visiting councillors.
+
+    Attributes:
+        file: The file.
+        meeting: The document's meeting.
+        present: The names of those who attended or, in an agenda, who are summoned.
+        names: These and the absent.
+    """
+
+    file: StoredFile
+    meeting: NamedMeeting
+    present: Sequence[str]
+    names: Sequence[str]
+
+    @cached_property
+    def by_surname(self) -> dict[str, list[str]]:
+        """The names, by surname."""
+        return dict(group_by(self.names, surname_of))
+
+    @cached_property
+    def is_of_committee(self) -> bool:
+        """Whether the body that met is known, and is not the whole council."""
+        committee = committee_name(self.meeting.committee, self.meeting.council)
+        return committee is not None and committee != self.meeting.council and not is_whole_council(committee)
+
+    def is_near(self, other: Roster) -> bool:
+        """Whether two lists may be close enough in time to have the same members."""
+        date, other_date = self.meeting.date, other.meeting.date
+        return date is None or other_date is None or abs(date - other_date) <= MAX_TIME_APART
+
+    def fits(self, other: Roster) -> bool:
+        """Whether the members show that this is a meeting of the same council as another.
+
+        Each list must have most of those present in the other. A committee may be a small part of a longer list,
+        but then surnames alone could agree by chance.
+        """
+        if self.by_surname.keys().isdisjoint(other.by_surname) or not self.is_near(other):
+            return False
+        if len(other.matches(self.present)) < MIN_SHARE_PRESENT * len(self.present):
+            return False
+        shared = other.matches(self.names)
+        if self.is_of_committee and len(shared) - shared.count("surname") >= MIN_SHARED_MEMBERS:
+            return True
+        return len(shared) >= MIN_SHARED_MEMBERS and 2 * len(self.matches(other.present)) > len(other.present)
+
+    def matches(self, names: Iterable[str]) -> list[str]:
+        """Return the evidence of `same_person` for each of some names that it has. A member matches only once."""
+        matched: dict[str, str] = {}
+        for name in names:
+            for own in self.by_surname.get(surname_of(name), ()):
+                if own not in matched and (evidence := same_person(name, own)):
+                    matched[own] = evidence
+                    break
+        return list(matched.values())
+
+
+def read_rosters(catalogue: Catalogue, files: Sequence[StoredFile]) -> Iterator[Roster]:
+    """Yield a roster for each agenda and set of minutes in some files, if it lists members."""
+    if not files:
+        return
+    wanted = is_in("pack", {file.row["pack"] for file in files})
+
+    def rows(table: str, *columns: str) -> Iterator[Row]:
+        for part in read_parts(catalogue, table, ("id", "pack", "name", *columns)):
+            yield from part.filter(wanted).to_pylist()
+
+    summoned = group_by(rows("members"), lambda row: row["pack"])
+    attendance = group_by(
+        rows("attendance", "status", "office", "position"), lambda row: row["id"].partition("/attendance/")[0]
+    )
+    for file in files:
+        if file.agenda and (names := [row["name"] for row in summoned[file.row["pack"]]]):
+            yield Roster(file, file.agenda, names, names)
+        for meeting in file.minutes.values():
+            members = _members(attendance[meeting.row])
+            if present := [row["name"] for row in members if row["status"] in ATTENDING]:
+                yield Roster(file, meeting, present, [row["name"] for row in members])
+
+
+def _members(attendance: Sequence[Row]) -> list[Row]:
+    """The entries of members. County or district councillors are visitors, unless only they have a title."""
+    listed = [row for row in attendance if row["status"] in MEMBER_STATUSES and not is_staff(row)]
+    local = [row for row in listed if not is_principal_councillor(row)]
+    is_principal_council = 2 * len(local) < len(listed) and not any(row["office"] for row in local)
+    return listed if is_principal_council else local

@@ -1,0 +1,182 @@
+"""Everything from a council's website gives one council, one name for each body and one row for each meeting."""
+
+import datetime as dt
+
+import pytest
+
+from agendaparse.archive.linking.files import count_without_council
+from agendaparse.archive.linking.spellings import CommitteeSpellings
+from agendaparse.matching.papers import MeetingName
+from tests.archive.papers import archive_of, minutes
+from tests.batch.archives import assert_same
+
+HARNWELL = "Harnwell Parish Council"
+GROUPED = "Harnwell with Ambry Parish Council"
+NEIGHBOUR = "Sedgeby Parish Council"
+MEMBERS = "Ann Ash, Bo Elm and Cy Oak"
+OTHERS = "Di Fir, Ed Yew and Flo Box"
+BOTH = f"Ann Ash, Bo Elm, Cy Oak, {OTHERS}"
+SHARED = "\n\nApologies: County Councillor Tom Reed and Mary Sedge (Clerk)"
+
+
+def held(day, council="", present=MEMBERS, body="Parish Council meeting", year=2030):
+    return minutes(date=f"{day} May {year}", council=council, body=body, present=present)
+
+
+def agenda(date, council=HARNWELL, body="Parish Council"):
+    summons = f"Councillors are summoned to a meeting of the {body} on {date} at 7.00 pm."
+    return f"# {council}\n\n{summons}\n\n## Agenda\n\n1. Apologies\n2. Urgent Business\n"
+
+
+def site(folder, papers, council=None):
+    return archive_of(folder, {f"{number}.md": text for number, text in enumerate(papers)}, council)
+
+
+def column(archive, name):
+    return [row[name] for row in sorted(archive.tables.files.rows(), key=lambda row: row["name"])]
+
+
+JOINED = {
+    "the same members": [held(1, HARNWELL), held(2)],
+    "initials and surnames": [held(1, HARNWELL), held(2, present="A Ash, Elm and Oak")],
+    "on a neighbour's date": [held(1, HARNWELL), held(2, NEIGHBOUR, OTHERS), held(2)],
+    "a committee": [held(1, HARNWELL, BOTH), held(2, body="Planning Committee")],
+    "through other minutes": [held(1, HARNWELL), held(2, year=2032), held(3, year=2034)],
+}
+UNKNOWN = {
+    "two councils fit": [held(1, HARNWELL), held(2, NEIGHBOUR), held(3)],
+    "other members on the same date": [held(1, HARNWELL, OTHERS), agenda("1 May 2030"), held(1)],
+    "a committee with other members": [held(1, HARNWELL, OTHERS, "Pier Committee"), held(1, body="Pier Committee")],
+    "namesakes": [held(1, HARNWELL), held(2, present="Tom Ash, Una Elm and Val Oak")],
+    "a shared clerk and county councillor": [
+        held(1, HARNWELL, MEMBERS + SHARED),
+        held(2, present=f"Ann Ash, Bo Elm and Di Fir{SHARED}"),
+    ],
+    "guests at a joint meeting": [held(1, HARNWELL, BOTH), held(2)],
+    "a joint meeting": [held(1, HARNWELL), held(2, present=BOTH)],
+    "a few surnames of many": [held(1, HARNWELL, BOTH), held(2, present="Ash, Elm and Oak", body="Pier Committee")],
+    "another tier": [held(1, "Elmbury District Council", body="Cabinet"), held(2)],
+    "many years later": [held(1, HARNWELL), held(2, year=2040)],
+}
+
+
+@pytest.mark.parametrize("case", JOINED)
+def test_minutes_join_the_council_whose_members_they_list(tmp_path, case):
+    archive = site(tmp_path, JOINED[case])
+    assert (column(archive, "council")[-1], column(archive, "council_from")[-1]) == (HARNWELL, "members")
+    assert [row["council"] for row in archive.tables.persons.rows() if "Ash" in row["name"]] == [HARNWELL]
+
+
+@pytest.mark.parametrize("case", UNKNOWN)
+def test_an_unclear_council_stays_unknown_and_is_counted(tmp_path, case):
+    archive = site(tmp_path, UNKNOWN[case])
+    assert column(archive, "council")[-1] is None
+    assert len(archive.tables["items"].where(council=None)) == 2
+    assert count_without_council(archive.catalogue) == 1
+
+
+def test_a_policy_needs_no_council(tmp_path):
+    archive = site(tmp_path, ["# Grants Policy\n\nAny club in the village may apply once a year."])
+    assert (column(archive, "council"), count_without_council(archive.catalogue)) == ([None], 0)
+
+
+def test_an_agenda_follows_its_minutes(tmp_path):
+    archive = site(tmp_path, [held(1, HARNWELL), held(2), agenda("2 May 2030", "")])
+    assert column(archive, "council_from") == ["front", "members", "pack"]
+    assert len(archive.tables.meetings) == 2
+
+
+def test_a_heading_is_better_evidence_than_a_mention(tmp_path):
+    mention = held(2).replace("May 2030", "May 2030 in Sedgeby Village Hall")
+    mention += f"\n{NEIGHBOUR} agreed to paint the pier.\n\n{NEIGHBOUR} will pay.\n"
+    archive = site(tmp_path, [held(1, HARNWELL), mention, held(3)])
+    assert column(archive, "council_from") == ["front", "text", "members"]
+    assert column(archive, "council")[-1] == HARNWELL
+
+
+@pytest.mark.parametrize(
+    ("name", "lists", "expected"),
+    [
+        (HARNWELL, [MEMBERS], GROUPED),
+        (f"H {GROUPED}", [MEMBERS], GROUPED),
+        (HARNWELL, [OTHERS], HARNWELL),
+        (HARNWELL, [MEMBERS, OTHERS], HARNWELL),
+        ("Harnwell District Council", [MEMBERS], "Harnwell District Council"),
+    ],
+)
+def test_a_longer_or_shorter_name_needs_the_same_members(tmp_path, name, lists, expected):
+    papers = [held(day, name, present, "Council") for day, present in enumerate(lists, 2)]
+    archive = site(tmp_path, [held(1, GROUPED), *papers], GROUPED)
+    assert column(archive, "council")[1] == column(archive, "committee")[1] == expected
+    assert column(archive, "printed_council")[1] == (None if name == expected else name)
+
+
+@pytest.mark.parametrize(
+    ("names", "expected"),
+    [
+        (["Harnwell Pier Committee", "Pier Committee"], {"Pier Committee"}),
+        (["Annual Parish Meeting", "Annual Parish Meeting", "Parish Assembly"], {"Annual Parish Meeting"}),
+        ([HARNWELL, "Annual Parish Council", "Annual Parish Council"], {HARNWELL}),
+        ([HARNWELL, "Annual Parish Meeting"], None),
+        (["Harnwell Area Committee", "Ambry Area Committee", "Area Committee"], None),
+        (["Parish Plan Committee", "Plan Committee"], None),
+    ],
+)
+def test_which_names_are_one_body(names, expected):
+    meetings = [MeetingName(HARNWELL, name, dt.date(2030, 5, day)) for day, name in enumerate(names, 1)]
+    spellings = CommitteeSpellings(meetings)
+    assert {spellings.preferred(HARNWELL, name) for name in names} == (expected or set(names))
+
+
+def test_a_renamed_body_has_one_name_in_every_table_and_key(tmp_path):
+    archive = site(tmp_path, [held(1, HARNWELL, body="Pier Board"), held(2, HARNWELL, body="Harnwell Pier Board")])
+    rows = [row for table in ("meetings", "items", "attendance") for row in archive.tables[table].rows()]
+    assert {(row["committee"], row["meeting_key"].split("|")[1]) for row in rows} == {("Pier Board", "pier board")}
+    assert archive.meeting(HARNWELL, "Harnwell Pier Board", "2030-05-02").committee == "Pier Board"
+
+
+def test_check_lists_an_agenda_with_the_wrong_weekday_until_its_date_is_confirmed(tmp_path):
+    archive = site(tmp_path, [agenda("Tuesday 7 May 2029"), held(7, HARNWELL)])
+    findings = [finding for paper in archive.check().papers for finding in paper.findings]
+    (message,) = [finding.message for finding in findings if finding.code == "meeting-date-doubtful"]
+    assert "7 May 2029 is not a Tuesday" in message
+    assert column(archive, "meeting_date")[0] == dt.date(2029, 5, 7)
+    assert column(archive, "review_reasons")[0] == ["meeting-date-doubtful"]
+
+    archive = archive_of(tmp_path, {"later.md": held(7, HARNWELL, year=2029)})
+    assert column(archive, "review_reasons")[0] == []
+
+
+@pytest.mark.parametrize(
+    "paper",
+    [
+        agenda("Tuesday 14 May 2030") + "\n" + held("Monday 7", HARNWELL),
+        "# MEETING CANCELLED\n\n" + agenda("Monday 7 May 2030"),
+    ],
+    ids=["in earlier minutes", "of a cancelled meeting"],
+)
+def test_a_wrong_weekday_that_makes_no_further_meeting_is_not_listed(tmp_path, paper):
+    codes = {row["code"] for row in site(tmp_path, [paper]).tables.diagnostics.rows()}
+    assert "date-weekday-mismatch" in codes
+    assert "meeting-date-doubtful" not in codes
+
+
+BATCHES = {
+    "an inference is undone": [agenda("2 May 2030", ""), held(2), held(1, HARNWELL), held(3, NEIGHBOUR)],
+    "members replace the agenda as evidence": [agenda("2 May 2030"), held(2), held(1, HARNWELL)],
+    "another name of the council wins": [held(1, GROUPED), held(2, HARNWELL), held(3), held(4, HARNWELL)],
+    "two councils part": [held(1, GROUPED), held(2, GROUPED), held(3, HARNWELL), held(4, HARNWELL, OTHERS)],
+    "another name of a body wins": [
+        agenda("Monday 1 May 2030", body="Pier Board"),
+        *(held(day, HARNWELL, body="Harnwell Pier Board") for day in (2, 3)),
+    ],
+}
+
+
+@pytest.mark.parametrize("step", [1, pytest.param(-1, marks=pytest.mark.extended)])
+@pytest.mark.parametrize("case", BATCHES)
+def test_the_order_of_batches_does_not_matter(tmp_path, case, step):
+    site(tmp_path / "at once", BATCHES[case])
+    for number, text in list(enumerate(BATCHES[case]))[::step]:
+        archive_of(tmp_path / "in turn", {f"{number}.md": text})
+    assert_same(tmp_path / "at once", tmp_path / "in turn")
