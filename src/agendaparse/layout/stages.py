@@ -36,6 +36,7 @@ from agendaparse.layout.furniture.line_numbers import remove_line_numbers
 from agendaparse.layout.furniture.running_heads import take_repeated_openings
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
+from agendaparse.layout.hyphenation import dehyphenate
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
 from agendaparse.layout.side_tables import order_side_by_side
@@ -69,12 +70,14 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
         layout.pages = _lay_out_pages(document, halves, wording)
         if document.paged:
             take_repeated_openings(layout.pages, wording)
+            dehyphenate(layout.pages)
             return layout
         # Plain text without form feeds gets its pages from its furniture, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
     else:
         document.items = with_typed_tables(document.items, wording)
     layout.pages = lay_out_conversion(document, wording)
+    dehyphenate(layout.pages)
     return layout
 
 
