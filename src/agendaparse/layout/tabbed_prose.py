@@ -4,6 +4,7 @@
     the footpath beside the school.
 
 The text after the tab runs to the margin and wraps to the left edge. The text of a column would wrap under itself.
+In a point with a bullet or number, it wraps to the hanging indent.
 """
 
 from __future__ import annotations
@@ -13,25 +14,37 @@ from collections.abc import Sequence
 from agendaparse.document import Line, Segment
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.breaks import next_word_fitted
-from agendaparse.layout.labels import is_label, is_reference_number
+from agendaparse.layout.labels import is_label, is_reference_number, split_label
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_JUSTIFIED_SPACE_EM, MAX_TYPED_GAP_EM
 
 MIN_WORDS = 5  # in a segment of prose
+MAX_HANGING_INDENT_EM = 4.0
 
 
 def join_tabbed_prose(lines: Sequence[Line], margins: Margins) -> list[Line]:
     """The lines, with the two segments of each tabbed line of prose made one."""
     joined = list(lines)
     for index, line in enumerate(lines):
-        if len(line.segments) != 2:
+        if len(line.segments) not in (2, 3):
             continue
+        above = lines[index - 1] if index > 0 else None
         below = lines[index + 1] if index + 1 < len(lines) else None
-        wraps = below is not None and (_is_justified(line, below, margins) or _wraps_to_left_edge(line, below, margins))
-        if wraps or (index > 0 and _ends_paragraph(line, lines[index - 1], below, margins)):
-            joined[index] = Line(line.page, [Segment(line.text, line.box, list(line.runs))])
+        if _is_tabbed_prose(line, above, below, margins):
+            prose = Line(line.page, line.segments[-2:])
+            joined[index] = Line(line.page, [*line.segments[:-2], Segment(prose.text, prose.box, list(prose.runs))])
     return joined
+
+
+def _is_tabbed_prose(line: Line, above: Line | None, below: Line | None, margins: Margins) -> bool:
+    if below is not None and _wraps_to_hanging_indent(line, below, margins):
+        return True
+    if len(line.segments) != 2:
+        return False
+    if below is not None and (_is_justified(line, below, margins) or _wraps_to_left_edge(line, below, margins)):
+        return True
+    return above is not None and _ends_paragraph(line, above, below, margins)
 
 
 def _is_justified(line: Line, next_line: Line, margins: Margins) -> bool:
@@ -67,8 +80,29 @@ def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
         return False
     if is_on_grid(before) or is_label(before.text) or is_reference_number(before.text):
         return False
-    is_next_line = baseline_of(below) - baseline_of(after) <= margins.max_leading * size_of(below)
-    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and not ends_clause(after.text)
     # A short line in lower case may be the rest of a label ("Portfolio / holder"), unless the label is mid-sentence.
     is_prose = below.box.x1 > after.box.x0 or before.text[:1].islower()
-    return is_next_line and is_unfinished and is_prose and not next_word_fitted(after, below, margins.right)
+    return is_prose and _wraps(after, below, margins)
+
+
+def _wraps_to_hanging_indent(line: Line, next_line: Line, margins: Margins) -> bool:
+    """Whether a line is a label, a title, a gap and a sentence that continues under the title."""
+    *label, title, after = line.segments
+    below = next_line.segments[0]
+    if len(next_line.segments) > 1 or not _wraps(after, below, margins) or split_label(below.text)[0]:
+        return False
+    indent = below.box.x0 - title.box.x0
+    if label:
+        is_hanging = is_label(label[0].text) and not is_label(title.text) and abs(indent) <= ALIGNED_PT
+    else:  # the label is in the segment of the title
+        is_hanging = all(split_label(title.text)) and ALIGNED_PT < indent <= MAX_HANGING_INDENT_EM * size_of(title)
+    # A line that stops before the gap may be the rest of the title, unless it ends the sentence.
+    is_prose = below.box.x1 > after.box.x0 or below.text.endswith(".")
+    return is_hanging and is_prose and below.box.x0 < title.box.x1
+
+
+def _wraps(after: Segment, below: Segment, margins: Margins) -> bool:
+    """Whether the text after a gap reaches the margin in mid-sentence, directly above another line."""
+    is_next_line = baseline_of(below) - baseline_of(after) <= margins.max_leading * size_of(below)
+    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and not ends_clause(after.text)
+    return is_next_line and is_unfinished and not next_word_fitted(after, below, margins.right)
