@@ -179,15 +179,18 @@ def _share_header(chunk: Chunk, spanned: Sequence[Chunk], *, are_last: bool) -> 
 def _cell_blocks(texts: Sequence[tuple[float, Sequence[Chunk]]], column: Sequence[Line], page: int) -> list[Block]:
     """The paragraphs of a cell, given the `y` and the chunks of each of its lines.
 
-    In plain text the lines of other cells may come between them, so they are spaced out again.
+    In plain text the lines of other cells may come between them, so they are spaced out again below the first.
     """
     lines: list[Line] = []
-    top = previous_y = 0.0
+    previous_y = 0.0
     for y, chunks in texts:
         segments = [chunk.segment for chunk in chunks]
         if chunks[0].is_plain_text:
-            new_paragraph = bool(lines) and _starts_paragraph(chunks[0].text, lines[-1].text, y - previous_y)
-            top += LINE_HEIGHT_POINTS * (2 if new_paragraph else 1)
+            if lines:
+                new_paragraph = _starts_paragraph(chunks[0].text, lines[-1].text, y - previous_y)
+                top = lines[-1].box.top + LINE_HEIGHT_POINTS * (2 if new_paragraph else 1)
+            else:
+                top = segments[0].box.top
             segments = [chunk.segment_at(top) for chunk in chunks]
         lines.append(Line(page, segments))
         previous_y = y
