@@ -19,14 +19,14 @@ MAX_HEADING_WORDS = 6  # between its parts
 SHARED_RULES = 0.8  # of the horizontal rules continue across a spacer column
 
 
-def join_grids(grids: list[RuledGrid], runs: Sequence[Run]) -> list[RuledGrid]:
+def join_grids(grids: list[RuledGrid], runs: Sequence[Run], page: int) -> list[RuledGrid]:
     """The grids of a page from top to bottom, with the parts of each table joined."""
     if len(grids) < 2 or not any(map(could_be_table, grids)):
         return grids
     grids = join_consecutive(grids, lambda left, right: _continues_beside(left, right, runs), _joined_beside)
     return join_consecutive(
         grids,
-        lambda above, below: _continues_below(above, below, runs),
+        lambda above, below: _continues_below(above, below, runs, page),
         lambda above, below: _joined_below(above, below, runs),
     )
 
@@ -64,20 +64,27 @@ def _joined_beside(left: RuledGrid, right: RuledGrid) -> RuledGrid:
     return merged([left, right], [Edge(y, left.xs[-1], right.xs[0], False) for y in left.ys])
 
 
-def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run]) -> bool:
+def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int) -> bool:
     """Whether a grid has the columns of the one above and no header, with at most headings and totals between them."""
     if not 0 < below.ys[0] - above.ys[-1] <= MAX_BLANK_ROWS_HEIGHT or above.columns < MIN_COLUMNS:
         return False
     if len(below.xs) != len(above.xs) or _count_shared(below.xs, above.xs) < len(above.xs):
         return False
     header, first = (_first_row(grid, runs) for grid in (above, below))
-    if not header or not first or _has_amount(header):
+    if not header or not first:
+        return False
+    if _has_amount(header) and not _opens_later_page(above, runs, page):
         return False
     if not _has_amount(first):  # a header, unless the table has only words and this row is plainer than its header
         has_amounts = any(map(_has_amount, _lines_in(below.box, runs)))
         if has_amounts or _is_bold(first) or not _is_bold(header):
             return False
     return all(map(_could_be_row, _lines_in(_space_between(above, below), runs)))
+
+
+def _opens_later_page(grid: RuledGrid, runs: Sequence[Run], page: int) -> bool:
+    """Whether a grid may continue a table whose header is on an earlier page."""
+    return page > 1 and not any(run.box.mid_y < grid.ys[0] and run.text.strip() for run in runs)
 
 
 def _could_be_row(line: Sequence[Run]) -> bool:

@@ -35,7 +35,7 @@ def find_ruled_tables(
     if taken:
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
-    grids = join_grids(_without_bands(grids), runs)
+    grids = join_grids(_without_bands(grids), runs, page.number)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
