@@ -14,7 +14,7 @@ from agendaparse.readers.word.markup import W, child_value, children_of, is_on, 
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
 from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting, shading
-from agendaparse.readers.word.tables import TableSetter, only_cell
+from agendaparse.readers.word.tables import TableOutline, TableSetter, only_cell, outline_of
 from agendaparse.runtime.deadline import checkpoint
 
 if TYPE_CHECKING:
@@ -24,6 +24,7 @@ ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip
 """Lays out the file that a `w:altChunk` embeds, between two margins and under a tag."""
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
+TABLE_GAP_PT = 12.0  # between different tables that touch, so that their borders do not make one grid
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
 _DELETED = (f"{W}del", f"{W}moveFrom")
@@ -66,6 +67,7 @@ class Story:
         """
         self._depth += 1
         table: Tag | None = None  # adjacent tables print as one
+        above: TableOutline | None = None  # of the first of them that has columns
         for element in elements:
             if element.tag == f"{W}p":
                 yield from self._paragraph(element, left, right, tag, bold)
@@ -75,6 +77,11 @@ class Story:
             elif element.tag == f"{W}tbl" and (content := self._content_without_grid(element)) is not None:
                 yield from self.strips(content, left, right, tag, bold)
             elif element.tag == f"{W}tbl":
+                outline = outline_of(element)
+                if above and outline and not outline.continues(above):
+                    yield PageStrip(height=TABLE_GAP_PT)
+                    table = above = None
+                above = above or outline
                 if table is None:
                     table = Tag("Table")
                     tag.children.append(table)
@@ -85,7 +92,7 @@ class Story:
                 yield from self.strips(children_of(element), left, right, tag, bold)
             elif element.tag == f"{W}altChunk":
                 yield from self._read_chunk(self, element, left, right, tag)
-            table = None
+            table = above = None
         self._depth -= 1
 
     def _content_without_grid(self, table: Element) -> Iterable[Element] | None:

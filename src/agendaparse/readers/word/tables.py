@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Box, Shape, Tag
 from agendaparse.readers.invisible import WHITE
+from agendaparse.readers.tab_tables import is_header_line
 from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number, parse_twips
 from agendaparse.readers.word.styles import Styles, shading
@@ -131,6 +132,31 @@ def only_cell(table: Element) -> Element | None:
     )
     first = next(cells, None)
     return first if next(cells, None) is None else None
+
+
+class TableOutline(NamedTuple):
+    """What tells two touching tables apart. Rows of one cell, such as titles, do not count."""
+
+    rows: int
+    columns: int
+    top_row: str  # with tabs between its cells
+
+    def continues(self, above: TableOutline) -> bool:
+        """Whether this is more rows of the table above: it has neither its own header nor other columns."""
+        if self.top_row != above.top_row and is_header_line(self.top_row):
+            return False
+        return self.columns == above.columns or self.rows == 1  # a total may have fewer cells
+
+
+def outline_of(table: Element) -> TableOutline | None:
+    """The outline of a table; None if it has only one column."""
+    elements = (row for row in children_of(table) if row.tag == f"{W}tr")
+    cells = ([cell for cell in children_of(row) if cell.tag == f"{W}tc"] for row in elements)
+    rows = [row for row in cells if len(row) > 1]
+    if not rows:
+        return None
+    texts = ("".join(text.text or "" for text in cell.iter(f"{W}t")) for cell in rows[0])
+    return TableOutline(len(rows), max(map(len, rows)), "\t".join(texts))
 
 
 def _cell_shapes(box: Box, ruled: bool, fill: int | None) -> Iterator[Shape]:
