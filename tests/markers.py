@@ -58,6 +58,7 @@ MAIN_FILES = (
     "archive/query/test_queries.py", "batch/test_run.py", "gate/test_floors.py", "model_reader/test_pointers.py",
     "model_reader/test_reading.py", "pipeline/test_kinds.py", "profiles/test_effects.py", "split/test_bookmarks.py",
     "split/test_cases.py", "split/test_packs.py", "split/test_ranges.py", "split/test_split.py",
+    "readers/scan/test_strokes.py",
     "versions/test_interface.py", "versions/test_parser_identity.py", "versions/test_versions.py",
     "pipeline/test_meeting_evidence.py",
 )  # fmt: skip
