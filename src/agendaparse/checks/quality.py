@@ -13,7 +13,7 @@ from agendaparse.models.navigation import file_of, section_at
 # Errors come before them and other warnings after.
 _MOST_SERIOUS = (
     "nothing-recognised", "items-unreadable", "second-pack", "editions-conflict", "part-unclaimed",
-    "section-uncertain", "paper-missing", "decision-unclaimed", "heading-unclaimed",
+    "text-undecodable", "section-uncertain", "paper-missing", "decision-unclaimed", "heading-unclaimed",
     "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
     "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
     "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed",

@@ -35,6 +35,12 @@ ENTRIES = (
         f"Run `{install_command('ocr')}`, install Tesseract (--ocr says how) and parse again without --no-ocr.",
     ),
     CatalogueEntry(
+        "text-undecodable",
+        "warning",
+        "Some words are in a font without a usable character map, so they are wrong or missing in the result.",
+        "Parse the PDF with --ocr, or read those words on the page.",
+    ),
+    CatalogueEntry(
         "ocr-failed",
         "error",
         "A page is an image and OCR failed on it, so nothing on it is in the result.",

@@ -20,7 +20,7 @@ ENTRIES = (
     CatalogueEntry(
         "nothing-recognised",
         "warning",
-        "The file has text, but no meeting, minutes, report, RAG table or work plan was found in it. It is only "
+        "The file is blank, or no meeting, minutes, report, RAG table or work plan was found in it. It is only "
         "`info` if the text is very short or does not start like a meeting's paper, as with a letter or a leaflet.",
         "Check whether it is a council paper. Its text is in `sections`.",
     ),

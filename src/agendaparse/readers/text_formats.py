@@ -12,6 +12,7 @@ from agendaparse.readers.html.error_pages import error_title, without_error_page
 from agendaparse.readers.lost_breaks import has_lost_line_breaks
 from agendaparse.readers.page_marks import with_form_feeds
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
+from agendaparse.readers.undecodable import has_undecodable_words, undecodable_notice
 
 LINE_FORMATS = ("text/plain", "text/markdown")
 """The media types whose lines are cited."""
@@ -57,6 +58,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     document.media_type = kind
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
+    if has_undecodable_words(text or ""):
+        document.notes.append(undecodable_notice(None))
     if pages is not None and document.paged:
         _keep_pages(document, pages)
     return document

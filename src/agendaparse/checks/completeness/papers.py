@@ -60,7 +60,11 @@ _PROCEEDINGS = regex.compile(
 def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
-        yield from _check_unrecognised(" ".join(section.text for section in pack.sections).split())
+        if words := " ".join(section.text for section in pack.sections).split():
+            yield _unrecognised(words)
+        elif not any(diagnostic.severity == "error" for diagnostic in pack.diagnostics):  # that would say why
+            message = "The file has no words, apart from any headers and footers."
+            yield Diagnostic(code="nothing-recognised", message=message, counts={"words": 0})
         return
     if not pack.minutes:
         for section in pack.sections:
@@ -85,17 +89,16 @@ def _follows_closed_minutes(before: Section, paper: Section) -> bool:
     return any(Mark.CLOSE in marks_in(line) for line in lines_of(before.blocks[-CLOSING_BLOCKS:]))
 
 
-def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
+def _unrecognised(words: Sequence[str]) -> Diagnostic:
     """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
-    if words:
-        is_expected = len(words) >= MIN_WORDS and _promises_records(words)
-        length = f"{len(words)} {plural('word', len(words))}"
-        yield Diagnostic(
-            code="nothing-recognised",
-            severity="warning" if is_expected else "info",
-            message=f"No meeting, minutes, report, RAG table or work plan was found in {length} of text.",
-            counts={"words": len(words)},
-        )
+    is_expected = len(words) >= MIN_WORDS and _promises_records(words)
+    length = f"{len(words)} {plural('word', len(words))}"
+    return Diagnostic(
+        code="nothing-recognised",
+        severity="warning" if is_expected else "info",
+        message=f"No meeting, minutes, report, RAG table or work plan was found in {length} of text.",
+        counts={"words": len(words)},
+    )
 
 
 def _promises_records(words: Sequence[str]) -> bool:

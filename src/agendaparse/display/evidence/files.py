@@ -16,7 +16,7 @@ from agendaparse.merge.provenance import unique_names
 from agendaparse.models import AgendaPack, Record
 from agendaparse.models.navigation import parsed_file
 from agendaparse.readers import Source, is_pdf, papers_in, read
-from agendaparse.readers.scan.selection import is_garbled, needs_ocr
+from agendaparse.readers.scan.selection import has_undecodable_text, is_garbled, needs_ocr
 
 MAX_ROUNDING_PT = 0.01  # of the edges of a cited box
 
@@ -87,7 +87,7 @@ def _is_in_file(record: Record, file: Source, read_page: Callable[[int], Page]) 
 
 def _may_need_ocr(page: Page, box: Box) -> bool:
     is_pictured = any(box.overlap(image.box) for image in page.images)
-    return is_pictured or needs_ocr(page, garbled=is_garbled(page), anew=True)
+    return is_pictured or needs_ocr(page, garbled=is_garbled(page) or has_undecodable_text(page), anew=True)
 
 
 def _is_box_around(box: Box, runs: Sequence[Run]) -> bool:

@@ -40,12 +40,15 @@ from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missin
 from agendaparse.readers.scan.selection import (
     copier_faults,
     copier_notices,
+    has_undecodable_text,
     is_garbled,
+    is_gibberish,
     needs_ocr,
     picture_not_read,
     runs_without_stamps,
 )
 from agendaparse.readers.source import Source
+from agendaparse.readers.undecodable import undecodable_notice
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
 
@@ -90,6 +93,8 @@ def read_pdf(
                 counter.count_unless_scanned(page)
         repair_characters(read, structure)
         garbled = _garbled_pages(read, among=numbers)
+        # pdfplumber is no help with a few such words: it leaves them out.
+        undecodable = {page.number for page in read if page.number not in garbled and has_undecodable_text(page)}
         if engine != "pdfium":
             all_pages = engine == "pdfplumber"
             notes += reread_with_pdfplumber(
@@ -98,9 +103,10 @@ def read_pdf(
             garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
         faults = copier_faults(read)
         if ocr:
-            notes += _read_scans(document, read, garbled, faults, counter, anew=ocr is True)
+            notes += _read_scans(document, read, garbled, undecodable | faults.keys(), counter, anew=ocr is True)
         _check_readable(read, source)
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
+        notes += _undecodable_text([page for page in read if page.number not in garbled], undecodable, ocr=bool(ocr))
         notes += copier_notices(read, faults)
         notes += outlined_text_notices(read)
         for page in read:
@@ -205,13 +211,13 @@ def _read_scans(
     document: pypdfium2.PdfDocument,
     pages: list[Page],
     garbled: set[int],
-    faults: dict[int, str],
+    faulty: set[int],
     counter: PageCounter,
     *,
     anew: bool,
 ) -> list[Notice]:
     """Run OCR on the pages that are pictures or have unusable text."""
-    unusable = garbled | faults.keys()
+    unusable = garbled | faulty
     if anew:
         unusable |= {page.number for page in pages if find_outlined_text(page) is not None}
     scans = [page for page in pages if needs_ocr(page, garbled=page.number in unusable, anew=anew)]
@@ -219,7 +225,7 @@ def _read_scans(
         return []
     from agendaparse.readers.scan.runner import read_scans  # slow to import: it loads OpenCV
 
-    return read_scans(document, scans, anew=anew, faulty=faults, on_page=counter.count)
+    return read_scans(document, scans, anew=anew, faulty=faulty, on_page=counter.count)
 
 
 def _read_text_pictures(
@@ -256,6 +262,17 @@ def _unmapped_text(pages: list[Page]) -> Iterator[Notice]:
         noun = "pages" if len(pages) > 1 else "page"
         message = f"The fonts on PDF {noun} {listed} have no character map; the text needs OCR."
         yield Notice("no-text-layer", message, pages[0].number)
+
+
+def _undecodable_text(pages: list[Page], undecodable: set[int], *, ocr: bool) -> Iterator[Notice]:
+    """A note for each page with undecodable words that OCR did not replace, or with gibberish that it did not check."""
+    lacks_ocr = not ocr or ocr_missing()
+    for page in pages:
+        if page.number in undecodable:
+            if page.confidence is None or has_undecodable_text(page):  # OCR keeps the text of stamps
+                yield undecodable_notice(page.number)
+        elif lacks_ocr and is_gibberish([run for run in page.runs if not run.hidden]):
+            yield undecodable_notice(page.number)
 
 
 def _invisible_text(pages: list[Page]) -> Iterator[Notice]:

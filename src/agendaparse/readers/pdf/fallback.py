@@ -9,7 +9,7 @@ from dataclasses import replace
 from agendaparse.document import Notice, Page
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import TOO_LARGE
-from agendaparse.readers.scan.selection import is_garbled
+from agendaparse.readers.scan.selection import is_garbled, keeps_most_text
 from agendaparse.readers.source import Source
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
@@ -58,7 +58,7 @@ def reread_with_pdfplumber(
             on_page(page)
             if all_pages:
                 pages[index] = page
-            elif page.runs and not is_garbled(page):
+            elif page.runs and not is_garbled(page) and keeps_most_text(page.runs, pages[index].runs):
                 is_cut = pages[index].shapes or pages[index].images  # PDFium loaded it, and stopped at a limit
                 pages[index] = replace(page, problem=page.problem or pages[index].problem) if is_cut else page
                 yield Notice("second-engine-used", "PDFium could not read this page; pdfplumber did.", page.number)

@@ -8,7 +8,7 @@ from typing import Literal
 
 from agendaparse.document import Page
 from agendaparse.readers.pdf.text_pictures import large_pictures
-from agendaparse.readers.scan.selection import is_garbled, needs_ocr
+from agendaparse.readers.scan.selection import has_undecodable_text, is_garbled, needs_ocr
 from agendaparse.runtime.progress import Progress
 
 
@@ -43,4 +43,5 @@ class PageCounter:
 
 def _may_need_ocr(page: Page) -> bool:
     """A copier's text counts too, because it is judged only when all pages have been read."""
-    return needs_ocr(page, garbled=is_garbled(page), anew=True) or any(large_pictures(page))
+    garbled = is_garbled(page) or has_undecodable_text(page)
+    return needs_ocr(page, garbled=garbled, anew=True) or any(large_pictures(page))

@@ -19,7 +19,7 @@ from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.pool import read_in_parallel
-from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
+from agendaparse.readers.scan.selection import keeps_most_text, picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.runtime.workers import WorkerPool
@@ -51,7 +51,7 @@ def read_scans(
         pages: The pages to read. They are changed in place.
         engine: Tesseract by default.
         anew: Whether to replace a page's text even if the new reading is no better.
-        faulty: The numbers of the pages whose copier's text any reliable reading replaces.
+        faulty: The numbers of the pages whose text is partly misread or undecodable. A reliable reading replaces it.
         on_page: Called with each page when it is done.
 
     Returns:
@@ -167,7 +167,9 @@ def _finish(page: Page, future: _Reading, engine: OcrEngine, anew: bool, faulty:
         yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)
         return
     layer = runs_without_stamps(page)
-    is_preferred = anew or (page.number in faulty and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
+    is_reliable = (read.confidence or 0) >= RELIABLE_CONFIDENCE
+    is_whole = keeps_most_text(read.runs, [run for run in layer if not run.hidden])
+    is_preferred = anew or (page.number in faulty and is_reliable and is_whole)
     if read.confidence is None or (layer and not is_preferred and not reads_better(read.runs, layer)):
         return
     # The publishing system's stamps are in the image too. Keep the originals, not their OCR copies.

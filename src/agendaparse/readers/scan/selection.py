@@ -9,6 +9,7 @@ from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.readers.scan.misreadings import find_misreadings
+from agendaparse.readers.undecodable import has_undecodable_words
 
 SAMPLE_RUNS = (12, 40)  # how many of a page's first runs are checked, in two attempts
 MIN_COMMON_WORDS = 2  # common words in those runs that show a known language
@@ -23,6 +24,7 @@ MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a
 
 MIN_CHARACTERS = 40  # the fewest characters needed to judge a page
 GARBLED = 0.3  # the share of them that is unmapped
+MIN_KEPT_SHARE = 0.75  # of them, in a reading that replaces undecodable text
 
 COLUMN_GAP_EMS = 1.5  # the width of a gap between cells
 MIN_COLUMN_GAPS = 4  # so many gaps make a table
@@ -54,12 +56,24 @@ def is_garbled(page: Page) -> bool:
     return sum(map(text.count, _UNMAPPED.findall("".join(set(text))))) > GARBLED * len(text)
 
 
+def has_undecodable_text(page: Page) -> bool:
+    """Whether any visible words, even one line, are in a font without a Unicode map."""
+    return has_undecodable_words(" ".join([run.text for run in page.runs if not run.hidden]))
+
+
+def keeps_most_text(reading: Sequence[Run], original: Sequence[Run]) -> bool:
+    """Whether another reading of a page has about as many characters, and so did not just skip the hard ones."""
+    kept, printed = (len(" ".join(_text(runs).split())) for runs in (reading, original))
+    return kept >= MIN_KEPT_SHARE * printed
+
+
 def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
     """Whether a page's text can only be had by OCR.
 
     Args:
         page: The page as the reader returned it.
-        garbled: Whether its text is known to be unusable, by `is_garbled` or `copier_faults`.
+        garbled: Whether its text is known to be unusable, by `is_garbled`, `has_undecodable_text` or
+            `copier_faults`.
         anew: Whether to replace a scanner's hidden text layer even if it is usable.
     """
     if page.problem:
@@ -69,7 +83,7 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
         return anew or not own or garbled
-    return garbled or _is_gibberish(own)
+    return garbled or is_gibberish(own)
 
 
 def copier_faults(pages: Sequence[Page]) -> dict[int, str]:
@@ -158,7 +172,7 @@ def _is_poor(text: str) -> bool:
     )
 
 
-def _is_gibberish(runs: Sequence[Run]) -> bool:
+def is_gibberish(runs: Sequence[Run]) -> bool:
     """Whether visible text is meaningless, as from a font with a wrong Unicode map.
 
     This runs on every page, so it first looks for common words in the opening runs.
