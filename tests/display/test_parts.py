@@ -48,7 +48,7 @@ def printed(record: Model, *, colour: bool = False) -> str:
 
 def test_the_end_of_a_meeting_is_not_shown_as_its_start() -> None:
     def when(text):
-        about, _ = part(minutes_of(text)).body
+        about, *_ = part(minutes_of(text)).body
         return dict(about.rows)["When"]
 
     without_start = MINUTES.replace(" commencing at 7.00 pm", "")
@@ -57,7 +57,8 @@ def test_the_end_of_a_meeting_is_not_shown_as_its_start() -> None:
 
 
 def test_minutes_show_attendance_and_decisions() -> None:
-    about, items = part(minutes_of(MINUTES)).body
+    about, items, actions = part(minutes_of(MINUTES)).body
+    assert actions.title == "Actions (1)"
     assert dict(about.rows) == {
         "When": "Monday 3 March 2031, 19:00 to 21:26",
         "Where": "Moot Hall, Hazelmoor",

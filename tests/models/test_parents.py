@@ -20,7 +20,10 @@ ITEM = MinuteItem(number="7", title="Pier", **{name: [record] for name, record i
 @pytest.mark.parametrize("name", RECORDS)
 def test_frames_and_displays_name_the_minute(name):
     records = getattr(ITEM, name)
-    assert records.to_frame().iloc[0, -2:].to_dict() == {"minute_number": "7", "minute_title": "Pier"}
+    assert records.to_frame().drop(columns="basis", errors="ignore").iloc[0, -2:].to_dict() == {
+        "minute_number": "7",
+        "minute_title": "Pier",
+    }
     assert "Pier" in str(records)
     assert "Pier" in str(records[0])
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns, one_line
 from agendaparse.display.rag_frames import rag_rows_frame
 from agendaparse.errors import UsageError
-from agendaparse.models import RagRow, RagTable, TextChunk, Where
+from agendaparse.models import Action, RagRow, RagTable, TextChunk, Where
 from agendaparse.models.chunk import METADATA_KEYS
 from agendaparse.models.common import line_columns
 from agendaparse.models.displayed import Displayed
@@ -48,6 +48,8 @@ def records_frame(
         series[f"page_{name}" if name in series else name] = values  # a clause has a `label` of its own
     for column in minute_columns(kind):
         series[column.name] = _series([column.value(record) for record in records], column.kind)
+    if kind is Action:  # it was added later, and released columns keep their positions
+        series["basis"] = series.pop("basis")
     return pandas.DataFrame(series)
 
 

@@ -9,6 +9,7 @@ from functools import singledispatch
 from agendaparse.checks.quality import warnings_in
 from agendaparse.display.columns import one_line
 from agendaparse.display.record_tables import (
+    actions_table,
     agenda_table,
     applications_table,
     items_table,
@@ -246,7 +247,10 @@ def _minutes(minutes: Minutes) -> DisplayPart:
     draft = "draft, not yet confirmed" if minutes.draft else None
     title = joined((f"Minutes of {minutes.date or 'an undated meeting'}", minutes.committee or minutes.council, draft))
     summary = [labelled(details), items_table(minutes.items)]
-    return DisplayPart(title, [*summary, *_coloured(table for item in minutes.items for table in item.tables)], summary)
+    body: list[Content] = [*summary]
+    if actions := minutes.actions():
+        body.append(DisplayPart(f"Actions ({len(actions)})", [actions_table(actions)]).folded())
+    return DisplayPart(title, [*body, *_coloured(table for item in minutes.items for table in item.tables)], summary)
 
 
 @part_of.register

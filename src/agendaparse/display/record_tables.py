@@ -16,6 +16,7 @@ from agendaparse.display.wording import (
     outcome_lines,
 )
 from agendaparse.models import (
+    Action,
     AgendaItem,
     Application,
     Attendance,
@@ -98,6 +99,15 @@ def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
         (decision.kind, decision.to, decision.text, decision.basis, cited(decision.where)) for decision in decisions
     ]
     return DisplayTable(("kind", "to", "decision", "basis", ""), rows)
+
+
+def actions_table(actions: Sequence[Action]) -> DisplayTable:
+    """Who is to do what, and by when."""
+    rows = [
+        (action.minute_number, action.owner, action.text, action.due, action.basis, cited(action.where))
+        for action in actions
+    ]
+    return DisplayTable(("minute", "owner", "action", "due", "basis", ""), rows)
 
 
 def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
@@ -201,6 +211,7 @@ _TABLES: dict[type, Callable[[Any], DisplayTable]] = {
     Attendance: _attendance_table,
     MinuteItem: items_table,
     Resolution: _decisions_table,
+    Action: actions_table,
     Declaration: _declarations_table,
     Recommendation: _recommendations_table,
     Diagnostic: _diagnostics_table,

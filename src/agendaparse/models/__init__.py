@@ -31,6 +31,7 @@ from agendaparse.models.diagnostic import Diagnostic, DiagnosticCode
 from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeldReason
 from agendaparse.models.minutes import (
     Action,
+    ActionBasis,
     Attendance,
     AttendanceStatus,
     ChairRole,
@@ -70,6 +71,7 @@ from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 __all__ = [
     "SCHEMA_VERSION",
     "Action",
+    "ActionBasis",
     "AgendaItem",
     "AgendaPack",
     "Application",

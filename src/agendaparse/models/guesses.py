@@ -16,9 +16,10 @@ _RECORDS_OF_TABLE: Final = {
     "agenda_items": "pack.agenda",
     "members": "pack.membership",
     "attendance": "pack.minutes[0].attendance",
+    "actions": "pack.minutes[0].actions()",
     "rag_rows": "pack.rag_tables[0].rows",
     "recommendations": "pack.reports[0].recommendations",
-    **{name: f"pack.minutes[0].items[0].{name}" for name in ("actions", "declarations", "motions", "resolutions")},
+    **{name: f"pack.minutes[0].items[0].{name}" for name in ("declarations", "motions", "resolutions")},
 }
 
 

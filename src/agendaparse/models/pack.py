@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from agendaparse.archive.query.search import SearchResults
 
-SCHEMA_VERSION: Final = "1.11"
+SCHEMA_VERSION: Final = "1.12"
 """Version of the data model. JSON of any version `1.x` can be read; fields that a later one added are ignored."""
 
 

@@ -95,6 +95,15 @@ ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
 """The specification of a column: name, type, description and, for a foreign key, its target."""
 
 
+_AFTER_LOOKUPS: Final = {"actions": ("basis",)}
+"""The columns that a table gained after its tidy frame and its sheet were released with looked-up names at the end."""
+
+
+def in_released_order(table: str, names: Iterable[str]) -> list[str]:
+    """Order the columns of a tidy frame or a sheet so that the released ones keep their positions."""
+    return sorted(names, key=lambda name: name in _AFTER_LOOKUPS.get(table, ()))
+
+
 def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "id") -> ArchiveTable:
     """Build a table from the specifications of its columns."""
     return ArchiveTable(name, meaning, tuple(ArchiveColumn(*column) for column in columns), label)

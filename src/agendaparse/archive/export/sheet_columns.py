@@ -9,7 +9,7 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import ArchiveTable
+from agendaparse.archive.definitions.columns import ArchiveTable, in_released_order
 from agendaparse.archive.export.worksheet import SheetColumn
 from agendaparse.archive.query.row_names import is_internal, lookups_of
 
@@ -68,7 +68,7 @@ def _column_names(table: ArchiveTable) -> list[str]:
     if "file" in added and following in names:
         added.remove("file")
         names.insert(names.index(following), "file")
-    return names + added
+    return in_released_order(table.name, names + added)
 
 
 def _width(name: str, longest: int) -> int:

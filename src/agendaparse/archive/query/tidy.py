@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable
+from agendaparse.archive.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable, in_released_order
 from agendaparse.archive.query.row_names import Lookup, RowNames, is_internal, lookups_of
 from agendaparse.display.tidy import NumbersCell, readable
 from agendaparse.models.rag import MAIN_FIELDS
@@ -72,7 +72,9 @@ def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame
     """Read a table as a tidy frame. Columns that are named are all returned, in the order given."""
     pandas = import_pandas()
     sequence = ["sequence"] if reader.name in _WITH_SEQUENCE else []
-    names = columns or [*_tidy_columns(reader.about), *_lookups(reader.about), *sequence]
+    names = columns or in_released_order(
+        reader.name, [*_tidy_columns(reader.about), *_lookups(reader.about), *sequence]
+    )
     table = _readable_table(reader, names, lambda stored: reader.to_arrow(*stored))
     nullable = {pa.int32(): pandas.Int64Dtype(), pa.int64(): pandas.Int64Dtype(), pa.bool_(): pandas.BooleanDtype()}
     frame = frame_of(table, types_mapper=nullable.get, date_as_object=False)

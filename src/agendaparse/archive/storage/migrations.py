@@ -32,7 +32,7 @@ STEPS: Final[dict[int, dict[str, Step]]] = {
 }
 """Format version → table → migration to the next version. New columns need no migration."""
 
-DEFAULTS: Final[dict[str, dict[str, str]]] = {"resolutions": {"basis": "cue"}}
+DEFAULTS: Final[dict[str, dict[str, str]]] = {"resolutions": {"basis": "cue"}, "actions": {"basis": "cue"}}
 """Table → column → its value in the parts that were written before it was added, where that is not null."""
 
 

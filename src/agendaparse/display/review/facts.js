@@ -56,6 +56,7 @@ const HEADLINES = {
   Recommendation: (one) => [one.lead_in || one.to, one.text],
   ResolutionClause: (one) => [one.label, one.text],
   Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), BASES[one.basis], one.text],
+  Action: (one) => [one.owner, BASES[one.basis], one.text],
   Vote: (one) => [
     Object.entries({ ayes: "for", noes: "against", abstentions: "abstaining" })
       .filter(([side]) => Number.isInteger(one[side]?.count))

@@ -130,12 +130,13 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
 
 
 def _value_of(verdict: Verdict) -> object:
-    """The saved value. An added decision that replaces a parsed one takes the fields that it lacks from that one."""
+    """The saved value. An added record that replaces a parsed one takes the fields that it lacks from that one."""
     value = verdict.change.value
     if len(verdict.replaces) != 1 or not isinstance(value, dict):
         return value
     parsed = verdict.replaces[0].record
-    return value | {name: parsed[name] for name in ("basis", "motion_index", "where") if value.get(name) in (None, [])}
+    lacking = (name for name in ("basis", "motion_index", "where") if value.get(name) in (None, []))
+    return value | {name: parsed[name] for name in lacking if name in parsed}
 
 
 def _without_text(pack: AgendaPack) -> AgendaPack:
