@@ -78,8 +78,14 @@ def test_other_tables_and_empty_columns_hold_no_actions(blocks):
     assert lost_actions(blocks) == []
 
 
+@pytest.mark.parametrize(("owner", "is_lost"), [("Ann", False), ("Zoe", True)])
+def test_a_list_is_not_lost_if_each_of_its_sentences_gave_an_action(owner, is_lost):
+    paper = MINUTES.format(f"Clerk to write.\n\n## 3. Action points\n\n{owner} to dig.")
+    assert ("action-unclaimed" in agendaparse.parse(paper.encode()).quality.reasons) == is_lost
+
+
 def test_a_list_that_the_profile_ignores_gives_no_warning(tmp_path):
-    paper = MINUTES.format("Questions and actions\n\nAnn to dig.").encode()
+    paper = MINUTES.format("Questions and actions\n\nZoe to dig.").encode()
     profile = tmp_path / "elmbury.toml"
     profile.write_text('[ignore]\nheadings = ["Questions and actions"]\n', encoding="utf-8")
     assert "action-unclaimed" in agendaparse.parse(paper).quality.reasons
@@ -205,9 +211,9 @@ def test_a_models_answer_clears_the_warning(tmp_path):
     ("text", "code", "records"),
     [
         (
-            "## 3. Action points\n\nAnn to dig.",
+            "## 3. Action points\n\nZoe to dig.",
             "action-unclaimed",
-            {"number": "@3^3. Act", "title": "@Action points", "actions": [{"text": "@Ann to dig."}]},
+            {"number": "@3^3. Act", "title": "@Action points", "actions": [{"text": "@Zoe to dig."}]},
         ),
         (
             "AB declared a personal interest and left.",

@@ -34,6 +34,7 @@ PAPER_LINES = 30  # from the top of a short paper to its first recommendation or
 MAX_LABEL_CHARS = 4  # of a bullet or number, with its space
 MAX_LABEL_WORDS = 3
 MAX_OPENING_CHARS = 60  # of a line, in which its label or verb is
+MAX_NOTE_WORDS = 100  # of a fragment that only a task marks as minutes; a policy says "The Clerk will" too
 MAX_ROW_LINES = 3  # from one status to the next
 MAX_ROW_CHARS = 300  # for each status
 
@@ -390,7 +391,7 @@ def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
     if part == "agenda":
         return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines) or is_bare_agenda(lines)
     if part == "minutes":
-        return any(map(_is_minuted, lines))
+        return any(map(_is_minuted, lines)) or _is_note_of_tasks(lines)
     return part == "reports" and any(_is_recommendation(line) and not _REQUEST.match(line) for line in lines)
 
 
@@ -411,6 +412,13 @@ def _is_minuted(line: str) -> bool:
     return bool(
         _FORMAL_DECISION.search(line) or _present_label(line) or _APOLOGIES.match(line) or _DECLARATION.match(line)
     )
+
+
+def _is_note_of_tasks(lines: Sequence[str]) -> bool:
+    """Whether a very short text gives a task to an officer or a councillor: "Clerk to write to the county"."""
+    from agendaparse.grammar.debates.task_sentences import gives_task  # slow to import
+
+    return sum(len(line.split()) for line in lines) <= MAX_NOTE_WORDS and any(map(gives_task, lines))
 
 
 def _is_mostly(lines: Sequence[str], test: Callable[[str], object]) -> bool:

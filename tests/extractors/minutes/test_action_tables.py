@@ -286,4 +286,5 @@ def test_agreed_actions_are_decisions_only_if_no_discussion_is_beside_them(middl
     if middle == "Discussion":
         rows = [[number, f"**{title}**\nIt is broken.", task] for number, title, task in rows]
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", middle, "Actions agreed"], *rows)).items
-    assert (sum(len(item.actions) for item in items), sum(len(item.resolutions) for item in items)) == counts
+    cued = [action for item in items for action in item.actions if action.basis == "cue"]
+    assert (len(cued), sum(len(item.resolutions) for item in items)) == counts

@@ -479,3 +479,35 @@ def test_a_body_with_an_unknown_name_owns_what_it_is_to_do(task, owner):
 )
 def test_a_task_in_a_column_does_not_take_the_owner_of_another_entry(cell, expected):
     assert in_column(cell) == expected
+
+
+@pytest.mark.parametrize(
+    ("entries", "expected"),
+    [
+        (["Trees"], []),
+        (["Trees", "Porch", "Clerk"], ["Clerk"]),
+        (["Elm"], ["Elm"]),
+        (["Ned", "Clerk"], ["Ned", "Clerk"]),
+        (["Action", "Ned"], ["Ned"]),
+        (["Zoe"], ["Zoe"]),
+    ],
+)
+def test_an_unknown_word_at_the_margin_is_an_owner_only_with_other_evidence(entries, expected):
+    lines = []
+    for index, entry in enumerate(entries):
+        lines += [(72, 6 + 2 * index, "The gate sticks, and Zoe will oil it."), (480, 7 + 2 * index, entry)]
+    assert owners(*lines, (72, 13, "3. Lido"), (72, 14, "It is open.")) == expected
+
+
+@pytest.mark.parametrize(
+    ("entry", "expected"),
+    [
+        *((word, []) for word in ("Nodwyd", "Gwefan", "Hysbysfyrddau", "Chwef", "Amount", "Power", "Amount Power")),
+        *((owner, [owner]) for owner in ("Clerc", "All", "Cllr Power", "Parks Team")),
+        ("Clerc/Gwefan", ["Clerc"]),
+    ],
+)
+def test_welsh_remarks_and_headers_of_payments_own_nothing(entry, expected):
+    rows = [["1", "**Apologies**\nThere were none.", ""], ["2", "**Gate**\nIt sticks in wet weather.", entry]]
+    minutes = minutes_of("Present: Cllrs Ash and Elm", table(["Item", "Minute", "Action"], *rows))
+    assert [action.owner for action in minutes.actions()] == expected

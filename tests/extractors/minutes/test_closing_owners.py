@@ -11,10 +11,10 @@ OPENING = "**PRESENT: Cllrs Ann Ash and Bo Elm**\n**1. Apologies**\nThere were n
 
 def actions_of(text):
     item = minutes_of(OPENING, "**2. Gate**", text).items[1]
-    return [(action.owner, action.text) for action in item.actions]
+    return [(action.owner, action.text) for action in item.actions if action.basis == "cue"]
 
 
-def test_an_unmarked_note_is_no_action():
+def test_an_unmarked_note_has_no_cue():
     assert actions_of("It sticks. Clerk to order hinges.") == []
 
 

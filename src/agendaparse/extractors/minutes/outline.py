@@ -16,7 +16,7 @@ from agendaparse.extractors.minutes.block_roles import (
     business_role,
     starts_attendance,
 )
-from agendaparse.extractors.minutes.body.action_owners import attach_owners, is_owner_above
+from agendaparse.extractors.minutes.body.action_owners import attach_owners, is_owner_above, stray_margin_words
 from agendaparse.extractors.minutes.body.actions import PrintedAction
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
@@ -34,6 +34,7 @@ from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.debates.task_sentences import gives_task
 from agendaparse.grammar.meetings.closing_words import start_time
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
@@ -143,8 +144,9 @@ def find_outline(items: Sequence[Item]) -> Outline:
     note_rows(outline.preamble)
     _move_owners_up(outline.items)
     right_edge = right_edge_of_prose(blocks)
+    stray_words = stray_margin_words(blocks, outline.preamble)
     for heading in outline.items:
-        heading.body = join_wrapped_lines(attach_owners(heading.body), right_edge)
+        heading.body = join_wrapped_lines(attach_owners(heading.body, stray_words), right_edge)
         _attach_captions(heading.body)
     return outline
 
@@ -265,6 +267,11 @@ def _add_untitled_item(outline: Outline) -> None:
     after = max((at + 1 for at, block in enumerate(outline.preamble[:start]) if block.has_role(*lists)), default=start)
     narrative = [at for at, block in enumerate(outline.preamble[after:], after) if is_narrative(block.text)]
     start = min(start, narrative[0]) if len(narrative) >= MIN_BUSINESS_BLOCKS else start
+    if not outline.items and start == len(outline.preamble):  # a note of nothing but tasks
+        tasks = (
+            at for at, block in enumerate(outline.preamble) if not block.has_role(*lists) and gives_task(block.text)
+        )
+        start = next(tasks, start)
     if outline.preamble[start:]:
         outline.items.insert(0, OutlineItem(None, body=outline.preamble[start:]))
         del outline.preamble[start:]

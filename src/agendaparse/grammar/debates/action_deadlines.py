@@ -13,7 +13,8 @@ _ARTICLE = r"(?P<article>(?:the\s)?(?:end\s(?:of\s)?)?)"
 _AFTER_CUE = regex.compile(rf"\b{_CUE}{_ARTICLE}")
 _AT_ANY_WORD = regex.compile(rf"(?<![\w.])(?:{_CUE})?{_ARTICLE}\w")
 _NAMED_TIME = regex.compile(
-    rf"""(?: {CAPITALISED_MONTH} | {regex.any_title_case((*WEEKDAYS, *_SEASONS))} | [Nn]ext\s[Mm]eeting ) \b
+    rf"""(?: {CAPITALISED_MONTH} | {regex.any_title_case((*WEEKDAYS, *_SEASONS))} | [Nn]ext\s[Mm]eeting
+      | (?: next | the ) \s (?: week | month ) | next \s {regex.any_title_case(WEEKDAYS)} ) \b
     (?: ,?\s\d{{1,4}}\b | \smeeting )?+ (?!\s\p{{Lu}}\p{{Ll}})     # not "by June Ash"
     """,
     regex.VERBOSE,

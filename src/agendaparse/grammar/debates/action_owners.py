@@ -7,8 +7,10 @@ from agendaparse.grammar.dates import MONTHS, WEEKDAYS
 from agendaparse.grammar.debates.outcome_words import OUTCOME
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, SERVICE_WORDS
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.names.words import (
     CHAIR_WORDS,
+    HONORARY,
     JOB_WORDS,
     MEMBER_TITLE_WORDS,
     NON_NAME_WORDS,
@@ -24,6 +26,8 @@ from agendaparse.grammar.values import has_digits
 MAX_OWNER_WORDS = 8  # "Executive Director of Health, Housing and Adult Care"
 MAX_GROUP_WORDS = 4
 
+OWN_POST = rf"(?:the\s)? (?:(?:parish|town|deputy|assistant|vice)[\s-])? (?:clerk|rfo|{HONORARY}|{CHAIR})"
+"""The posts that any body may have, as a verbose pattern in which case is ignored."""
 OPEN_STATUS = r"""
       on[\s-]*going | open | pending | outstanding | in\s(?:progress|hand)
     | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up"""
@@ -38,12 +42,17 @@ _REMARK = regex.compile(
     | (?-i:[Nn]o)                                               # "NO" may be initials
     | no\s(?:further|action|object|comment) (?!.*\sbe\s(?:sent|submitted)) [^.,;–-]*+
       (?!.*(?<!subject)\s(?:to|will)\s) .*                      # not "No objection. Clerk to reply"
+    | nodwyd | cytunwyd | penderfynwyd | derbyniwyd | cwblhawyd | (?:er\s)?gwybodaeth
     | actions? | status | who | when                            # a header that is repeated
     """,
     regex.IX,
 )
 _STATUS_LAST = regex.compile(rf"\s(?:{OPEN_STATUS}|asap)\.?$", regex.IX)  # "Clerk ongoing"
-_DESTINATION = regex.compile(r"(?:next\s)?agenda|website|notice\s?boards?", regex.IGNORECASE)  # "Clerk/Agenda"
+_DESTINATION = regex.compile(  # "Clerk/Agenda"
+    r"(?:next\s)?agenda | website | notice\s?boards? | agenda\snesaf | (?:y\s|g)wefan | hysbysf(?:wrdd|yrddau)",
+    regex.IX,
+)
+_PAYMENT_HEADERS = frozenset("amount balance cheque gross net payee power total vat".split())
 _DOCUMENT = regex.compile(  # the last word of "Annual Report" or "Standing Orders"
     r"(?:account|agenda|assessment|budget|minute|newsletter|notice|order|plan|register|regulation|report)s?|policy",
     regex.IGNORECASE,
@@ -68,6 +77,7 @@ _TASK_WORDS = frozenset(
 )
 """Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
 _DATE_WORDS = (MONTHS.keys() - SURNAMES_TOO - {"jan", "may"}).union(WEEKDAYS)  # without those that name people too
+_SHORT_WELSH_MONTHS = frozenset("ion chwe chwef ebr meh gorff hyd tach rhag".split())
 _QUALIFIERS = frozenset(
     "the parish town community district borough county ward village hall flood footpath tree working vice".split()
 )
@@ -77,7 +87,8 @@ _LINKS = frozenset(("the", "of", "for", "present", *PARTICLES))
 def is_remark(text: str) -> bool:
     """Whether an entry of an action column gives only a status, a verdict or a month: "Noted", "No objection"."""
     text = text.strip(" .")
-    return _REMARK.fullmatch(text) is not None or (text.istitle() and text.lower() in _DATE_WORDS)
+    is_date = text.istitle() and (text.lower() in _DATE_WORDS or text.lower() in _SHORT_WELSH_MONTHS)
+    return is_date or _REMARK.fullmatch(text) is not None
 
 
 def is_open_status(text: str) -> bool:
@@ -150,6 +161,8 @@ def _is_one_owner(text: str) -> bool:
     if not 0 < len(words) <= MAX_OWNER_WORDS or _WORD.sub("", text).strip():
         return False
     if is_remark(text) or _DESTINATION.fullmatch(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
+        return False
+    if _PAYMENT_HEADERS.issuperset(map(str.lower, words)):
         return False
     if any(word.islower() and word not in _LINKS for word in words):  # "Parish clerk", but not "Notify police"
         is_known = (word.lower() in _QUALIFIERS or word in _LINKS or _is_certain(word) for word in words)

@@ -5,18 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import is_certain_owner, is_owner, split_owners
+from agendaparse.grammar.debates.action_owners import OWN_POST, is_certain_owner, is_owner, split_owners
 from agendaparse.grammar.debates.actions import ActionText, assigns_task, attends
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, SHORT_TITLE
-from agendaparse.grammar.names.words import HONORARY
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS, SHORT_TITLE
 
-_OWN_POST = regex.compile(
-    rf"""(?:the\s)? (?:(?:parish|town|deputy|assistant|vice)[\s-])? (?:clerk|rfo|{HONORARY}|{CHAIR})
-    | all(?:\s(?:{CLLRS}|members))?""",
-    regex.IX,
-)
+_OWN_POST = regex.compile(rf"{OWN_POST} | all(?:\s(?:{CLLRS}|members))?", regex.IX)
 _COUNCILLOR = regex.compile(rf"(?i:{ANY_CLLR})\.?\s\p{{Lu}}")
 _OWNERS_LAST = regex.compile(
     rf"""(?r) (?<=[.!?)]\s) (?<!\b(?:\p{{Lu}}|{SHORT_TITLE})\.\s)      # after a sentence, not within "Cllr. A. Ash"

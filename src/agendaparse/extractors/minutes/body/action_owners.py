@@ -2,17 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
-from agendaparse.grammar.debates.action_owners import is_whole_entry
+from agendaparse.grammar.debates.action_owners import is_certain_owner, is_whole_entry, owners_in
+from agendaparse.grammar.debates.action_tables import column_kind
 from agendaparse.grammar.debates.actions import assigns_task
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.text import words_in
 from agendaparse.runtime.deadline import checkpoint
 
 
-def attach_owners(body: Sequence[Block]) -> list[Block]:
+def stray_margin_words(blocks: Sequence[Block], preamble: Sequence[Block]) -> set[str]:
+    """Return the words at the right margin that only look like names, such as the last column of an unruled list.
+
+    There are none if the margin has a header such as "Action", or if most of its entries are plainly people: they are
+    initials or posts, or the attendance has them.
+    """
+    entries = [block.text for block in blocks if _is_at_margin(block)]
+    if not entries or any(entry.lower().startswith("action") or column_kind(entry) == "owner" for entry in entries):
+        return set()
+    listed = {word for block in preamble for word in words_in(block.table.text if block.table else block.text)}
+    names = list(filter(None, map(owners_in, entries)))
+    unknown = [name for name in names if not is_certain_owner(name) and listed.isdisjoint(words_in(name))]
+    return set(unknown) if 2 * len(unknown) > len(names) else set()
+
+
+def attach_owners(body: Sequence[Block], stray_words: Container[str] = ()) -> list[Block]:
     """Attach each name at the right margin to the paragraph beside it, and rejoin that paragraph if it was split."""
     found: list[Block] = []
     further: list[tuple[Line, str, Block]] = []  # entries that may be beside a paragraph which is still to come
@@ -26,6 +43,9 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
         match = OWNER.fullmatch(block.text) if _is_at_margin(block) else None
         beside = _paragraph_of(found, block) if match and found else None
         if match is None or beside is None or not _is_text(beside):
+            found.append(block)
+            continue
+        if block.text in stray_words and not assigns_task(beside.text, block.text):
             found.append(block)
             continue
         first, *others = _entries(block, match["owner"])

@@ -1,0 +1,135 @@
+"""Who can be given a task in a sentence: an officer of the body, a named councillor, or somebody in the attendance."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.action_owners import OWN_POST, split_owners
+from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.posts import has_job_word
+from agendaparse.grammar.names.titles import ANY_CLLR, CABINET_MEMBER, CIVIC_HEAD, CLLRS, RANK, VICE
+from agendaparse.grammar.names.words import HONORIFICS, ORGANISATIONS, PARTICLES, POST_KINDS, SERVICE_POST, STAFF_POSTS
+from agendaparse.grammar.sentences import without_brackets
+from agendaparse.grammar.text import lower_case_words
+
+MAX_SURNAME_LETTERS = 3  # in initials: "AAs", "BMcE"
+
+_OTHER_EMPLOYERS = frozenset(ORGANISATIONS) - {"council", "service", "services"}
+_NAME_WORD = regex.compile(r"\p{L}[\p{L}'’]*+")
+_POST = regex.compile(
+    rf"""{OWN_POST}
+    | (?:the\s)? (?:{RANK}\s|{VICE})?
+      (?: (?:committee\s)?clerk (?:\sto\sthe\scouncil)? | officers | secretariat | (?:town\s|lord\s)?{CIVIC_HEAD}
+        | chief\sexecutive | (?: monitoring | proper | responsible\sfinanc(?:e|ial) ) \s officer )""",
+    regex.IX,
+)
+_JOB_TITLE = regex.compile(
+    rf"""(?:[Tt]he\s)?
+    (?: (?: (?!The\s|An?\s) \p{{Lu}}[\p{{L}}\d-]++ \s (?:(?:and|&|151)\s)? ){{0,4}}   # "Parks and Harbours"
+        (?: {SERVICE_POST} | Solicitor | Head(?=\sof) | {CABINET_MEMBER} )
+        (?: \s(?:of|for) (?: ,?\s (?:(?:and|&)\s)? \p{{Lu}}[\p{{L}}'’-]++ ){{1,7}} )?  # "of Law and Governance"
+      | {VICE}? Leader (?:\sof\sthe\sCouncil)? )""",
+    regex.VERBOSE,
+)
+_MEMBER_TITLE = regex.compile(
+    rf"""(?: (?:the\s)? (?:parish|town|community|ward|district|borough|city|county) \s )?
+    (?: (?P<plural>{CLLRS}) | {ANY_CLLR} ) (?:\.\s?|\s)""",
+    regex.IX,
+)
+_NAME = regex.compile(  # "Ash", "Mrs. A.B. de Vere-Ash"
+    rf"(?: (?!The\b|BE\b|{ANY_CLLR}\b) (?: \p{{Lu}}[\p{{L}}.'’-]*+ | {regex.any_of(PARTICLES)} ) (?:\s|$) ){{1,4}}",
+    regex.VERBOSE,
+)
+_POST_BEFORE_NAME = regex.compile(rf"(?i:{OWN_POST})\s(?=\p{{Lu}})", regex.VERBOSE)  # "The Chair Cllr Ash"
+
+
+@dataclass(frozen=True)
+class Participants:
+    """The people of one meeting. What anybody else is to do is news, and not a task.
+
+    Attributes:
+        attending: Everybody in the attendance lists.
+        has_departments: Whether an unlisted job title is that of the body's own officer. In a parish's minutes, "the
+            Highways Manager" works for another council.
+    """
+
+    attending: Sequence[PersonText]
+    has_departments: bool
+
+    def are_named_by(self, text: str) -> bool:
+        """Whether a text only names participants: "The Clerk", "Cllrs Ash and Elm", "AA/BE"."""
+        if self._is_post(without_brackets(text)):  # a post may have "and" in it
+            return True
+        names = split_owners(text)
+        shares_title = False
+        for printed in names:
+            post = _POST_BEFORE_NAME.match(printed)
+            name = printed[post.end() :] if post else printed
+            if title := _MEMBER_TITLE.match(name):
+                shares_title = title["plural"] is not None
+                if not _is_name(name[title.end() :]):
+                    return False
+            elif not (self._is_post(name) or self._attends(name) or (shares_title and _is_name(name))):
+                return False
+        return bool(names)
+
+    def _is_post(self, text: str) -> bool:
+        if _POST.fullmatch(text) or text.lower().removeprefix("the ") in self._posts:
+            return True
+        is_job = self.has_departments and _JOB_TITLE.fullmatch(text) is not None
+        return is_job and _OTHER_EMPLOYERS.isdisjoint(lower_case_words(text))
+
+    def _attends(self, text: str) -> bool:
+        """Whether words name an attendee. A bare surname may be a thing: "Hall to reopen in May"."""
+        if text.replace(".", "") in self._initials:
+            return True
+        words = _name_words(text)
+        if not words or not _NAME.fullmatch(text):
+            return False
+        if " " not in text:
+            return text in self._first_names
+        namesakes = (name for name in self._names if name[-1] == words[-1])
+        return any(len(words) == 1 or len(name) == 1 or name[0][0] == words[0][0] for name in namesakes)
+
+    @cached_property
+    def _posts(self) -> set[str]:
+        """The attendees' posts. The same field may hold an organisation, which is no participant."""
+        posts = {person.position.lower() for person in self.attending if person.position}
+        return {post for post in posts if has_job_word(post) or POST_KINDS.get(post) == "paid"}
+
+    @cached_property
+    def _names(self) -> list[list[str]]:
+        return [words for person in self.attending if (words := _name_words(person.name))]
+
+    @cached_property
+    def _first_names(self) -> set[str]:
+        """Somebody who is listed by one word and no title is known by a first name too."""
+        untitled = {person.name for person in self.attending if person.office is None}
+        return untitled | {first.title() for first, *rest in self._names if rest and len(first) > 1}
+
+    @cached_property
+    def _initials(self) -> set[str]:
+        """Those printed beside a name, and those of each name with and without its middle: "ABE", "AE"."""
+        found = set()
+        for person in self.attending:
+            words = [word for word in _NAME_WORD.findall(person.name) if word.lower() not in HONORIFICS]
+            if len(words) > 1:
+                first, last = words[0], words[-1]
+                found.add("".join(word[0] for word in words))
+                found.add("".join(filter(str.isupper, "".join(words))))
+                found.update(first[0] + last[:length] for length in range(1, MAX_SURNAME_LETTERS + 1))
+                found.update(note for note in person.notes if note.isupper() and note.endswith(last[0]))
+        return found
+
+
+def _name_words(name: str) -> list[str]:
+    return [word for word in _NAME_WORD.findall(name.lower()) if word not in HONORIFICS]
+
+
+def _is_name(text: str) -> bool:
+    """Whether the words after "Cllr" are a name, and do not run on into a post: "Ash Officers"."""
+    later_words = (word.removesuffix("s") for word in _name_words(text)[1:])
+    return _NAME.fullmatch(text) is not None and STAFF_POSTS.isdisjoint(later_words)

@@ -1,0 +1,81 @@
+"""Whether two wordings are of one task."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar.text import words_in
+
+STEM_CHARS = 5  # words that start alike are the same: "circulate", "circulation"
+REPEATED_SHARE = 0.8  # of the terms of the shorter wording, which the other has too
+REWORDED_SHARE = 0.5  # the same, for a task in other words
+MIN_SHARED_TERMS = 2
+MAX_INITIALS = 3
+
+_FORMAL_WORDS = frozenset(
+    """a about action agreed also an and are as asked at be by cllr cllrs councillor councillors for from he in
+    instructed is it mr mrs ms of offered on promised re regarding requested resolved s said she should that the this to
+    undertook volunteered was were will with would""".split()
+)
+
+
+class TaskWording(NamedTuple):
+    """An action, prepared for comparison.
+
+    Attributes:
+        words: Its words in lower case, each between spaces.
+        terms: The stems of those that say what is to be done.
+        first_term: The first of them, which is usually the verb.
+        owner: The words of the owner's name.
+        has_initials: Whether the owner is given by initials, which may stand for any name or post.
+    """
+
+    words: str
+    terms: frozenset[str]
+    first_term: str | None
+    owner: frozenset[str]
+    has_initials: bool
+
+    @classmethod
+    def of(cls, text: str, owner: str | None) -> TaskWording:
+        """Prepare the text and the owner of an action."""
+        words = words_in(text.lower())
+        names = frozenset(words_in((owner or "").lower())) - _FORMAL_WORDS
+        terms = [_stem(word) for word in words if word not in _FORMAL_WORDS and word not in names]
+        has_initials = (owner or "").isupper() and all(len(name) <= MAX_INITIALS for name in names)
+        stems = frozenset(map(_stem, names))  # "Chair", "Chairman"
+        return cls(f" {' '.join(words)} ", frozenset(terms), next(iter(terms), None), stems, has_initials)
+
+    def is_part_of(self, other: TaskWording) -> bool:
+        """Whether its words are consecutive words of another action."""
+        return self.words in other.words
+
+    def repeats(self, other: TaskWording) -> bool:
+        """Whether this is printed within another action, or has its owner and nearly the same terms."""
+        if self.is_part_of(other):
+            return True
+        return self._may_share_owner(other) and (other.is_part_of(self) or self._share(other) >= REPEATED_SHARE)
+
+    def rewords(self, other: TaskWording) -> bool:
+        """A looser test, for where a second wording is expected: in a summary, or after the label "Action".
+
+        Wordings that start alike and then part are two tasks: "get quotes for a bench", "get quotes for a gate".
+        """
+        if self.repeats(other):
+            return True
+        if self.first_term == other.first_term or len(self.terms & other.terms) < MIN_SHARED_TERMS:
+            return False
+        return self._may_share_owner(other) and self._share(other) >= REWORDED_SHARE
+
+    def _may_share_owner(self, other: TaskWording) -> bool:
+        if not (self.owner and other.owner) or self.has_initials != other.has_initials:
+            return True
+        return not self.owner.isdisjoint(other.owner)
+
+    def _share(self, other: TaskWording) -> float:
+        shared = len(self.terms & other.terms)
+        return shared / min(len(self.terms), len(other.terms)) if shared else 0.0
+
+
+def _stem(word: str) -> str:
+    return word.removesuffix("s")[:STEM_CHARS] if word.isalpha() else word

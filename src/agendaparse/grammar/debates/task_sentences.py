@@ -1,0 +1,201 @@
+"""Tasks in ordinary sentences: "Clerk to write to the county", "Cllr Ash offered to inspect the pier".
+
+An owner starts a clause, and one of a closed list of forms and a verb follow. The search starts at "to", "will",
+"would" or "should", and reads backwards to the form, the owner and the words before the owner.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.action_deadlines import deadline_in
+from agendaparse.grammar.debates.action_owners import split_owners
+from agendaparse.grammar.debates.actions import ActionText
+from agendaparse.grammar.debates.participants import Participants
+from agendaparse.grammar.debates.task_verbs import ADVERB, is_task_at
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, SHORT_TITLE
+from agendaparse.grammar.names.words import PARTICLES
+from agendaparse.grammar.sentences import sentences, starts_in_brackets
+
+MAX_CONTEXT_CHARS = 250  # that are read before a verb, so that a text without full stops takes linear time
+
+_AUXILIARY = re.compile(r" (?:to|will|would|should)(?= [a-z])")
+# `(?r)` makes `match` start at the end of a text.
+_FORM = regex.compile(
+    rf"""(?r)
+    (?<= \b (?: \p{{Lu}}[\p{{L}}.'’-]* | clerk | officers? | secretary | treasurer | mayor | (?i:{CHAIR}) ) | \) )
+    (?P<comma>,)? \s {ADVERB}
+    (?: (?: agreed | offered | undertook | volunteered | promised ) \s to
+      | (?P<asked> was | were | is | are | (?:(?:to|will|would)\s)?be ) \s {ADVERB}
+        (?: asked | requested | instructed ) \s to
+      | (?: said | advised | confirmed | agreed | stated ) \s (?:that\s)? s?he \s (?: will | would )
+      | will | would | (?:is|are) \s to | (?P<bare>to) | (?P<should>should) )""",
+    regex.VERBOSE,
+)
+_NAMES_LAST = regex.compile(  # as many words as may be names and posts
+    rf"""(?r) (?:
+      (?: \b (?: \p{{Lu}}[\p{{L}}\d.'’-]* | the | and | of | for | to(?=\sthe\sCouncil) | 151
+               | parish | town | deputy | assistant | vice | clerk | officers? | secretary | treasurer | mayor
+               | {regex.any_of(PARTICLES)} | (?i:{CHAIR}|{ANY_CLLR}) ) (?!\p{{L}})
+        | \( [^()]{{1,40}} \) )
+      (?: \s?[/&+]\s? | ,?\s | - )? ){{1,14}}""",
+    regex.VERBOSE,
+)
+_WORD_START = regex.compile(r"(?<![\w'’])(?<!\w-)\p{L}")
+_DECIDED = r"(?: \b (?i:agreed|resolved|decided) (?:\sunanimously)? [\s:,–—-]++ (?i:that:?\s)? | ^(?i:that)\s )"
+_AFTER_DECISION = regex.compile(f"(?r){_DECIDED}", regex.VERBOSE)
+_AFTER_BREAK = regex.compile(
+    rf"""(?r) ^ | [;:–—•(\[]\s? | [)-]\s | \s-
+    | (?<! \b(?:{SHORT_TITLE}) (?:\.?\s\p{{Lu}})? ) \.\s?       # not "seconded by Mr. Ash to sign"
+    | \b (?:but|so|therefore|then) \s""",
+    regex.VERBOSE,
+)
+_AFTER_JOIN = regex.compile(r"(?r)(?:,|\band)\s")
+_AFTER_OBJECT = regex.compile(  # "She met the ranger and | the Clerk to discuss it"
+    r"""(?r) \b (?: (?P<preposition> with | between | by | from | of | for )
+                  | meet | met | ask | contact | invite | authorise | \p{Ll}{3,}ed
+                  | (?: delegated? | authority | given | write | wrote | speak | spoke | sent ) \s to ) \s
+    (?: the \s \p{Ll}+ ,?\s | (?:the\s)? (?: \(? \p{Lu}[\w.'’-]* \)? ,?\s (?:and\s)? ){1,20} ) (?:and\s)?""",
+    regex.VERBOSE,
+)
+_AFTER_GOVERNING_WORD = regex.compile(  # "A letter from | the Clerk will follow", "if | the Clerk would write"
+    r"""(?r) (?: \b (?: of | from | by | to | with | for | between | as | at | on | or | nor
+                      | if | unless | until | when | whenever | once | before | after | how | why | what | where
+                      | the | an? | no | their | its | his | her | new | next | each | any | other )
+               | ['’]s | [/&] ) \s?""",
+    regex.IX,
+)
+_AFTER_CONDITION = regex.compile(r"(?ri)\b(?:if|unless|until|when|that)\s")
+_STARTS_PHRASE = regex.compile(rf"[Tt]he\s|{ANY_CLLR}\b|\p{{Lu}}{{2}}\b")  # unlike the end of "Bowls Club Secretary"
+_AFTER_REPORT = regex.compile(r"(?r)\b(?:noted|noting|confirmed|advised|reported|said|stated|and)\s(?:that\s)?")
+_SUPPOSED = regex.compile(
+    r"""\b (?: whether | (?:asked|enquired|wondered)\s(?:if|when|how) | suggest(?:ed|ion) | hoped? | felt | thought
+             | assumed | expected | if \s (?:\w+\s){1,4} were
+             | (?:propos(?:ed|al)|moved|recommend(?:ed|ation)) (?=:|\s(?:that|by)|,?\s(?:and\s)?seconded) )
+    \b""",
+    regex.IX,
+)
+_ENDS_SUPPOSITION = regex.compile(
+    r"\b(?:agreed|resolved|decided|carried|and(?!\s(?:seconded|that))|so|but|therefore)\b|[;–—]|\s-\s", regex.IGNORECASE
+)
+_EARLIER_OR_QUOTED = regex.compile(
+    r"""\b (?: had \s (?:been\s)? | previously\s ) (?:agreed|resolved|decided|said) (?!\sto\s)
+    | (?: ^ | \b(?:that|agreed|resolved)\s ) at \s (?:the|its|a) \s (?:last|previous) \s (?:\w+\s){0,2} meeting
+    | “[^“”]*+$ | (?:^|\s)(?: "[^"]*+ | ‘[^‘’]*+ )$""",
+    regex.IX,
+)
+_DONE = regex.compile(
+    r"""[-–—:.(\[] \s? (?: (?:this\s)? (?:has\sbeen|had\sbeen|was|is|now|action) \s )?
+    (?: completed? | done | closed | actioned ) \s? (?: [-–—.,;:)\]\d] | on\s | $ )""",
+    regex.IX,
+)
+
+
+class _Owner(NamedTuple):
+    """The place of an owner in a sentence."""
+
+    start: int
+    end: int
+
+
+def tasks_in(paragraph: str, participants: Participants) -> Iterator[ActionText]:
+    """Yield the tasks of a paragraph. Each is a whole sentence, which is cut only where another owner's task starts."""
+    if not any(_forms(paragraph)):
+        return
+    for offset, sentence in sentences(paragraph):
+        owners = _owners(sentence, participants)
+        if not owners or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
+            continue
+        cuts = [owner.start for owner in owners[1:]]
+        for owner, start, end in zip(owners, [0, *cuts], [*cuts, len(sentence)], strict=True):
+            task = sentence[owner.end : end]
+            if _DONE.search(task) is None:
+                text = sentence[start:end].removesuffix("that ").rstrip().removesuffix(" and").strip(" ,;(•–—-")
+                yield ActionText(text, sentence[owner.start : owner.end], deadline_in(task), text, "narrative")
+
+
+def gives_task(paragraph: str) -> bool:
+    """Whether a paragraph gives a task to an officer or a councillor, whoever attends."""
+    return any(tasks_in(paragraph, Participants((), has_departments=False)))
+
+
+def _forms(text: str) -> Iterator[regex.Match[str]]:
+    """Yield each form, such as "was asked to", that is between what may be a name and a verb."""
+    for auxiliary in _AUXILIARY.finditer(text):
+        form = _FORM.match(text, max(0, auxiliary.end() - MAX_CONTEXT_CHARS), auxiliary.end())
+        if form is not None:
+            yield form
+
+
+def _owners(sentence: str, participants: Participants) -> list[_Owner]:
+    """Return the owners in a sentence. One who is named again for a second task is listed once."""
+    owners = []
+    last_name = None
+    for form in _forms(sentence):
+        if not is_task_at(sentence, form.end() + 1, is_request=form["asked"] is not None):
+            continue
+        owner = _owner_before(form, sentence, participants)
+        if owner is None:
+            continue
+        name = sentence[owner.start : owner.end].lower().removeprefix("the ")
+        if name != last_name:
+            owners.append(owner)
+        last_name = name
+    return owners
+
+
+def _owner_before(form: regex.Match[str], sentence: str, participants: Participants) -> _Owner | None:
+    """Find the longest list of participants before a form, if it is the subject and the task is stated as a fact."""
+    first = max(0, form.start() - MAX_CONTEXT_CHARS)
+    words = _NAMES_LAST.match(sentence, first, form.start())
+    if words is None:
+        return None
+    for word in _WORD_START.finditer(sentence, *words.span()):
+        names = sentence[word.start() : form.start()]
+        if form["comma"] and "," not in names:  # only "The Clerk, Jo Fir, will write"
+            return None
+        before = sentence[first : word.start()]
+        if starts_in_brackets(names) or not participants.are_named_by(names):
+            continue
+        if _is_subject(names, before, form):
+            return _Owner(word.start(), form.start()) if _is_stated(before) else None
+        if _AFTER_CONDITION.match(before):  # it covers the whole list, unlike the "to" of "sent to Cllr Ash and"
+            return None
+    return None
+
+
+def _is_subject(names: str, before: str, form: regex.Match[str]) -> bool:
+    """Whether names start a clause. "Clerk to write" has no finite verb, so it needs the plainest start."""
+    if _AFTER_DECISION.match(before):
+        return True
+    if form["should"]:  # an opinion
+        return False
+    if _AFTER_BREAK.match(before):
+        return True
+    if _AFTER_JOIN.match(before):
+        return not (form["bare"] and _continues_object(names, before))
+    if form["bare"]:
+        return False
+    if _AFTER_REPORT.match(before):
+        return True
+    if before.endswith(" that ") or _AFTER_GOVERNING_WORD.match(before):
+        return False
+    return _STARTS_PHRASE.match(names) is not None  # "After discussion the Clerk agreed to write"
+
+
+def _continues_object(names: str, before: str) -> bool:
+    """Whether names end a list of people. A comma alone makes no list in "A bill from Ash, Clerk to pay"."""
+    start = _AFTER_OBJECT.match(before)
+    if start is None:
+        return False
+    return not start["preposition"] or before.endswith(" and ") or len(split_owners(names)) > 1
+
+
+def _is_stated(before: str) -> bool:
+    """Whether the words before an owner leave the task a fact of this meeting, and not an idea or a quotation."""
+    if _EARLIER_OR_QUOTED.search(before):
+        return False
+    return all(_ENDS_SUPPOSITION.search(before, supposed.end()) for supposed in _SUPPOSED.finditer(before))

@@ -1,0 +1,289 @@
+"""Tasks in ordinary sentences: their forms and owners, what is no task, and repeats."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.minutes.build import minutes_of, table
+from tests.readers.pdf.build import pdf_of
+
+pytestmark = pytest.mark.filterwarnings("ignore::agendaparse.AgendaParseWarning")  # a fragment has no date
+
+PARISH = "Harnwell Parish Council"
+DISTRICT = "Harnwell District Council"
+OPENING = """Minutes of the meeting held on 7 May 2030
+Present: Cllrs Ann Ash (Chair), Bo Elm, Cy McOak and Hall
+Officers: Jo Fir (Harbour Master)
+**1. Apologies**
+There were none.
+**2. Pier**"""
+
+
+def actions(*body, council=PARISH):
+    return minutes_of(council, OPENING, *body).actions()
+
+
+def owners(*body, council=PARISH):
+    return [action.owner for action in actions(*body, council=council)]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "to", "is to", "will", "will also", "would", "said she would", "confirmed that he will", "agreed to",
+        "kindly offered to", "undertook to", "volunteered to", "promised to", "was asked to", "was then instructed to",
+        "to be requested to",
+    ],
+)  # fmt: skip
+def test_each_form_gives_the_sentence_with_its_owner_and_deadline(form):
+    sentence = f"Cllr Ash {form} ask a joiner by 4 June 2030."
+    (action,) = actions(f"Two planks are loose. {sentence} The rail is sound.")
+    assert (action.text, action.owner, action.due, action.basis) == (sentence, "Cllr Ash", "4 June 2030", "narrative")
+
+
+@pytest.mark.parametrize(
+    "owner",
+    [
+        "Clerk", "The parish clerk", "The Vice-Chairman", "RFO", "Officers", "The Mayor", "The Clerk to the Council",
+        "The Harbour Master", "Cllr Yew", "County Cllr. Mrs. D. de Vere", "Cllrs Yew, Box and Bay", "Clerk/Chair",
+        "The Chair and the Clerk", "The Chair Cllr Ash", "Jo Fir", "Ms Fir", "J. Fir", "Jo", "AA", "CMcO", "AA & BE",
+        "Jo Fir (Harbour Master)",
+    ],
+)  # fmt: skip
+def test_an_owner_is_given_as_printed(owner):
+    assert owners(f"Two planks are loose. {owner} to find a joiner.") == [owner]
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        "Highways", "The Council", "She", "XY", "Mr Yew", "Tom Fir", "Fir Joinery", "Hall", "Their Clerk",
+        "The Bowls Club Secretary", "The Highways Manager", "The Clerk's husband", "Police officers",
+    ],
+)  # fmt: skip
+def test_what_others_will_do_is_no_task(other):
+    assert owners(f"Two planks are loose. {other} will find a joiner.") == []
+
+
+@pytest.mark.parametrize(
+    ("post", "is_own"),
+    [
+        ("The Highways Manager", True),
+        ("The Director of Law, People and Governance", True),
+        ("The Cabinet Member for Leisure", True),
+        ("The Section 151 Officer", True),
+        ("The Leader", True),
+        ("The Director of Harnwell Hospital", False),
+        ("A Project Manager", False),
+    ],
+)
+def test_a_principal_council_has_officers_who_are_not_listed(post, is_own):
+    assert owners(f"{post} undertook to send the figures.", council=DISTRICT) == [post] * is_own
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "Loose planks - [Clerk] to find a joiner.",
+        "Two planks are loose, [Clerk] to find a joiner.",
+        "Two planks are loose and [Clerk] to find a joiner.",
+        "Two planks are loose ([Clerk] to find a joiner).",
+        "A bill came from Quay Marine, [Clerk] to pay it.",
+        "After discussion [the Clerk] agreed to find a joiner.",
+        "It was noted that [the Clerk] would find a joiner.",
+        "It was agreed that [the Clerk] should find a joiner.",
+        "RESOLVED that [the Clerk] be instructed to find a joiner.",
+        "It was proposed by Cllr Ash and agreed that [the Clerk] would find a joiner.",
+        "Cllr Ash suggested oak and [the Clerk] will price it.",
+        "The owner had agreed to pay, so [the Clerk] will send a bill.",
+        "The plan was sent to Cllr Ash and [the Clerk] will file it.",
+        "[The Clerk, Jo Fir], will find a joiner.",
+        "[Cllr Elm] will have a look at it.",
+        "[Clerk] to reply.",
+        "[Clerk] to agree a date.",
+        "[The Clerk] was asked to order the bin discussed at the last meeting.",
+        "[Clerk] to bring the plans.",
+        "[Clerk] to put the item on the next agenda.",
+        "[The Clerk] was asked to clarify the fee with the joiner.",
+        "[The Clerk] was asked to confirm the booking.",
+        "[The Clerk] will find a joiner and the Clerk will pay him.",
+        "[Clerk] to find a joiner. Completed forms go to the office.",
+        "[Clerk] to book the hall for the next meeting on 4 June 2030.",
+    ],
+)
+def test_an_owner_starts_a_clause(marked):
+    assert owners(marked.replace("[", "").replace("]", "")) == [marked[marked.index("[") + 1 : marked.index("]")]]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        # The name is not the subject.
+        "A letter from the Clerk will follow.",
+        "The owner rang the Clerk to complain.",
+        "She met the ranger and the Clerk to discuss it.",
+        "There were talks with Al Box (Highways), Cllr Ash and Cllr Elm to settle it.",
+        "The owner wrote to Cllr Ash and Cllr Elm to explain it.",
+        "She invited Jo Fir, Treasurer, to speak.",
+        "It was left for Mr. Bo Elm to decide.",
+        # It is no fact of this meeting.
+        "The Clerk should find a joiner.",
+        "It would help if Cllr Ash and the Clerk would find a joiner.",
+        "He doubted that the Clerk would find a joiner.",
+        "Cllr Ash hoped the Clerk would find a joiner.",
+        "Clerk to find a joiner?",
+        "If permission were granted, officers would seek a fee.",
+        "It had been agreed that the Clerk would find a joiner.",
+        "At the last meeting, the Clerk was asked to find a joiner.",
+        "The Clerk was asked to find a joiner at the last meeting.",
+        "The rule reads “Each May, the Clerk will inspect the pier”.",
+        "Clerk to find a joiner - done.",
+        "Clerk to find a joiner. This has been done.",
+        # It is no task.
+        "Cllr Ash would like a new rail.",
+        "Cllr Ash will be away.",
+        "Cllr Ash will not attend.",
+        "Cllr Ash will have the key.",
+        "Cllr Ash agreed to this.",
+        "Cllr Ash agreed to continue as warden.",
+        "Officers would normally consult the owner.",
+        "Letters sent: Clerk to residents.",
+        # It is done within the meeting.
+        "Cllr Ash agreed to withdraw the amendment.",
+        "Cllr Ash said she would support the application.",
+        "Cllr Ash said she would vote against it.",
+        "Cllr Ash would leave the room.",
+        "Cllr Ash was asked to leave.",
+        "Cllr Ash said she would move refusal.",
+        "Cllr Ash would speak as ward member.",
+        "Cllr Ash said she would keep an open mind.",
+        "Cllr Ash agreed to add the condition to her motion.",
+        "The Chair agreed to bring forward item 7.",
+        "The Chair would invite the applicant to speak.",
+        "Officers would recommend approval.",
+        "Cllr Elm agreed to take the chair.",
+        "The Chair agreed to vary the order of business.",
+        "The Chair said she would put the motion to the vote.",
+        "Officers were asked to explain the delay.",
+        "Officers were asked to confirm whether it was safe.",
+        "Officers would cover this later in the meeting.",
+    ],
+)
+def test_sentences_that_give_no_task(sentence):
+    assert owners(f"Two planks are loose. {sentence}") == []
+
+
+@pytest.mark.parametrize("due", ["next Friday", "next week", "the end of the month", "the next meeting"])
+def test_a_deadline_may_be_relative(due):
+    assert [action.due for action in actions(f"Clerk to find a joiner by {due}.")] == [due]
+
+
+def test_a_sentence_is_cut_where_another_owners_task_starts():
+    found = actions("As it is loose, the Clerk will find a joiner and Cllr Elm will close the pier by Friday.")
+    assert [(action.text, action.due) for action in found] == [
+        ("As it is loose, the Clerk will find a joiner", None),
+        ("Cllr Elm will close the pier by Friday.", "Friday"),
+    ]
+
+
+@pytest.mark.parametrize(("outcome", "expected"), [("carried", ["the Clerk"]), ("lost", [])])
+def test_only_a_carried_motion_gives_a_task(outcome, expected):
+    motion = "Cllr Ash moved, seconded by Cllr Elm:\nThat the Clerk be asked to sell the pier."
+    assert owners(motion, f"The motion was {outcome}.") == expected
+
+
+def test_a_review_of_earlier_actions_gives_only_new_undertakings():
+    review = "**3. Actions from the last meeting**\nClerk to find a joiner. None was free. Cllr Elm will ask his son."
+    assert owners("It is open.", review) == ["Cllr Elm"]
+
+
+TASK = "The Clerk will get quotes for a rail."
+LIDO = "**3. Lido**\nIt is open."
+
+
+@pytest.mark.parametrize(
+    ("rest", "expected"),
+    [
+        (["Action: Clerk"], ["2 cue"]),
+        (["Action: Clerk to obtain rail quotes."], ["2 cue"]),
+        (["Action: JF to obtain rail quotes."], ["2 cue"]),
+        (["Action: Cllr Elm to obtain rail quotes."], ["2 cue", "2 narrative"]),
+        (["Action: Clerk to get quotes for a gate."], ["2 cue", "2 narrative"]),
+        (["Action: Clerk to paint the rail."], ["2 cue", "2 narrative"]),
+        (["RESOLVED that the Clerk be asked to get quotes for the rail."], ["2 narrative"]),
+        (["The Clerk will circulate the rail quotes."], ["2 narrative", "2 narrative"]),
+        ([LIDO, TASK], ["2 narrative", "3 narrative"]),
+        ([LIDO, "**4. Summary of actions**\nClerk to obtain rail quotes."], ["2 narrative"]),
+        ([LIDO, "**4. Summary of actions**\nClerk to drain the lido."], ["2 narrative", "4 narrative"]),
+        ([LIDO, "Actions:\n- Clerk to obtain rail quotes."], ["3 cue"]),
+        ([LIDO, "Actions:\n- Clerk to obtain rail quotes.\n**4. Fees**\nThey stay."], ["2 narrative", "3 cue"]),
+        ([LIDO, table(["Action", "Owner"], ["Obtain rail quotes", "Clerk"])], ["3 cue"]),
+    ],
+)
+def test_each_task_is_listed_once(rest, expected):
+    assert [f"{action.minute_number} {action.basis}" for action in actions(TASK, *rest)] == expected
+
+
+def test_the_same_short_words_after_two_matters_are_two_tasks():
+    assert owners("The rail has not come. Clerk to chase.\nThe rent is late. Clerk to chase.") == ["Clerk", "Clerk"]
+
+
+def test_a_row_of_a_summary_stands_for_one_task():
+    summary = table(["Action", "Owner"], ["Get quotes for a rail", "Clerk"])
+    found = actions(TASK, LIDO, "The Clerk will get quotes for two new ladders.", summary)
+    assert [action.text for action in found] == [
+        "Get quotes for a rail",
+        "The Clerk will get quotes for two new ladders.",
+    ]
+
+
+TYPED = "Clerk to write to the harbour master by Friday."
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"1. Pier\n{TYPED}",
+        f"Minutes\n1. Pier\n{TYPED}\n2. Lido\nNoted.",
+        f"Minutes\n1. Pier - {TYPED}\n2. Lido - Noted.",
+        f"Minutes\n1. The pier is shut.\n2. {TYPED}",
+        f"# Minutes\n\n## 1. Pier\n\n- {TYPED}",
+        f"Present: Cllrs Ash and Elm\n\n{TYPED}",
+        TYPED,
+    ],
+)
+def test_a_few_typed_lines_give_a_cited_action(text):
+    (action,) = agendaparse.extract_minutes(text=text)[0].actions()
+    line = text[: text.index(TYPED)].count("\n") + 1
+    assert (action.text, action.owner, action.due, action.where[0].lines) == (TYPED, "Clerk", "Friday", (line, line))
+
+
+def test_a_task_does_not_make_minutes_of_a_longer_text():
+    policy = "Boats must be insured and kept in good order at all times. " * 10
+    assert agendaparse.extract_minutes(text=f"{policy}The Clerk will check the certificates.") == ()
+
+
+def test_typed_tasks_without_full_stops_are_separate():
+    text = "Minutes\n1. Pier\nClerk to write to the owner\nCllr Ash to inspect the rail\n2. Lido\nClerk to drain it"
+    assert [action.owner for action in agendaparse.extract_minutes(text=text)[0].actions()] == [
+        "Clerk", "Cllr Ash", "Clerk",
+    ]  # fmt: skip
+
+
+def test_html_gives_the_same_action():
+    page = f"<html><body><h1>Minutes</h1><h2>1. Pier</h2><p>It is shut. {TYPED}</p></body></html>"
+    assert [action.text for action in agendaparse.extract_minutes(page.encode())[0].actions()] == [TYPED]
+
+
+def test_a_pdf_cites_only_the_line_of_the_task():
+    lines = ["Minutes of the Harbour Committee", "1. Pier", "It is shut.", TYPED]
+    content = "".join(f"BT /F1 10 Tf 72 {700 - 26 * row} Td ({text}) Tj ET " for row, text in enumerate(lines))
+    (action,) = agendaparse.extract_minutes(pdf_of(content))[0].actions()
+    _, top, _, bottom = action.where[0].bbox
+    assert action.text == TYPED
+    assert bottom - top < 20
+
+
+def test_a_notebook_shows_a_meetings_actions_with_their_owners():
+    minutes = minutes_of(PARISH, OPENING, TASK)
+    assert "Actions (1)" in minutes._repr_html_()
+    assert ">The Clerk<" in minutes.actions()._repr_html_()
