@@ -177,3 +177,31 @@ def test_a_shorter_outline_that_spans_the_paper_is_taken(tmp_path):
     answer = {"kind": "minutes", "items": [{"title": f"@{topic}"} for topic in topics]}
     assert len(agendaparse.parse(paper.encode(), form="markdown").minutes[0].items) == 9
     assert tuple(item.title for item in parse(paper, answer, tmp_path).minutes[0].items) == topics
+
+
+@pytest.mark.parametrize(
+    "answered",
+    [
+        {},
+        {"actions": []},
+        {"actions": [{"text": "@Cy Fir will buy the paint.", "owner": "@Cy Fir^Cy Fir will"}]},
+        {"actions": [{"text": "@buy the paint"}]},
+        {"title": "@bandstand"},
+    ],
+)
+def test_a_task_in_a_sentence_is_kept_once_whatever_the_answer_says(answered, tmp_path):
+    answer = deepcopy(MINUTES_ANSWER)
+    answer["items"][2] |= answered
+    pack = parse(f"{MINUTES}\nIt is bare. Cy Fir will buy the paint.\n", answer, tmp_path)
+    assert "items" in pack.sections[0].model.parts
+    assert [(action.minute_number, action.owner, action.basis) for action in pack.minutes[0].actions()] == [
+        ("3", "Cy Fir", "narrative")
+    ]
+
+
+def test_an_answer_that_quotes_more_than_the_sentence_replaces_its_task(tmp_path):
+    paragraph = "It is bare. Cy Fir will buy the paint."
+    answer = deepcopy(MINUTES_ANSWER)
+    answer["items"][2]["actions"] = [{"text": f"@{paragraph}"}]
+    pack = parse(f"{MINUTES}\n{paragraph}\n", answer, tmp_path)
+    assert [action.text for action in pack.minutes[0].actions()] == [paragraph]

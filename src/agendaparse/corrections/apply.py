@@ -11,6 +11,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from agendaparse.checks.quality import reassessed
+from agendaparse.corrections.actions import put_cued_actions_first
 from agendaparse.corrections.decisions import follow_motions
 from agendaparse.corrections.find import (
     Json,
@@ -32,7 +33,7 @@ from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
-_INHERITED = ("basis", "motion_index", "where")  # by an added resolution, from the parsed one that it replaces
+_INHERITED = ("basis", "motion_index", "where")  # by an added decision or action, from the parsed one that it replaces
 
 
 @checks_types()
@@ -83,6 +84,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     written = {id(record): verdict.change.action for verdict, record in applied}
     for item, parsed in zip(items, motions, strict=True):
         follow_motions(item, parsed, written)
+        put_cued_actions_first(item)
     _follow_decisions(result, deferrals)
     corrected = _validated(result)
     remaining = remaining_diagnostics(pack, corrected) if applied else pack.diagnostics
@@ -155,7 +157,7 @@ def _apply_change(verdict: Verdict) -> Json:
         record = value
         if len(verdict.replaces) == 1:
             parsed = verdict.replaces[0].record
-            record |= {name: parsed[name] for name in _INHERITED if is_empty(record.get(name))}
+            record |= {name: parsed[name] for name in _INHERITED if name in parsed and is_empty(record.get(name))}
         insert_in_order(rows, record)
     return record
 

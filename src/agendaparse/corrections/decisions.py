@@ -33,10 +33,10 @@ def is_resolution(steps: Steps) -> bool:
 
 
 def narrow_to_basis(known: list[Found], sought: Found) -> tuple[list[Found], Found]:
-    """Return the resolutions that a saved one may be, and the saved one with the path that it would have now.
+    """Return the resolutions or actions that a saved one may be, and the saved one with its present path.
 
     "The report was noted" recurs from item to item, so one with another basis must be the same decision in the same
-    place. A record that was saved without a basis had a cue, and its index counted only such resolutions.
+    place. A record that was saved without a basis had a cue, and its index counted only such records.
     """
     if "basis" not in sought.record:
         cued = [

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
+from agendaparse.corrections.actions import is_action, tasks_repeated_by
 from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by
 from agendaparse.corrections.find import (
@@ -60,7 +61,7 @@ class Verdict:
         state: Whether the result has the corrected value.
         found: The record to change, or the one that already has the value.
         now: The value in the result.
-        replaces: The parsed decisions that the corrected or added one records too, and that are deleted for it.
+        replaces: The parsed decisions or tasks that the corrected or added one repeats, and that are deleted for it.
     """
 
     change: Change
@@ -170,17 +171,21 @@ def _for_parts(result: Json, change: Change) -> list[Change]:
 
 
 def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
-    """The parsed decisions that a correction repeats, by adding a resolution or by lengthening one."""
+    """The parsed decisions or tasks that a correction repeats, by adding a record or by lengthening one."""
     change = verdict.change
     found = verdict.found
     if found is None or verdict.state == "right":
         return ()
     steps = steps_of(change.path)
-    if change.action == "add" and is_resolution((*steps, 0)) and isinstance(change.value, dict):
-        return repeated_by(Found((*found.steps, steps[-1], 0), change.value), records_like(result, (*steps, 0)))
-    if change.action == "correct" and is_resolution(steps[:-1]) and steps[-1] == "text":
+    record_steps = (*steps, 0) if change.action == "add" else steps[:-1]
+    if not (is_resolution(record_steps) or is_action(record_steps)):
+        return ()
+    repeated = tasks_repeated_by if is_action(record_steps) else repeated_by
+    if change.action == "add" and isinstance(change.value, dict):
+        return repeated(Found((*found.steps, steps[-1], 0), change.value), records_like(result, (*steps, 0)))
+    if change.action == "correct" and steps[-1] == "text":
         known = records_like(result, found.steps)
-        before, after = (repeated_by(Found(found.steps, {"text": text}), known) for text in (verdict.now, change.value))
+        before, after = (repeated(Found(found.steps, {"text": text}), known) for text in (verdict.now, change.value))
         return tuple(decision for decision in after if decision not in before)
     return ()
 
@@ -255,7 +260,7 @@ def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], 
     """The records that a saved one may be, and the saved one."""
     sought = Found(steps, record)
     known = on_saved_page(records_like(result, steps), sought)
-    return narrow_to_basis(known, sought) if is_resolution(steps) else (known, sought)
+    return narrow_to_basis(known, sought) if is_resolution(steps) or is_action(steps) else (known, sought)
 
 
 def _is_same_interest(parsed: Found, added: Found) -> bool:

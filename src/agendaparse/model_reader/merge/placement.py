@@ -56,6 +56,7 @@ def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, S
         for application in item.applications
         if application.outcome
     )
+    yield from (("actions", action, [action.text]) for action in item.actions if action.basis == "narrative")
     for motion in item.motions:
         movers = [person.raw for person in (motion.proposer, motion.seconder) if person]
         if movers or motion.vote:
