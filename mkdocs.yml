@@ -23,6 +23,7 @@ nav:
       - parse.md
       - command-line.md
       - decisions.md
+      - actions.md
       - interests.md
       - applications.md
       - work-plans.md

@@ -35,6 +35,8 @@ RESOLVED that the pier be rebuilt for £1.2m, with a grant of £250,000.
 ## 2. Lamps
 
 RESOLVED that £900 be spent on lamps.
+
+Councillor Hale agreed to choose a design by 1 July 2030.
 """
 
 
