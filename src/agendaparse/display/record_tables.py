@@ -13,6 +13,7 @@ from agendaparse.display.wording import (
     cited,
     declarer,
     interest_details,
+    joined,
     outcome_lines,
 )
 from agendaparse.models import (
@@ -102,12 +103,10 @@ def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
 
 
 def actions_table(actions: Sequence[Action]) -> DisplayTable:
-    """Who is to do what, and by when."""
-    rows = [
-        (action.minute_number, action.owner, action.text, action.due, action.basis, cited(action.where))
-        for action in actions
-    ]
-    return DisplayTable(("minute", "owner", "action", "due", "basis", ""), rows)
+    """Who is to do what, and by when, under the heading of each minute."""
+    rows = [(action.owner, action.text, action.due, action.basis, cited(action.where)) for action in actions]
+    minutes = [joined((action.minute_number, action.minute_title)) or None for action in actions]
+    return DisplayTable(("owner", "action", "due", "basis", ""), rows, groups=minutes)
 
 
 def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
