@@ -177,6 +177,20 @@ def test_a_deadline_may_be_relative(due):
     assert [action.due for action in actions(f"Clerk to find a joiner by {due}.")] == [due]
 
 
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Clerk to report these:\n- a plank\n- a lamp\nIt is open.", ["Clerk to report these: • a plank • a lamp"]),
+        ("Clerk to report:\n- a plank\n- Cllr Elm to pay.", ["Clerk to report: • a plank", "Cllr Elm to pay."]),
+        ("Clerk to write. These were mended:\n- a plank", ["Clerk to write."]),
+        ("Clerk to write.\n- It is open.", ["Clerk to write."]),
+        ("- Clerk to write;\n- it is open.", ["Clerk to write"]),
+    ],
+)
+def test_a_task_has_the_bullets_that_it_introduces(text, expected):
+    assert [action.text for action in actions(text)] == expected
+
+
 def test_a_sentence_is_cut_where_another_owners_task_starts():
     found = actions("As it is loose, the Clerk will find a joiner and Cllr Elm will close the pier by Friday.")
     assert [(action.text, action.due) for action in found] == [
