@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.agenda.records.description import join_description, right_margin
 from agendaparse.extractors.common.contacts import read_contacts
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -33,7 +34,8 @@ class _Details:
     """What the text under an item's title says."""
 
     title: str
-    description: list[str] = field(default_factory=list)
+    paragraphs: list[Block] = field(default_factory=list)
+    description: str | None = None
     marked: bool = False
     ground: str | None = None
     withdrawn: bool = False
@@ -50,8 +52,9 @@ def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
 def _items(agenda: Agenda, ctx: Context) -> dict[int, AgendaItem]:
     """The items of one list, by the identity of their entries. Its parts and exclusions do not extend to another."""
     outline = agenda.outline
+    margin = right_margin(agenda.entries)
     details = [
-        None if isinstance(listed, Block) else ctx.guarded(_read_details, listed, ctx, about=listed.blocks)
+        None if isinstance(listed, Block) else ctx.guarded(_read_details, listed, margin, ctx, about=listed.blocks)
         for listed in outline
     ]
     business = list(map(_as_business, outline, details))
@@ -80,8 +83,12 @@ def possibly_closed_items(agenda: Agenda) -> set[tuple[str | None, ...]]:
 def _as_business(listed: ListedItem | Block, details: _Details | None) -> Business:
     if isinstance(listed, Block):
         return Business(listed.full_text.strip()) if listed.has_role(RoleName.PART) else Business("", listed.text)
-    details = details or _Details(listed.title, [entry.text for entry in listed.entries[1:]])
-    return Business(listed.title, "\n".join(details.description), listed.level, (listed.number,), details.marked)
+    if details is None:
+        return Business(
+            listed.title, "\n".join(entry.text for entry in listed.entries[1:]), listed.level, (listed.number,)
+        )
+    text = "\n".join(paragraph.full_text for paragraph in details.paragraphs)
+    return Business(listed.title, text, listed.level, (listed.number,), details.marked)
 
 
 def _inherited_ground(causes: _Causes) -> tuple[str | None, list[Block]]:
@@ -102,7 +109,7 @@ def _item(listed: ListedItem, details: _Details, group: str | None, causes: _Cau
         number=listed.number,
         title=title,
         reference=find_reference(title),
-        description=" ".join(details.description) or None,
+        description=details.description,
         pages=PageRange(first=listed.pages[0], last=listed.pages[1]) if listed.pages else None,
         contacts=tuple(details.contacts),
         group=group,
@@ -114,7 +121,7 @@ def _item(listed: ListedItem, details: _Details, group: str | None, causes: _Cau
     )
 
 
-def _read_details(listed: ListedItem, ctx: Context) -> _Details:
+def _read_details(listed: ListedItem, margin: float, ctx: Context) -> _Details:
     heading, *under = listed.entries
     details = _Details(
         listed.title, withdrawn=is_withdrawn_title(heading.text) or bool(heading.struck and not heading.text)
@@ -127,6 +134,7 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
         if not used:
             _read_paragraph(under[0], details, ctx)
         under = under[used or 1 :]
+    details.description = join_description(details.paragraphs, margin) or None
     for entry in listed.entries:
         if contacts := entry.attached(RoleName.CONTACT):
             details.contacts.extend(read_contacts(contacts, ctx, is_column=True))
@@ -156,14 +164,13 @@ def _read_loose_contact(under: Sequence[Block], details: _Details, ctx: Context)
 
 def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
     """Add a paragraph under the title to the contacts or the description, without its pages and its exemption."""
-    text = entry.text
-    if entry.label is not None and any(c.isalnum() for c in entry.label):
-        text = f"{entry.label} {text}".strip()
+    text = entry.full_text
     if names_contact(text) and (contacts := read_contacts([entry], ctx)):
         details.contacts.extend(contacts)
         return
     # Below a list of cases, "Withdrawn" is the outcome of the last one.
-    if is_withdrawal_note(text) and ("item" in text.lower() or not any(map(find_reference, details.description))):
+    references = (find_reference(paragraph.full_text) for paragraph in details.paragraphs)
+    if is_withdrawal_note(text) and ("item" in text.lower() or not any(references)):
         details.withdrawn = True
     text = without_page_range(text)
     ground = None if details.marked else find_ground(text)
@@ -172,7 +179,8 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
         details.ground = ground.text or None
         text = without_ground(text, ground)
     if text:
-        details.description.append(text)
+        own_text = text if entry.bullet else text.removeprefix(entry.label or "").lstrip()
+        details.paragraphs.append(replace(entry, text=own_text))
 
 
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
