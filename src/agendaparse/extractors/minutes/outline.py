@@ -23,6 +23,7 @@ from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines, right_edge_of_prose
 from agendaparse.extractors.minutes.debate import Question
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
+from agendaparse.extractors.minutes.ending import closing_start, mark_signatures
 from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
 from agendaparse.extractors.minutes.headings.business import is_business
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
@@ -31,12 +32,10 @@ from agendaparse.extractors.minutes.headings.minute_numbers import number_items_
 from agendaparse.extractors.minutes.headings.titles import is_long_title, is_subtitle, split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
-from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.task_sentences import gives_task
-from agendaparse.grammar.meetings.closing_words import start_time
-from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, item_reference
+from agendaparse.grammar.meetings.minutes_words import item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 from agendaparse.grammar.sentences import is_finished
 
@@ -45,9 +44,6 @@ MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the prea
 MIN_BUSINESS_BLOCKS = 3  # above the first heading; fewer may say who chaired and who arrived
 MAX_CAPTION_CHARS = 160
 MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
-MAX_CLOSING_BLOCKS = 14
-MAX_NEXT_MEETING_CHARS = 240
-MAX_SIGNATURE_CHARS = 60  # of other lines among the closing words
 
 
 @dataclass(slots=True)
@@ -138,6 +134,8 @@ def find_outline(items: Sequence[Item]) -> Outline:
         _add_untitled_item(outline)
     else:
         _keep_ignored_business(outline)
+    for item in outline.items:
+        mark_signatures(item.body)
     if outline.items:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
@@ -290,22 +288,10 @@ def _keep_ignored_business(outline: Outline) -> None:
 
 def _split_off_closing(outline: Outline) -> None:
     """Move the closing time, next meeting and signature from the last item to `outline.closing`."""
-    body = outline.items[-1].body
-    start = len(body)
-    for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
-        block = body[index]
-        is_above_closing = start == index + 1 < len(body) and len(block.text) <= MAX_SIGNATURE_CHARS
-        closes = block.has_role(RoleName.CLOSING) or (is_above_closing and start_time(block.text) is not None)
-        if block.table is not None or (block.bullet and not closes):
-            break
-        if closes or (
-            NEXT_MEETING.search(block.text) and len(block.text) < MAX_NEXT_MEETING_CHARS and find_dates(block.text)
-        ):
-            start = index
-        elif len(block.text) > MAX_SIGNATURE_CHARS or block.label:
-            break
-    outline.closing = body[start:]
-    del body[start:]
+    last = outline.items[-1]
+    start = closing_start(last.title or "", last.body)
+    outline.closing = last.body[start:]
+    del last.body[start:]
 
 
 def _attach_captions(body: Sequence[Block]) -> None:

@@ -8,6 +8,7 @@ from statistics import median_high
 
 from agendaparse.document import Block
 from agendaparse.document.texts import text_of_blocks
+from agendaparse.extractors.minutes.block_roles import SIGNING
 from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
@@ -38,7 +39,7 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemPara
     """Return the top-level paragraphs of a minute.
 
     Args:
-        body: The blocks under its heading. Tables are skipped.
+        body: The blocks under its heading. Tables and signatures are skipped.
         number: The minute's own number: "12.1" is a paragraph of minute 12.
     """
     paragraphs: list[ItemParagraph] = []
@@ -46,7 +47,7 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemPara
     last: Label | None = None
     above: Block | None = None
     for block in body:
-        if block.table is not None:
+        if block.table is not None or block.role is SIGNING:
             above = None
             continue
         label = block.number

@@ -12,6 +12,7 @@ from statistics import median
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.repair import merge_blocks
+from agendaparse.extractors.minutes.block_roles import SIGNING
 from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import is_next_line
 from agendaparse.grammar import lazy_regex as regex
@@ -19,6 +20,7 @@ from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.sentences import ends_clause, first_sentence, has_subject_heading, is_finished
 from agendaparse.grammar.tables.payments import read_entries
+from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.utils.grouping import group_consecutive
 
 MIN_CLAUSE_WORDS = 6
@@ -53,9 +55,11 @@ def _joined(blocks: Sequence[Block]) -> Block:
 
 def _wraps(above: Block, below: Block, right_edge: float) -> bool:
     """Whether a block continues the sentence above. The less its first word shows, the more evidence is needed."""
+    if below.bullet and above.label is not None:  # the rest of a list item on the next page is tagged as another
+        return continues_paragraph(above, below)
     if ends_clause(above.text) or above.word_count < MIN_CLAUSE_WORDS or not _could_be_one_paragraph(above, below):
         return False
-    if _is_break_in_decision(above, below):
+    if SIGNING in (above.role, below.role) or _is_break_in_decision(above, below):
         return False
     if above.text.endswith((" of", " on", " the")) and not below.text[0].isupper():  # "a budget of" above "£500"
         return True

@@ -1,0 +1,90 @@
+"""Tell the text of a minute from the signatures and closing words that are printed under it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.minutes.block_roles import SIGNING, is_closing
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.meetings.closing_words import NEXT_LABEL, end_time, start_time
+from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING
+from agendaparse.grammar.meetings.signing import labels_signature, may_be_in_signature, starts_signature
+from agendaparse.grammar.sentences import first_sentence
+
+MAX_CLOSING_BLOCKS = 14
+MAX_SIGNATURE_BLOCKS = 5
+MAX_NEXT_MEETING_CHARS = 240
+MAX_SIGNATURE_CHARS = 60  # of other lines among the closing words
+
+_DATES = regex.compile(r"\b(?:dates?|dyddiad)\b", regex.IGNORECASE)
+
+
+def mark_signatures(body: Sequence[Block]) -> None:
+    """Give the role `SIGNING` to the lines of each signature, and to a sentence above it that closes the meeting.
+
+    Any minute may have one, because some chairs sign every page. The blocks stay in its body, where they end a decision
+    before an annex, but they are in none of its paragraphs.
+    """
+    for index, block in enumerate(body):
+        follows_close = index > 0 and _only_closes_meeting(body[index - 1])  # there, "Chair" alone is a signature
+        if not (follows_close or starts_signature(block.text)):
+            continue
+        lines = list(takewhile(_may_be_in_signature, body[index : index + MAX_SIGNATURE_BLOCKS]))
+        lines = [line for line in lines if line.first_page == block.first_page]
+        if not any(labels_signature(line.text) for line in lines):
+            continue
+        if follows_close:
+            lines.append(body[index - 1])
+        for line in lines:
+            line.set_role(SIGNING)
+
+
+def _may_be_in_signature(block: Block) -> bool:
+    return block.table is None and block.label is None and may_be_in_signature(block.text)
+
+
+def _only_closes_meeting(block: Block) -> bool:
+    if not block.has_role(RoleName.CLOSING) or NEXT_MEETING.search(block.text):
+        return False
+    return first_sentence(block.text) == block.text and end_time(block.text) is not None
+
+
+def closing_start(title: str, body: Sequence[Block]) -> int:
+    """Return where the closing time, next meeting and signature start in the body of the last minute."""
+    start = len(body)
+    earliest = max(_end_of_own_dates(title, body), len(body) - MAX_CLOSING_BLOCKS + 1)
+    for index in reversed(range(earliest, len(body))):
+        block = body[index]
+        is_above_closing = start == index + 1 < len(body) and len(block.text) <= MAX_SIGNATURE_CHARS
+        closes = _is_closing_line(block) or (is_above_closing and start_time(block.text) is not None)
+        if block.table is not None or (block.bullet and not closes):
+            break
+        if closes or _gives_next_meeting(block.text):
+            start = index
+        elif len(block.text) > MAX_SIGNATURE_CHARS or block.label or block.has_role(RoleName.DECISION):
+            break
+    return start
+
+
+def _end_of_own_dates(title: str, body: Sequence[Block]) -> int:
+    """The index after the blocks in which a minute such as "Date of next meeting" gives its dates; otherwise 0."""
+    if not (NEXT_LABEL.match(title) or NEXT_MEETING.match(title) or _DATES.search(title)):
+        body = body[:1] if NEXT_MEETING.search(title) else ()  # "Items for the next meeting"
+    end = 0
+    for index, block in enumerate(takewhile(lambda block: block.role is not SIGNING, body)):
+        is_first_date = index == 0 and find_dates(block.text, default_year=LEAP_YEAR)  # even "Date: 4 June"
+        if is_first_date or _gives_next_meeting(block.text):
+            end = index + 1
+    return end
+
+
+def _gives_next_meeting(text: str) -> bool:
+    return len(text) < MAX_NEXT_MEETING_CHARS and NEXT_MEETING.search(text) is not None and bool(find_dates(text))
+
+
+def _is_closing_line(block: Block) -> bool:
+    """Whether a block is among the closing words, even if it was taken for the value of a label beside it."""
+    return block.has_role(RoleName.CLOSING) or (block.has_role(RoleName.VALUE) and is_closing(block.text))

@@ -1,0 +1,67 @@
+"""The words of the lines on which minutes are signed and dated."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.names.parse import parse_standalone_name
+from agendaparse.grammar.names.titles import PRESIDER, VICE
+
+MAX_SIGNING_CHARS = 260  # of a line with its dots
+
+_BLANK = regex.compile(r"(?:__|[.…]…|…\.|\.{4}|-{4}|(?:\. ){4})[._…\- ]*+")
+_SIGNED = r"(?:signed|signature|llofnod\w*|arwyddwyd)"
+_DATED = r"(?:dated?|dyddiad)"
+_OFFICE = rf"(?:{VICE}?(?:{PRESIDER})|clerk)"
+_WITHOUT_BLANK = regex.compile(
+    rf"""
+      {_SIGNED} \s* (?: : | $ | {_DATED}\b )     # "Signed: A Ash", but not "Signed by the Chair"
+    | {_OFFICE} [:\s]+ {_DATED} (?: : | $ )      # "CHAIR: DATED:"
+    """,
+    regex.IX,
+)
+_LABEL = regex.compile(
+    rf"""
+    \b(?: {_SIGNED} (?:\ (?:by|of))?                                          # Signed by
+        | (?: (?:approved|confirmed)\ )? as\ an?\ (?:\w+\ ){{1,3}}record      # as a true record
+        | {_DATED} (?:\ of\ signing)?
+        | (?: (?:the|town|parish|presiding|deputy)\ )? {_OFFICE} (?:['’]s)?          # Town Mayor
+          (?: (?:,|\ of|\ to)? (?:\ the)? (?-i:\ \p{{Lu}}[\p{{L}}'’-]*){{0,4}}
+              \ (?:council|committee|meeting) )?                              # Chair, Orle Parish Council
+    )\b""",
+    regex.IX,
+)
+_SIGNED_WITH_BLANK = regex.compile(rf"{_SIGNED}[^._…]{{0,80}}{_BLANK.pattern}(?:{_DATED}.{{0,60}})?", regex.IGNORECASE)
+_LEADER_TO_VALUE = regex.compile(rf"{_OFFICE}[:\s]*{_BLANK.pattern}[^._…]+", regex.IGNORECASE)
+
+
+def starts_signature(text: str) -> bool:
+    """Return whether a text is a line to sign or date on: "Chair ______ Dated ______", "...... 4 June 2030"."""
+    has_blank = "__" in text or ".." in text or "…" in text or "--" in text or ". . ." in text
+    if not ((has_blank and _BLANK.search(text)) or _WITHOUT_BLANK.match(text)) or not may_be_in_signature(text):
+        return False
+    return not (_LEADER_TO_VALUE.fullmatch(text) and _other_words(text))  # "Chair ...... Ann Ash" says who was elected
+
+
+def may_be_in_signature(text: str) -> bool:
+    """Return whether a text has only blanks, their labels, a date, and the name and office of the signer."""
+    if len(text) > MAX_SIGNING_CHARS:
+        return False
+    if _SIGNED_WITH_BLANK.fullmatch(text):  # "Signed on behalf of the trustees ______"
+        return True
+    rest = _other_words(text)
+    if _BLANK.search(text) and rest.istitle() and rest.isalpha():  # "______ Mayor Ash"
+        return True
+    return not rest or parse_standalone_name(rest) is not None
+
+
+def labels_signature(text: str) -> bool:
+    """Return whether a line of a signature says what its blank is for. A blank alone may be the rule above a total."""
+    return _LABEL.search(_BLANK.sub(" ", text)) is not None or bool(_BLANK.match(text) and find_dates(text))
+
+
+def _other_words(text: str) -> str:
+    text = _BLANK.sub(" ", text)
+    for date in find_dates(text):
+        text = text.replace(date.raw, " ")
+    return _LABEL.sub(" ", text).strip(" .…,:;/()-–")
