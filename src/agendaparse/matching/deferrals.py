@@ -13,6 +13,8 @@ from agendaparse.grammar.debates.deferrals import (
     reschedules,
     without_terms,
 )
+from agendaparse.grammar.debates.paragraph_kinds import without_subject
+from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import first_sentence, has_subject_heading
 from agendaparse.matching.titles import is_procedural, terms_of, words_only
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Resolution
@@ -61,8 +63,8 @@ def _clauses(decisions: Sequence[Resolution]) -> Iterator[str]:
     """The text of each decision or, where it has clauses, its opening words and each clause that does not just note."""
     for decision in decisions:
         clauses = [clause for clause in decision.clauses if clause.text]  # a label may have nothing beside it
-        if not clauses:
-            yield decision.text
+        if not clauses or clauses[0].label == BULLET:  # bullets may only list what is deferred, or why
+            yield without_subject(decision.text)
             continue
         lead_in = decision.text.partition(clauses[0].text)[0]
         if first_verb(lead_in):

@@ -337,9 +337,9 @@ class Signatory(Record):
 
 
 class Clause(Record):
-    """A lettered or numbered clause of a resolution or recommendation."""
+    """A lettered, numbered or bulleted clause of a resolution or recommendation."""
 
-    label: str = Field(description="Letter or number as printed, without brackets or full stop ('a' for '(a)').")
+    label: str = Field(description="Letter or number without brackets or full stop ('a' for '(a)'), or '•'.")
     text: str = Field(description="Text of the clause without its label, verbatim.")
     where: Evidence = ()
 

@@ -38,7 +38,7 @@ class Recommendation(Record, WithRecordTuples):
 
     to: str | None = Field(default=None, description="Body it is addressed to, or null.")
     text: str = Field(description="The text without its lead-in, verbatim.")
-    clauses: Records[Clause] = Field(default=EMPTY, description="Its lettered or numbered clauses.")
+    clauses: Records[Clause] = Field(default=EMPTY, description="Its lettered, numbered or bulleted clauses.")
     lead_in: str | None = Field(
         default=None,
         description="The words or subheading that introduce it ('Cabinet is asked to note:'), verbatim, or null.",

@@ -70,7 +70,7 @@ REPORT_TABLES: Final = (
             ("report", TEXT, "The report it is in.", "reports.id"),
             ("addressed_to", TEXT, "Body it is addressed to."),
             ("text", TEXT, "The text, verbatim."),
-            ("clauses", CLAUSES, "Its lettered or numbered clauses."),
+            ("clauses", CLAUSES, "Its lettered, numbered or bulleted clauses."),
             ITEM_ID,
         ],
         label="text",

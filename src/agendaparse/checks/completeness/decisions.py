@@ -24,7 +24,7 @@ from agendaparse.grammar.debates.decision_sentences import (
 from agendaparse.grammar.debates.motion_lines import tail_start
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.debates.paragraph_kinds import is_operative, without_subject
 from agendaparse.grammar.debates.predicates import find_predicates, has_past_form
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
@@ -139,7 +139,7 @@ def _check_extents(item: MinuteItem, texts: Sequence[str], headings: Sequence[st
             yield implausible("resolution", resolution.text, "appears to be cut short", resolution.where)
         elif resolution.basis == "cue":
             other_headings = [heading for heading in headings if heading != item.title]
-            if fault := _fault_in(text, other_headings):
+            if fault := _fault_in(without_subject(text), other_headings):
                 yield implausible("resolution", resolution.text, fault, resolution.where)
 
 

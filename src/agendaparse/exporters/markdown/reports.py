@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.exporters.markdown import syntax as md
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Contact, Part, Recommendation, Report
 
 _EMAIL = regex.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
@@ -58,7 +59,9 @@ def _recommendations(recommendations: Sequence[Recommendation]) -> Iterator[str]
     for entry in recommendations:
         if entry.to and entry.to not in (entry.lead_in or ""):
             yield f"To {md.inline(entry.to)}:"
-        clauses = [f"({clause.label}) {clause.text}" for clause in entry.clauses]
+        clauses = [
+            clause.text if clause.label == BULLET else f"({clause.label}) {clause.text}" for clause in entry.clauses
+        ]
         only_clauses = clauses and md.comparable("".join(clauses)) == md.comparable(entry.text)
         if not only_clauses:
             yield md.paragraph(entry.full_text)

@@ -8,6 +8,7 @@ from itertools import groupby
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
+from agendaparse.extractors.common.bullets import bullet_points
 from agendaparse.extractors.reports.flow_blocks import is_heading, is_numbered, with_text
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
@@ -16,7 +17,7 @@ from agendaparse.grammar.applications.outcomes import read_decision
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.meetings.names import names_function
-from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
+from agendaparse.grammar.numbers.labels import BULLET, Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
 from agendaparse.grammar.reports.meeting_lines import is_date_line
@@ -152,7 +153,8 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
             lead_in = " ".join(draft.lead_ins) or None
-            found.append(RecommendationText(to, lead_in, text, _clauses(parts), sources_of(draft.parts), passage))
+            clauses = _clauses(parts) or _bulleted_clauses(parts)
+            found.append(RecommendationText(to, lead_in, text, clauses, sources_of(draft.parts), passage))
     return found
 
 
@@ -301,11 +303,18 @@ def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     ]
 
 
+def _bulleted_clauses(parts: Sequence[Block]) -> list[LabelledText]:
+    first, *rest = parts
+    if first.label is None and not all(source.bullet for source in first.sources):
+        parts = [replace(first, kind="paragraph"), *rest]  # a list item that has lost its number is no bullet
+    return [LabelledText(BULLET, point.text, sources_of(point.blocks)) for point in bullet_points(parts)]
+
+
 def _outermost(parts: Sequence[Block]) -> list[Block]:
     """The parts that are numbered in the same way as the first numbered one and are not indented from it."""
     found: list[Block] = []
     last: Label | None = None
-    for part in (part for part in parts if part.numeral is not None):
+    for part in (part for part in parts if part.numeral is not None and not part.bullet):
         label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
         deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
         if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):

@@ -36,6 +36,17 @@ _SUBJUNCTIVE = regex.compile(  # "the fee be waived", but not "would be waived"
     r"(?:\w+ed|given|made|sent|set|let|sold|paid|held|taken|drawn|kept|put|brought|sought|undertaken|withdrawn)\b",
     regex.IGNORECASE,
 )
+_ONLY_VERB = regex.compile(
+    r"""
+    (?:not\ )? to\ (?:not\ )? (?:be\ )?     # not to object
+    \p{L}+ (?:\ and\ \p{L}+)?               # to approve and sign
+    (?:\ (?:both|all))? \.?                 # to pay both
+    """,
+    regex.IX,
+)
+_VERB_AFTER_CUE = regex.compile(  # matched from the end: "... and it was resolved to adopt."
+    rf"(?r)\b(?:resolved|agreed|decided|recommended) (?:\ \w+ly)? \W{{1,4}} (?P<verb>{_ONLY_VERB.pattern})", regex.IX
+)
 _OPENING_ADVERB = regex.compile(r"^(?:also|further|unanimously)\s+", regex.IGNORECASE)
 _PAST_TENSE = regex.compile(
     r"""
@@ -112,6 +123,17 @@ def is_operative(text: str) -> bool:
         return True
     subjunctive = _SUBJUNCTIVE.search(text, 0, MAIN_VERB_WINDOW)
     return subjunctive is not None and _PAST_TENSE.search(text, 0, subjunctive.start()) is None
+
+
+def is_only_verb(text: str) -> bool:
+    """Return whether a decision does not say what it is about: "to pay", "not to object"."""
+    return _ONLY_VERB.fullmatch(text) is not None
+
+
+def without_subject(text: str) -> str:
+    """Return the verb of a decision that was extended to say what it is about. Any other text is unchanged."""
+    match = _VERB_AFTER_CUE.match(text)
+    return match["verb"] if match else text
 
 
 def subjunctives(text: str) -> list[str]:

@@ -21,6 +21,7 @@ from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
 from agendaparse.grammar.values import look_up, parse_int
 from agendaparse.grammar.vocabulary import cached
 
+BULLET = "•"  # stands for every kind of bullet in a record
 BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü"
 """Characters that are bullets when a space follows. Private-use characters are always bullets."""
 

@@ -21,6 +21,7 @@ from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.vote_words import reworded
 from agendaparse.grammar.debates.votes import VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import parse_role
+from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader import answer
 from agendaparse.model_reader.ground import values
@@ -311,9 +312,11 @@ def resolution_of(
 
 
 def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:
-    """The lettered or numbered clauses of a text: its outermost list items or, failing those, labels inside it."""
+    """The clauses of a text: its outermost lettered or numbered items, else labels inside it, else its bullets."""
     blocks = [fragment.entry.block if fragment.start == 0 else None for fragment in span.fragments]
     labelled = [(index, block) for index, block in enumerate(blocks) if block and block.numeral and not block.bullet]
+    if not labelled and not split_clauses(span.text):
+        labelled = [(index, block) for index, block in enumerate(blocks) if block and block.bullet]
     outermost = min((block.level for _, block in labelled), default=0)
     starts = [(index, block) for index, block in labelled if block.level == outermost]
     if len(starts) < 2:
@@ -325,5 +328,7 @@ def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:
     for (first, block), (end, _) in pairwise([*starts, (len(blocks), starts[0][1])]):
         part = Span(span.fragments[first:end])
         text = part.text.removeprefix(block.label or "").strip()
-        clauses.append(models.Clause(label=block.numeral or "", text=text, where=ground.where(part)))
+        clauses.append(
+            models.Clause(label=BULLET if block.bullet else block.numeral or "", text=text, where=ground.where(part))
+        )
     return clauses

@@ -404,7 +404,7 @@ def test_a_correction_of_earlier_minutes_declares_no_interest():
         ("It was not agreed that the rent rise.", ""),
         ("It could not be agreed that the rent rise.", ""),
         ("There being no objection it was RESOLVED that the rent rise.", "that the rent rise."),
-        ("As no quote was received it was resolved to wait.", "to wait."),
+        ("As no quote was received it was resolved to wait.", "As no quote was received it was resolved to wait."),
         ("A leak was reported and it was resolved the next day.", ""),
         ("A leak was reported and it was resolved by the plumber.", ""),
         ("Cllr Elm asked if it was resolved that the rent rise.", ""),
@@ -419,7 +419,7 @@ def test_a_correction_of_earlier_minutes_declares_no_interest():
         ("Rates were discussed and after a while it was resolved the Clerk would write.", "the Clerk would write."),
         ("Cllr Elm proposed and it was agreed that the shelter go.", "that the shelter go."),
         ("Cllr Elm was proposed and agreed to serve.", ""),
-        ("Invoice for the hedge £40 Resolved to pay", "to pay"),
+        ("Invoice for the hedge £40 Resolved to pay", "Invoice for the hedge £40 Resolved to pay"),
         ("RESOLVED: That it be let. (Cllr Elm proposed, Cllr Oak seconded, all were in favour)", "That it be let."),
     ],
 )

@@ -7,15 +7,16 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.document.texts import text_of_blocks
+from agendaparse.extractors.common.bullets import bullet_points
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.grammar.debates.clauses import split_clauses
-from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.numbers.labels import BULLET, Label
 from agendaparse.grammar.sentences import is_finished
 
 
 @dataclass(frozen=True, slots=True)
 class DecisionClause:
-    """A lettered or numbered clause. If `inline`, its text is only a part of its blocks."""
+    """A lettered, numbered or bulleted clause. If `inline`, its text is only a part of its blocks."""
 
     label: str
     text: str
@@ -45,6 +46,24 @@ def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list
     if len(groups) < 2 and not starts_list(opening):
         return []
     return [DecisionClause(label.value, text_of_blocks(blocks[1:], blocks[0].text), blocks) for label, blocks in groups]
+
+
+def find_bulleted_clauses(text: str, blocks: Sequence[Block]) -> list[DecisionClause]:
+    """Return the outermost bullets in the text of a decision. Its `blocks` may also have its cue, movers and vote."""
+    if len(blocks) == 1:
+        points = bullet_points([blocks[0].excerpt(text)]) if BULLET in text else []
+        return [DecisionClause(BULLET, point.text, blocks, inline=True) for point in points]
+    is_first_point = BULLET in text and text.startswith(blocks[0].text) and not blocks[0].text.endswith((":", ":-"))
+    if not is_first_point:
+        blocks = blocks[1:]  # a bullet before the cue or the lead-in is one of the minute's own
+    clauses = []
+    last_words = text.rpartition(f"{BULLET} ")[2]
+    for point in bullet_points(blocks):
+        if point.text in text:
+            clauses.append(DecisionClause(BULLET, point.text, point.blocks))
+        elif (start := point.text.rfind(last_words)) >= 0:  # the vote runs on after the last one
+            clauses.append(DecisionClause(BULLET, point.text[: start + len(last_words)], point.blocks))
+    return clauses
 
 
 def _group_by_clause(blocks: Sequence[Block], first: Label) -> list[tuple[Label, list[Block]]]:

@@ -23,7 +23,7 @@ from agendaparse.grammar.debates.paragraph_kinds import (
     starts_with_deciding_verb,
 )
 from agendaparse.grammar.meetings.minutes_words import BODY
-from agendaparse.grammar.numbers.labels import Label, follows
+from agendaparse.grammar.numbers.labels import Label, follows, is_next_label
 from agendaparse.grammar.sentences import is_finished, is_unfinished
 from agendaparse.grammar.tables.payments import has_finite_verb, has_money, subject_of
 from agendaparse.layout.page_breaks import is_footnote
@@ -59,6 +59,7 @@ class Continuation:
         interrupts: Whether a block starts something else, such as another decision or a vote.
         is_narrative: Whether a paragraph is narrative, and so no part of the text.
         is_aside: Whether a paragraph is a note that each clause may have, such as who acts on it.
+        earlier: The blocks of the minute above `intro`. They may start the list of points that it is in.
     """
 
     intro: Block
@@ -67,6 +68,7 @@ class Continuation:
     interrupts: Callable[[Block], bool]
     is_narrative: Callable[[str], bool] = is_narrative
     is_aside: Callable[[str], bool] = is_action
+    earlier: Sequence[Block] = ()
     _blocks: list[Block] = field(default_factory=list)
     _unsure: list[Block] = field(default_factory=list)
     _labels: list[Label] = field(default_factory=list)  # the last label of each list that is open
@@ -123,7 +125,7 @@ class Continuation:
             return _Judgement.UNSURE if self._labels else _Judgement.STOP
         if is_afterword(block.text) and not self._is_note_a_verb(block):
             return self._judge_afterword(block)
-        if self._ends_payments(block):
+        if self._ends_payments(block) or self._is_next_point(block):
             return _Judgement.STOP
         if block.number is not None:
             return self._judge_numbered(block, block.number)
@@ -136,6 +138,26 @@ class Continuation:
     def _is_outside_text(self, block: Block) -> bool:
         """Whether a block is another part of the paper: the closing words, a form's next field or a footnote."""
         return block.has_role(RoleName.CLOSING) or self._is_next_field(block) or is_footnote(block, self.intro.size)
+
+    def _is_next_point(self, block: Block) -> bool:
+        """Whether a block is the next point of a list that started above the text, and so is not one of its clauses."""
+        if self._expects_more or not (block.bullet or block.label):
+            return False
+        is_outdented = block.left < self.intro.left - INDENT_TOLERANCE
+        if not is_outdented and self._may_be_clause(block):
+            return False
+        points = [*self.earlier, self.intro]
+        if block.bullet:
+            is_own = any(_are_in_one_list(own, block) for own in self._blocks) or refers_below(self._last_text)
+            return not is_own and any(_are_in_one_list(point, block) for point in points)
+        is_own = any(is_next_label(label.raw.strip(), block.label) for label in self._labels)
+        return not is_own and any(is_next_label(point.label, block.label) for point in points if point.numeral)
+
+    def _may_be_clause(self, block: Block) -> bool:
+        """Whether a list item that is not left of `intro` may belong to the text, although it fits an earlier list."""
+        if self._blocks or refers_below(self.inline_text) or block.left > self.intro.left + INDENT_TOLERANCE:
+            return True
+        return block.bullet and (is_operative(block.text) or not is_finished(self.inline_text))
 
     def _is_note_a_verb(self, block: Block) -> bool:
         """Whether "Notes:" starts a clause, as it does under "That the Council", and is not the label of a remark."""
@@ -414,6 +436,10 @@ def starts_list(block: Block) -> bool:
 def is_next_line(above: Box, below: Box) -> bool:
     """Return whether a line is directly under another, without paragraph spacing."""
     return 0 < below.top - above.top < MAX_LINE_PITCH * above.height
+
+
+def _are_in_one_list(above: Block, bullet: Block) -> bool:
+    return above.bullet and above.label == bullet.label and abs(above.left - bullet.left) <= INDENT_TOLERANCE
 
 
 def _is_beside(left: Block, block: Block) -> bool:

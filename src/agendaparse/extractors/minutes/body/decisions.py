@@ -86,6 +86,7 @@ _DECISION_CAPTION = regex.compile(
 )
 _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
 MAX_CAPTION_CHARS = 100
+MAX_POINT_BLOCKS = 12  # from the label of a point to a decision under it
 
 
 @dataclass
@@ -98,10 +99,11 @@ class Decision:
         inline_text: Its text in that block.
         start, end: Its range of indexes in the body.
         continuation: The blocks that continue it.
-        clauses: Its lettered or numbered clauses.
+        clauses: Its lettered or numbered clauses. `all_decisions` adds bulleted ones.
         motion_index: The position among the minute's motions of the one that it records.
         basis: How it is recorded. Without a printed cue, `cue` is empty and marks where the text starts.
         sources: The printed blocks to cite, if they are not those of `first` and `continuation`.
+        subject: If its text is only a verb, the words before it that say what it is about, with the cue.
     """
 
     cue: Cue
@@ -114,6 +116,7 @@ class Decision:
     motion_index: int | None = None
     basis: ResolutionBasis = "cue"
     sources: Sequence[Block] = ()
+    subject: str = ""
 
     @property
     def printed_cue(self) -> str:
@@ -268,7 +271,10 @@ def continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) 
     def interrupts(block: Block) -> bool:
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
 
-    continuation = Continuation(decision.first, decision.inline_text, starts, interrupts, is_aside=_is_aside)
+    earlier = body[max(0, decision.start - MAX_POINT_BLOCKS) : decision.start]
+    continuation = Continuation(
+        decision.first, decision.inline_text, starts, interrupts, is_aside=_is_aside, earlier=earlier
+    )
     blocks = continuation.read(body[index:])
     if blocks:
         decision.continuation = _without_notes(blocks, decision.inline_text)

@@ -10,6 +10,7 @@ from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to
+from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Evidence, Resolution, ResolutionClause
 
 _TRAILING_LABEL = regex.compile(r"(?<!\S)[(\[]?[\p{L}\d]{1,4}(?:\.\d{1,3})*[.)\]]?\s*$")
@@ -25,13 +26,13 @@ def _resolution(decision: Decision, ctx: Context) -> Resolution:
     kind, to = _classify(decision, text)
     where = _where(decision, ctx)
     clauses = _clauses(decision, text, ctx)
-    if clauses and kind != "recommended":
+    if clauses and clauses[0].label != BULLET and kind != "recommended":  # bullets often only list things
         kinds = {clause.kind for clause in clauses}
         kind = "noted" if kinds == {"noted"} else "resolved"
     return Resolution(
         kind=kind,
         to=to,
-        text=text,
+        text=decision.subject + text,
         clauses=clauses,
         motion_index=decision.motion_index,
         basis=decision.basis,
@@ -51,7 +52,7 @@ def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionCla
     """Build the clauses. Each is classified together with the lead-in, which applies to them all."""
     if not decision.clauses:
         return ()
-    lead_in = _TRAILING_LABEL.sub("", text[: max(0, text.find(decision.clauses[0].text))])
+    lead_in = _TRAILING_LABEL.sub("", text[: max(0, text.find(decision.clauses[0].text))]).removesuffix(f"{BULLET} ")
     models = []
     for clause in decision.clauses:
         kind, to = _classify(decision, f"{lead_in} {clause.text}".strip())

@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Sequence, Set
 from dataclasses import replace
 
+from agendaparse.extractors.minutes.body.clauses import find_bulleted_clauses
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.debate.wording import approved_before
 from agendaparse.extractors.minutes.outline import OutlineItem
-from agendaparse.extractors.minutes.uncued.extent import position, with_title
+from agendaparse.extractors.minutes.uncued.extent import position, with_subject, with_title
 from agendaparse.extractors.minutes.uncued.motions import carried_motions, printed_motions, set_out_after_votes
 from agendaparse.extractors.minutes.uncued.narrative import narrated_decisions
 from agendaparse.grammar import lazy_regex as regex
@@ -38,7 +39,17 @@ def all_decisions(item: OutlineItem) -> list[Decision]:
     if item.context.reports_other_meeting:
         found = [decision for decision in found if decision.basis == "cue" or _ON_THE_REPORT.search(decision.text)]
     titled = (with_title(decision, item) for decision in sorted(found, key=position) if not decision.is_ignored)
-    return [decision for decision in titled if not decision.is_ignored]
+    kept = [_with_bullets(decision, item) for decision in titled if not decision.is_ignored]
+    return list(map(with_subject, kept, [None, *kept]))
+
+
+def _with_bullets(decision: Decision, item: OutlineItem) -> Decision:
+    """Make the bullets of a decision its clauses, if it has no others."""
+    if decision.clauses:
+        return decision
+    below = decision.continuation or item.body[decision.start + 1 : decision.end]
+    clauses = find_bulleted_clauses(decision.text, [decision.first, *below])
+    return replace(decision, clauses=clauses) if clauses else decision
 
 
 def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], taken: Set[int | None]) -> list[Decision]:

@@ -1,4 +1,4 @@
-"""Where a decision without a cue starts, when its own sentence does not say all of it."""
+"""Where a decision starts, when its own words do not say all of it."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_sentences import names_business, proposes, statements
 from agendaparse.grammar.debates.decisions import Cue
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.debates.paragraph_kinds import is_only_verb, is_operative
 from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.sentences import ends_clause, last_sentence
+from agendaparse.grammar.sentences import ends_clause, has_subject_heading, last_sentence
 from agendaparse.grammar.tables.payments import has_money
 
 MAX_ANTECEDENT_CHARS = 500  # of the text that "This was agreed" refers to
@@ -70,6 +70,28 @@ def with_title(decision: Decision, item: OutlineItem) -> Decision:
         return decision
     sources = decision.sources or list(sources_of([decision.first, *decision.continuation]))
     return replace(decision, inline_text=f"{item.title} {decision.inline_text}", sources=[*item.sources, *sources])
+
+
+def with_subject(decision: Decision, previous: Decision | None) -> Decision:
+    """Extend a decision that is only a verb ("it was resolved to pay") back to the words that say what it is about.
+
+    They are in its own sentence or an earlier one of its paragraph, but not in the `previous` decision.
+    """
+    if decision.basis != "cue" or decision.continuation or not is_only_verb(decision.text):
+        return decision
+    text = decision.first.text
+    verb_start = text.find(decision.text, decision.cue.end)
+    taken = 0
+    if previous is not None and previous.first is decision.first:
+        taken = previous.cue.end + len(previous.inline_text)
+    starts = [start for start, _ in statements(text[: max(verb_start, 0)]) if start >= taken]
+    for start in reversed(starts[-MAX_ANTECEDENT_SENTENCES:]):
+        words = text[start : decision.cue.start]
+        if len(words) <= MAX_ANTECEDENT_CHARS and (names_business(words) or has_subject_heading(words)):
+            return replace(decision, subject=text[start:verb_start])
+    if starts and starts[-1] < decision.cue.start:
+        return replace(decision, subject=text[starts[-1] : verb_start])
+    return decision
 
 
 def with_antecedent(decision: Decision, body: Sequence[Block]) -> Decision:
