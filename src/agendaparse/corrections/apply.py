@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from agendaparse.checks.quality import reassessed
 from agendaparse.corrections.actions import put_cued_actions_first
-from agendaparse.corrections.decisions import follow_motions
+from agendaparse.corrections.decisions import drop_outdated_bullets, follow_motions
 from agendaparse.corrections.find import (
     Json,
     insert_in_order,
@@ -82,6 +82,9 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
     _validated(result)  # before the corrected values are relied on
     written = {id(record): verdict.change.action for verdict, record in applied}
+    for verdict, record in applied:
+        if verdict.change.path.endswith(".text") and written.keys().isdisjoint(map(id, record.get("clauses", ()))):
+            drop_outdated_bullets(record)
     for item, parsed in zip(items, motions, strict=True):
         follow_motions(item, parsed, written)
         put_cued_actions_first(item)

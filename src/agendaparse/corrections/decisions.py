@@ -18,6 +18,8 @@ from agendaparse.grammar.debates.pairing import (
     is_conduct_of_debate,
     pair_resolutions,
 )
+from agendaparse.grammar.debates.paragraph_kinds import is_only_verb
+from agendaparse.grammar.numbers.labels import BULLET, parse_label
 from agendaparse.grammar.text import words_in
 
 MIN_SHARE_IN_PLACE: Final = 0.5  # of the words of the shorter of two decisions that are printed in one place
@@ -53,6 +55,31 @@ def narrow_to_basis(known: list[Found], sought: Found) -> tuple[list[Found], Fou
         if _basis(resolution.record) == _basis(sought.record)
         or (is_nearby(resolution, sought) and _repeats(resolution, sought))
     ], sought
+
+
+def with_current_text(known: Sequence[Found], sought: Found) -> Found:
+    """Give a saved resolution the text that it has now, if it has gained its subject or lost the next point.
+
+    A minute may say "to pay" several times. Without positions, only the index tells them apart.
+    """
+    saved = str(sought.record.get("text") or "")
+    same = [found for found in known if is_nearby(found, sought) and _is_same_decision(saved, found.record["text"])]
+    if len(same) > 1:
+        same = [found for found in same if found.steps == sought.steps]
+    return Found(sought.steps, sought.record | {"text": same[0].record["text"]}) if same else sought
+
+
+def _is_same_decision(saved: str, now: str) -> bool:
+    if saved.startswith(f"{now} "):
+        return parse_label(saved.removeprefix(f"{now} ")) is not None
+    return saved == now or (is_only_verb(saved) and now.endswith(saved))
+
+
+def drop_outdated_bullets(record: Json) -> None:
+    """Remove the bulleted clauses of a resolution or recommendation, if its corrected text lacks any of them."""
+    clauses = record.get("clauses", ())
+    if any(clause["label"] == BULLET and clause["text"] not in record["text"] for clause in clauses):
+        record["clauses"] = []
 
 
 def repeated_by(written: Found, known: Sequence[Found]) -> tuple[Found, ...]:

@@ -10,7 +10,7 @@ from typing import Any, Final, Literal
 
 from agendaparse.corrections.actions import is_action, tasks_repeated_by
 from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record
-from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by
+from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by, with_current_text
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
     Found,
@@ -205,7 +205,7 @@ def judge(result: Json, change: Change) -> Verdict:
 
 def _judge_field(result: Json, change: Change) -> Verdict:
     steps, field = split_path(change.path)
-    known, sought = _candidates(result, steps, _saved_record(change))
+    known, sought = _candidates_for_change(result, steps, change)
     found = find_record(known, sought, field, change.value) if field else None
     if found is None or may_be_another(found, sought, known, change):
         return Verdict(change, "lost")
@@ -224,7 +224,7 @@ def _judge_field(result: Json, change: Change) -> Verdict:
 
 
 def _judge_strike(result: Json, change: Change) -> Verdict:
-    known, sought = _candidates(result, steps_of(change.path), _saved_record(change))
+    known, sought = _candidates_for_change(result, steps_of(change.path), change)
     match, found = find_struck(known, sought)
     if found and (
         may_be_another(found, sought, known, change)
@@ -261,6 +261,12 @@ def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], 
     sought = Found(steps, record)
     known = on_saved_page(records_like(result, steps), sought)
     return narrow_to_basis(known, sought) if is_resolution(steps) or is_action(steps) else (known, sought)
+
+
+def _candidates_for_change(result: Json, steps: Steps, change: Change) -> tuple[list[Found], Found]:
+    """The same for a record that was corrected or struck out, whose text an earlier parser may have cut differently."""
+    known, sought = _candidates(result, steps, _saved_record(change))
+    return known, with_current_text(known, sought) if is_resolution(steps) else sought
 
 
 def _is_same_interest(parsed: Found, added: Found) -> bool:
