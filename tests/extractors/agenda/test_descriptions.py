@@ -87,3 +87,17 @@ def test_bullets_keep_a_mark(form):
 def test_rows_and_the_entries_in_a_cell_are_separated_but_not_cells():
     table = "<table><tr><td>Quay Stores<td><p>Rope<p>Paint<tr><td>eMarine<td>Buoys</table>"
     assert html([table]).agenda[1].description == "Quay Stores Rope; Paint; eMarine Buoys"
+
+
+@pytest.mark.parametrize(
+    ("printed", "description"),
+    [
+        (["Seafront", "Sale of the boat shed", "Quay Road lighting"], "Sale of the boat shed; Quay Road lighting"),
+        (["Seafront Lighting and Coastal", "Footpath Safety Annual Action", "Plan"], None),
+        (["Report of the", "Harbour Working", "Group"], None),
+        (["Harbour Working", "Group"], None),
+    ],
+)
+def test_typed_lines_that_are_indented_directly_under_a_title(printed, description):
+    item = "\n   ".join(printed)
+    assert agendaparse.parse_text(f"AGENDA\n1. Apologies\n2. {item}\n3. Moorings").agenda[1].description == description

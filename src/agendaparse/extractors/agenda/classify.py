@@ -9,7 +9,7 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import has_page_range, item_number
 from agendaparse.extractors.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
 from agendaparse.extractors.agenda.list_order import is_indented
-from agendaparse.extractors.agenda.paragraphs import is_text_under_title
+from agendaparse.extractors.agenda.paragraphs import is_next_entry, is_text_under_title
 from agendaparse.extractors.agenda.title_style import TitleStyle
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.attendance.membership import read_list_label
@@ -287,6 +287,9 @@ class EntryClassifier:
             return False
         worded = any(map(str.isalpha, entry.text.split()))  # a postcode is not
         if not worded or is_agenda_heading(entry.text) or entry.text.endswith(".") or self.titles.is_at_right(entry):
+            return False
+        above = self.entries[index - 1]
+        if above.has_role(RoleName.DESCRIPTION) and is_next_entry(above, entry):
             return False
         emphasised = entry.bold or entry.underlined or entry.capitals or entry.position.wide
         return emphasised and self._is_above_item(index) and (not self.titles.matches(entry) or self._is_group(index))

@@ -10,10 +10,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
 
-from agendaparse.document import Block, Cell, Line
+from agendaparse.document import Block, Cell
 from agendaparse.document.rows import filled_cells, is_next_row
 from agendaparse.document.texts import text_of_blocks
-from agendaparse.extractors.agenda.paragraphs import MAX_LEADING, states_purpose
+from agendaparse.extractors.agenda.paragraphs import MAX_LEADING, had_room, states_purpose
 from agendaparse.extractors.common.wrapped_lines import wrapped_lines_of
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.numbers.references import find_reference
@@ -23,14 +23,16 @@ from agendaparse.grammar.tables.payments import has_money
 MIN_SENTENCE_WORDS = 5  # in a line that may be the start of a wrapped sentence
 MIN_FULL_LINE_CHARS = 55  # a shorter line has wrapped only in a narrow column
 MIN_PROSE_WORDS = 12  # in a line of a paragraph that is running text, wherever the margin is
-SPARE_CHARS = 4  # by which the next word must have fitted, since its width and the margin are estimates
+MIN_WIDTH_PT = 250.0  # between the margins, where an agenda has only short lines
 
 
 def right_margin(entries: Sequence[Block]) -> float:
     """Return where the longest line of an agenda ends. Beside another column, only the lines of the list count."""
     if any(entry.side_blocks for entry in entries):
         entries = [entry for entry in entries if entry.role is not None]
-    return max((line.box.x1 for entry in entries for line in entry.lines), default=0.0)
+    boxes = [line.box for entry in entries for line in entry.lines]
+    left = min((box.x0 for box in boxes), default=0.0)
+    return max([left + MIN_WIDTH_PT, *(box.x1 for box in boxes)])
 
 
 def join_description(paragraphs: Sequence[Block], margin: float) -> str:
@@ -71,8 +73,8 @@ def _is_set_apart(above: Block, below: Block, right: float) -> bool:
     last, first = above.lines[-1], below.lines[0]
     is_spaced = last.page == first.page and not is_next_row(last, first, MAX_LEADING)
     if may_be_sentence:
-        return is_spaced and _had_room(last, first, right)
-    return is_spaced or len(above.text) < MIN_FULL_LINE_CHARS or _had_room(last, first, right)
+        return is_spaced and had_room(last, first, right)
+    return is_spaced or len(above.text) < MIN_FULL_LINE_CHARS or had_room(last, first, right)
 
 
 def _with_lines_separated(block: Block, right: float) -> str:
@@ -80,7 +82,7 @@ def _with_lines_separated(block: Block, right: float) -> str:
     texts = [line.text for line in block.lines] or wrapped_lines_of(block)
     breaks = list(pairwise(texts))
     if block.lines:
-        are_short = [_had_room(above, below, right) for above, below in pairwise(block.lines)]
+        are_short = [had_room(above, below, right) for above, below in pairwise(block.lines)]
     else:
         are_short = [len(above) + len(below.partition(" ")[0]) < MIN_FULL_LINE_CHARS for above, below in breaks]
     is_narrow = any(is_short and _runs_on(*pair) for is_short, pair in zip(are_short, breaks, strict=True))
@@ -119,12 +121,6 @@ def _starts_with_reference(text: str) -> bool:
 def _may_be_one_sentence(above: str, below: str) -> bool:
     """Whether a typist may have broken a sentence before a name: "To hear from the Harbour / Master on dues."."""
     return states_purpose(above) or (len(above.split()) >= MIN_SENTENCE_WORDS and ends_clause(below))
-
-
-def _had_room(line: Line, below: Line, right: float) -> bool:
-    """Whether the first word of the line below would clearly have fitted on a line."""
-    char_width = below.segments[0].box.width / max(len(below.segments[0].text), 1)
-    return line.box.x1 + (len(below.text.partition(" ")[0]) + SPARE_CHARS) * char_width < right
 
 
 def _is_beside(left: Block, block: Block) -> bool:
