@@ -35,6 +35,15 @@ def test_unfamiliar_wording_is_read(tmp_path):
     assert agendaparse.AgendaPack.from_json(pack.to_json()) == pack
 
 
+def test_bullets_are_clauses(tmp_path):
+    answer = deepcopy(UNFAMILIAR_ANSWER)
+    answer["items"][-1]["resolutions"][0]["text"] = "@the bandstand is ... @roof is mended."
+    paper = UNFAMILIAR.replace("(a) ", "- ").replace("(b) ", "- ")
+    (resolution,) = parse(paper, answer, tmp_path).minutes[0].item(3).resolutions
+    clauses = [(clause.label, clause.text) for clause in resolution.clauses]
+    assert clauses == [("•", "the bandstand is painted;"), ("•", "the roof is mended.")]
+
+
 def test_readers_that_agree_report_nothing(tmp_path):
     pack = parse(MINUTES, MINUTES_ANSWER, tmp_path)
     assert codes(pack) == []

@@ -69,3 +69,8 @@ def test_each_clause_has_its_kind_and_its_line():
 
 def test_markdown_has_one_mark_for_each():
     assert f"- {PIER}\n- {FEES}" in agendaparse.parse_text(REPORT + LIST).reports[0].to_markdown()
+
+
+def test_a_frame_has_the_clauses():
+    pytest.importorskip("pandas")
+    assert resolution(LIST).clauses.to_frame()[["label", "text"]].to_numpy().tolist() == list(map(list, BOTH))

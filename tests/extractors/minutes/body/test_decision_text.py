@@ -43,6 +43,12 @@ def test_its_own_list_is_kept(label, wording, indent):
     assert decisions(f"{label} {RUST}\n{indent}It was resolved {wording}") == [" ".join(wording.split())]
 
 
+def test_labels_that_a_converter_put_above_their_clauses():
+    clauses = "a)\nb)\nc) Notes the survey."
+    text = f"Officers advised the Council to:\n{clauses}\nRESOLVED that the Council:\n{clauses}"
+    assert decisions(text)[0].endswith("Notes the survey.")
+
+
 def test_clauses_whose_numbering_was_not_restarted():
     earlier = "Officers had listed the work:\n1) painting, and\n2) new railings."
     wording = "That the Committee for Piers and Harbours\n3) Approves the repairs."

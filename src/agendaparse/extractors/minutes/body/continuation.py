@@ -141,7 +141,9 @@ class Continuation:
 
     def _is_next_point(self, block: Block) -> bool:
         """Whether a block is the next point of a list that started above the text, and so is not one of its clauses."""
-        if self._expects_more or not (block.bullet or block.label):
+        if not (block.bullet or block.label):
+            return False
+        if self._expects_more or not self._last_text or is_unfinished(self._last_text):  # even above a subheading
             return False
         is_outdented = block.left < self.intro.left - INDENT_TOLERANCE
         if not is_outdented and self._may_be_clause(block):
