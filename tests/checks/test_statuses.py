@@ -137,6 +137,15 @@ def test_shapes_of_other_sizes_are_no_icons(width, height):
     assert status_findings(*blocks, found=[], icons=shapes) == []
 
 
+def test_a_row_of_icons_after_each_name_is_reported():
+    blocks, icons = [], []
+    for top, title, colours in zip(range(100, 500, 40), RATED, ("GR", "GA", "GG"), strict=False):
+        blocks.append(Block(text=title, lines=[Line(1, [Segment(title, Box(80, top, 300, top + 12), [])])]))
+        for left, colour in zip((340, 400), colours, strict=True):
+            icons.append(Shape("drawing", Box(left, top, left + 12, top + 12), COLOURS[colour], None))
+    assert [found.code for found in status_findings(*blocks, found=[], icons=icons)] == ["table-unclaimed"]
+
+
 def test_a_heading_may_repeat_the_status_of_its_rows():
     tables = (f"*{status} Actions\nAction;RAG\n{title};{status}" for title, status in RATED.items())
     assert warnings("\n".join(tables), RATED) == []

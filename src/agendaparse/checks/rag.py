@@ -43,7 +43,7 @@ def mismatches(table: RagTable) -> list[tuple[str, int, int]]:
     directions = Counter(row.direction for row in table.rows)
     wrong: list[tuple[str, int, int]] = []
     for name, printed in (table.summary or {}).items():
-        if name in STATUSES:
+        if name in STATUSES and not table.aspects:
             counted = statuses[name]  # type: ignore[index]
         elif name in DIRECTIONS:
             counted = directions[name]  # type: ignore[index]

@@ -16,8 +16,9 @@ _CODES: dict[DiagnosticPart, str] = {
         motion-unclaimed mover-not-present vote-count-mismatch vote-outcome-mismatch vote-unclaimed
         voter-on-two-sides action-unclaimed""",
     "reports": "title-block-uncertain",
-    "rag_tables": """direction-conflict rag-column-uncertain rag-summary-mismatch ref-repaired status-column-conflict
-        status-conflict status-from-wrong-column status-missing table-not-rated table-unclaimed""",
+    "rag_tables": """direction-conflict rag-column-uncertain rag-no-overall-status rag-summary-mismatch ref-repaired
+        status-column-conflict status-conflict status-from-wrong-column status-missing table-not-rated
+        table-unclaimed""",
     "work_plans": "plan-year-inferred",
 }
 

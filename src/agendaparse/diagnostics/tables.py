@@ -34,6 +34,12 @@ ENTRIES = (
         "Name the right one in a profile's `[rag_columns]`.",
     ),
     CatalogueEntry(
+        "rag-no-overall-status",
+        "warning",
+        "A dashboard rates aspects such as cost and time, but has no overall status. Counts by status leave it out.",
+        "Use each row's `ratings`, or name one aspect as `status` in a profile's `[rag_columns]`.",
+    ),
+    CatalogueEntry(
         "ref-repaired",
         "info",
         "A printed reference was clearly mistyped or broken, and was repaired. `ref_raw` has it as printed.",

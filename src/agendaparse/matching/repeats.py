@@ -155,6 +155,8 @@ def _may_be_same(first: _ComparedRow, second: _ComparedRow) -> bool:
         return False
     if any(_differ(first.row, second.row, name) for name in _IDENTIFYING_FIELDS):
         return False
+    if first.row.status is None and first.row.ratings != second.row.ratings:  # rows of different dashboards
+        return False
     if first.columns[1:] != second.columns[1:]:
         return True
     # Tables with the same columns are usually for different services, which share indicators such as sickness.

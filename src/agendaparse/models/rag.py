@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
 
 from pydantic import AfterValidator, Field
 
+from agendaparse.errors import UsageError
 from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
@@ -42,7 +43,13 @@ DERIVED_COLUMNS = {
 }
 """The dates and numbers that end a frame of rows, with their types in pandas."""
 
+RATING_PREFIX = "rating_"
 _ROW_CELLS = "_row_cells"
+
+
+def rating_column(aspect: str) -> str:
+    """The name of an aspect's column in a frame or a workbook: "Cost RAG" gives `rating_cost_rag`."""
+    return RATING_PREFIX + "_".join(aspect.lower().split())
 
 
 class StatusCounts(dict[RagStatus | None, int]):
@@ -189,17 +196,39 @@ class RagTable(MarkdownMixin, WithParent, Record, WithRecordTuples):
         """The last day of `period`: "Q3 2031/32" ends on 31 December 2031. None if it has no year or is ambiguous."""
         return end_date(self.period)
 
-    def counts(self) -> dict[RagStatus | None, int]:
-        """Count the rows by status.
+    @property
+    def aspects(self) -> tuple[str, ...]:
+        """The headers of the `ratings` of a dashboard, such as cost and time. Empty if any row has a status."""
+        if any(row.status or row.status_raw for row in self.rows):
+            return ()
+        rated = dict.fromkeys(name for row in self.rows for name in row.ratings)
+        return tuple(name for name in dict.fromkeys((*self.columns, *rated)) if name in rated)
+
+    def counts(self, rating: str | None = None) -> dict[RagStatus | None, int]:
+        """Count the rows by status, or by one of their `ratings`.
+
+        Args:
+            rating: The header of the rating to count, such as "Cost"; None for the status.
 
         Returns:
             Each status that occurs → its number of rows, in order of first appearance. Rows whose status was
             not found are counted under None, so the numbers add up to the rows. Any other status gives 0.
+
+        Raises:
+            UsageError: No row has that rating.
         """
-        return StatusCounts(Counter(row.status for row in self.rows))
+        if rating is None:
+            return StatusCounts(Counter(row.status for row in self.rows))
+        names = dict.fromkeys(name for row in self.rows for name in row.ratings)
+        if rating not in names:
+            remedy = f"Use one of: {', '.join(names)}." if names else "Call counts() to count by status."
+            raise UsageError(f"No row of this table has the rating {rating!r}.", remedy=remedy)
+        return StatusCounts(Counter(row.ratings.get(rating) for row in self.rows))
 
     def plot(self, ax: Axes | None = None, *, by: str | None = None, share: bool = False) -> Axes:
         """Draw the number of rows of each status as stacked bars, in the statuses' colours.
+
+        A dashboard has a bar for each of its `aspects`.
 
         Args:
             ax: The axes to draw on; a new figure if None.
@@ -224,7 +253,8 @@ class RagTable(MarkdownMixin, WithParent, Record, WithRecordTuples):
             `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
             number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
             `first_line` and `last_line` of the row in a text file, `page_file`, its file in a merged pack, and
-            `ratings` as a dictionary, or None if the row has only its status.
+            `ratings` as a dictionary, or None if the row has only its status. A dashboard then has a column for each
+            of its `aspects`, such as `rating_cost`.
 
         Raises:
             ImportError: pandas is not installed.
@@ -245,4 +275,6 @@ class RagTable(MarkdownMixin, WithParent, Record, WithRecordTuples):
         frame = import_pandas().DataFrame.from_records(
             records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line", "page_file", "ratings"]
         )
+        for aspect in self.aspects:
+            frame[rating_column(aspect)] = [row.ratings.get(aspect) for row in self.rows]
         return frame.astype(DERIVED_COLUMNS)

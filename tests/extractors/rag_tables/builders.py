@@ -93,6 +93,14 @@ def table(*rows: Sequence[CellSpec], page: int | None = None, header: bool = Tru
     return Table(list(cells.values()), "source", True, (page,))
 
 
+def tables(text):
+    """Build tables from cells between commas, rows between semicolons and tables between "//". "!" means no header."""
+    return [
+        table(*(row.split(",") for row in one.lstrip("!").split("; ")), header=one[0] != "!")
+        for one in text.split(" // ")
+    ]
+
+
 def stacked(above: Table, *below: Table) -> Table:
     """Join the parts of a table from several pages, as `stitch` does."""
     cells = list(above.cells)

@@ -11,15 +11,7 @@ from agendaparse.extractors.rag_tables.refs import repair_refs
 from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import HEADERS
 from agendaparse.limits import MAX_RATED_COLUMNS
-from tests.extractors.rag_tables.builders import codes, read_one, read_tables, status_findings, table
-
-
-def tables(text):
-    """Build tables from cells between commas, rows between semicolons and tables between "//". "!" means no header."""
-    return [
-        table(*(row.split(",") for row in one.lstrip("!").split("; ")), header=one[0] != "!")
-        for one in text.split(" // ")
-    ]
+from tests.extractors.rag_tables.builders import codes, read_one, read_tables, status_findings, table, tables
 
 
 def statuses(*items, kind="appendix"):
@@ -182,12 +174,12 @@ UNRATED = {
     ),
     "options": "Option,Jobs,Air,Soil,Noise,Homes,Roads; Quay,#G ↑,#G ↑,-,#A ↓,-,#A ↓; Mill,#G ↑,-,#G ↑,-,#G ↑,-; "
     "Farm,-,#G ↑,-,#G ↑,-,-; Pit,-,-,#G ↑,-,#G ↑,#G ↑; Dock,-,-,-,-,-,-",
-    "aspects": "Project,Time,Cost,Quality; Pier,#G,#R,#G; Pool,#G,#G,#A",
-    "aspects of which one varies": "Project,Time,Cost,Quality; Pier,#g,#r,#g; Pool,#g,#g,#g",
-    "aspects headed RAG": "Project,Time RAG,Cost RAG,Risk RAG; Pier,#G,#R,#G; Pool,#A,#G,#A",
-    "aspects with a total": "Project,Time,Total cost,Quality; Pier,#G,#R,#G; Pool,#A,#G,#A",
+    "aspects": "Option,Time,Cost,Quality; Pier,#G,#R,#G; Pool,#G,#G,#A",
+    "aspects of which one varies": "Option,Time,Cost,Quality; Pier,#g,#r,#g; Pool,#g,#g,#g",
+    "aspects headed RAG": "Option,Time RAG,Cost RAG,Risk RAG; Pier,#G,#R,#G; Pool,#A,#G,#A",
+    "aspects with a total": "Option,Time,Total cost,Quality; Pier,#G,#R,#G; Pool,#A,#G,#A",
     "the current state as an option": "Test,Current site,Mill Lane,Quay; Access,#G,#R,#G; Noise,#A,#G,#A",
-    "two rivals": "Project,Time,Cost; Pier,#G,#R; Pool,#A,#G",
+    "two rivals": "Project,North,South; Pier,#G,#R; Pool,#A,#G",
     "letters without colours": "Building,Rating; Hall,A; Depot,D; Pool,G; Annex,B",
     "coloured arrows": "Measure,Value,Trend; Calls,4,#G ↑; Bins,5,#R ↓",
     "a key to opinions": (

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import RAG_NAME, read_status
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, WorkPlan
+from agendaparse.utils.plurals import plural
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MAX_MEASUREMENT_WORDS = 8
@@ -44,7 +45,9 @@ def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
     rows = table.rows
     header = "\n".join(name for name in table.columns if not _is_status_header(name, rows))
     without_status = sum(row.status is None and not row.status_raw for row in rows)
-    if without_status > MAX_SHARE_WITHOUT_STATUS * len(rows):
+    if table.aspects:
+        yield _no_overall_status(table)
+    elif without_status > MAX_SHARE_WITHOUT_STATUS * len(rows):
         yield Diagnostic(
             code="status-missing",
             message=f"{without_status} of {len(rows)} rows of {table.title or 'a RAG table'!r} have no status.",
@@ -61,6 +64,20 @@ def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
     yield from _check_unknown_statuses(rows)
     yield from _check_rag_titles(rows)
     yield from _check_rag_cells(rows)
+
+
+def _no_overall_status(table: RagTable) -> Diagnostic:
+    """The one warning for a dashboard, which also counts the cells that gave no rating."""
+    rows = len(table.rows)
+    aspects = table.aspects
+    name = repr(table.title) if table.title else "A RAG table"
+    message = (
+        f"{name} has no overall status, so counts by status leave out its {rows} {plural('row', rows)}. "
+        f"Use `ratings`, which has {', '.join(aspects)}."
+    )
+    if unrated := sum(len(aspects) - len(row.ratings) for row in table.rows):
+        message += f" No rating was read in {unrated} of {rows * len(aspects)} cells."
+    return Diagnostic(code="rag-no-overall-status", message=message, where=table.where, counts={"rows": rows})
 
 
 def _check_unknown_statuses(rows: Sequence[RagRow]) -> Iterator[Diagnostic]:

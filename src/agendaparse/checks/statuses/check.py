@@ -63,11 +63,26 @@ def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pac
     if not claimed:
         in_tables = _in_tables_but_no_key(lines, reasons)
         lost.update(line for line in coloured_cards(_unexpected(in_tables, paper, pack)) if not rows.named_in(line))
-    report_lost([line for line in lines if line in lost], {line.table for line in claimed}, pack, ctx)
+    read = {line.table for line in claimed}
+    explained = _matrices_and_charts([line for line in lines if line in lost and line.table not in read])
+    reasons |= explained
+    lost = {line for line in lost if line.table not in explained}
+    report_lost([line for line in lines if line in lost], read, pack, ctx)
     reported = {line.table for line in lost}
     for table, reason in reasons.items():
         if table not in reported:
             report_unrated(table, lines, reason, ctx)
+
+
+def _matrices_and_charts(lost: Sequence[PrintedLine]) -> dict[Table, Objection]:
+    """The tables of some lines that need only a note. One with a label such as "RAG" keeps its warning."""
+    labelled = {line.table for line in lost if any(names_rag(mark.label) for mark in line.marks)}
+    tables = dict.fromkeys(line.table for line in lost if line.table and line.table not in labelled)
+    if not tables:
+        return {}
+    from agendaparse.extractors.rag_tables.unrated import matrices_and_charts  # slow to import
+
+    return matrices_and_charts(tables)
 
 
 def _in_tables_but_no_key(lines: Sequence[PrintedLine], reasons: Mapping[Table, Objection]) -> list[PrintedLine]:

@@ -28,12 +28,15 @@ def _is_light(shape: Shape) -> bool:
 
 
 def icon_beside(block: Block, icons: Mapping[int, Sequence[Shape]]) -> list[StatusMark]:
-    """The status of the only icon that is level with the first line of a paragraph."""
+    """The status of the only icon level with the first line of a paragraph, or of a row of them after it."""
     if not block.lines or block.lines[0].page not in icons or block.word_count < 2:
         return []
     line = block.lines[0]
     middle = line.box.mid_y
     level = [icon for icon in icons[line.page] if icon.box.top <= middle <= icon.box.bottom]
-    if len(level) != 1 or defined_status(block.text):  # a key
+    are_aspects = len({round(icon.box.width) for icon in level}) == 1 and all(
+        icon.box.x0 > line.box.x1 for icon in level
+    )
+    if not (len(level) == 1 or are_aspects) or defined_status(block.text):  # a key
         return []
-    return [StatusMark(str(name_colour(level[0].fill)), Form.ICON, block)]
+    return [StatusMark(str(name_colour(icon.fill)), Form.ICON, block) for icon in level]

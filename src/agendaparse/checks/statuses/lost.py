@@ -26,7 +26,7 @@ def like_rows(lines: Sequence[PrintedLine], claimed: Mapping[PrintedLine, RagRow
         style
         for line, row in claimed.items()
         for mark in line.marks
-        if mark.form is Form.LABELLED or (mark.status == row.status and mark.form is line.marks[0].form)
+        if mark.form is Form.LABELLED or (mark.status in _main_ratings(row) and mark.form is line.marks[0].form)
         for style in _styles(mark, line)
     }
     return [
@@ -34,6 +34,10 @@ def like_rows(lines: Sequence[PrintedLine], claimed: Mapping[PrintedLine, RagRow
         for line in lines
         if any(not rating.isdisjoint(_styles(mark, line)) for mark in line.marks if mark.status != BLANK)
     ]
+
+
+def _main_ratings(row: RagRow) -> Collection[str]:
+    return [row.status] if row.status else row.ratings.values()
 
 
 def _styles(mark: StatusMark, line: PrintedLine) -> Iterator[Hashable]:
@@ -65,7 +69,7 @@ def _are_evident(lines: Sequence[PrintedLine], form: Form) -> bool:
     if len(statuses) == 1:
         return form is Form.TERM and _are_rows_without_header(lines)
     if form is Form.ICON:
-        return _are_traffic_lights(marks)
+        return _are_traffic_lights(marks if lines[0].table else [mark for line in lines for mark in line.marks])
     if form is Form.TERM and lines[0].table is None:  # Red and Green are also names
         return "amber" in statuses and not is_key(lines) and not _are_named_by_colour(lines)
     return form is not Form.WORD or len(marks) > len(statuses)  # a key has each word once

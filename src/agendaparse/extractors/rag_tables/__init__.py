@@ -9,7 +9,7 @@ are:
    `comment_rows` find their headers and rows. `reshape`, `period_rows` and `compound` rewrite other arrangements.
 4. `structure` takes the rows of either. `evidence` finds the rated `columns`, `status_choice` picks one, and
    `objections` rejects keys and the like. `field_columns` assigns the rest, with `roles`, `title_columns` and
-   `target_spans`. `subtotals` drops the sums.
+   `target_spans`. `subtotals` drops the sums. `dashboards` and `charts` recognise tables that have no one status.
 5. `reporting_period` and `status_counts` give each table its period and its printed totals.
 6. `records` and `values` build the models, with `aspects`, `refs`, `leads` and `cell_texts`.
 

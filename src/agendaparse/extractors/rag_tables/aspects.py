@@ -14,6 +14,8 @@ _NOT_ASPECTS = ("status", "previous_status", "previous", "direction", "tolerance
 
 def aspect_columns(structure: RagStructure) -> list[RagColumn]:
     """The other columns that rate the rows. Earlier periods belong to the history."""
+    if structure.aspects:
+        return list(structure.aspects)
     status = structure.status
     taken = {index for role, index in structure.fields.items() if role in _NOT_ASPECTS}
     named = [c for c in structure.columns if c.header and c.index not in taken and c.header not in IGNORED_COLUMNS]
@@ -30,6 +32,8 @@ def _is_history(column: RagColumn, status: RagColumn) -> bool:
 
 def _grades_many_rows(column: RagColumn, status: RagColumn) -> bool:
     """Whether a column has grades in many rows. A single tint is shading, unless the status uses it too."""
+    if column.role == "commentary" and not column.shows_colours:
+        return False
     if column.is_prose or not column.grades or 2 * len(column.readings) < len(column.cells):
         return False
     if column.variety > 1 or any(grade.source != "colour" for grade in column.grades):

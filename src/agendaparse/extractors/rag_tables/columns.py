@@ -16,7 +16,7 @@ from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import is_person_name
-from agendaparse.grammar.tables.colours import GRADES, is_pale
+from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role, names_rag
 from agendaparse.grammar.tables.indicator_values import are_comparable, split_status
 from agendaparse.grammar.tables.periods import Period, counts_down, financial_years_in, is_time, year_of
@@ -142,8 +142,14 @@ class RagColumn:
         """The status of one of its cells, read in the light of the others."""
         if id(cell) not in self._read:
             shown = replace(cell, fill=None) if cell and self._is_only_shaded(cell) else cell
-            self._read[id(cell)] = cell, read_cell(shown, self.key, header=self.header, initials=self.has_initials)
+            reading = read_cell(shown, self.key, header=self.header, initials=self.has_initials)
+            self._read[id(cell)] = cell, reading or self._keyed_tint(cell)
         return self._read[id(cell)][1]
+
+    def _keyed_tint(self, cell: Cell | None) -> CellStatus | None:
+        """The status that the key gives a pale grey or blue, in a column of coloured ratings."""
+        status = self.key.tints.get(name_colour(cell.fill) or "") if cell and self.key.tints else None
+        return CellStatus(status, None, "colour") if status and self.lights else None
 
     def _is_only_shaded(self, cell: Cell) -> bool:
         """Whether a cell's fill is a tint behind coloured text, in a column that rates by the colour of its text."""
@@ -181,6 +187,12 @@ class RagColumn:
         """Whether most of its cells are blank or say only how their row is rated: "Green", "High", "12", "No"."""
         unknown = [cell.text for cell in self.cells if cell.text and not ((reading := self.read(cell)) and reading.raw)]
         return 2 * sum(not (RANK.fullmatch(t) or _SCORE_OR_ANSWER.fullmatch(t)) for t in unknown) <= len(self.cells)
+
+    @property
+    def shows_colours(self) -> bool:
+        """Whether its cells are colours, their names or their initials. "On time" may be only a comment."""
+        are_named = self.mostly(lambda text: text.lower() in GRADES or len(text) == 1)
+        return self.holds_ratings and (are_named or bool(self.lights))
 
     def agrees_with(self, other: RagColumn) -> bool:
         """Whether two columns have the same colours, or else the same statuses, row by row."""

@@ -43,6 +43,7 @@ HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators withou
 HEADED = 0.4  # in another status column, in results, or in a column that has several of red, amber and green
 UNHEADED = 0.8  # in any other column
 
+MIN_COMPLETE = 3  # rows, which outweigh one that is not understood
 MIN_FOLLOWED = 3  # rows for each name in another column, for colours not to follow it by chance
 MIN_SHADED = 4  # figures in one fill; fewer may agree by chance
 SHADED_SHARE = 0.95  # of the figures in a shaded column have its fill; a long list has a few slips or highlights
@@ -228,7 +229,9 @@ def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | Non
         return False
     complete = sum(reading.status == "complete" and not reading.rest for reading in column.readings)
     is_tracker = column.role == "status" and "commentary" in roles and any(map(_UNDER_WAY.fullmatch, column.texts))
-    return complete == rows or (is_tracker and complete > 0 and len(column.readings) >= HEADED * rows)
+    understood = sum(reading.named for reading in column.readings)
+    has_one_slip = MIN_COMPLETE <= complete == understood == rows - 1  # "Compete"
+    return complete == rows or has_one_slip or (is_tracker and complete > 0 and len(column.readings) >= HEADED * rows)
 
 
 def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColumn | None:

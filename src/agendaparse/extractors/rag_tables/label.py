@@ -55,7 +55,9 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
     roles: dict[int, Role] = {}
     for table in _tables_of_item([Paper("other", None, None, [], list(items))]):
         structure = table.found.structure
-        for name, column in structure.fields.items():
+        names: dict[int, str] = {column: name for name, column in structure.fields.items()}
+        names |= {aspect.index: "ratings" for aspect in structure.aspects}
+        for column, name in names.items():
             header = structure.header.columns[column]
             reason = f"its column is headed “{header}”" if header else "the position and content of its column"
             blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
@@ -84,7 +86,7 @@ def _may_have_grades(paper: Paper) -> bool:
 def _uses_colours(structure: RagStructure) -> bool:
     """Whether a table's statuses are colours or their names. "A" alone may stand for "absent"."""
     status = structure.status
-    if status.lights or status.is_declared or names_rag(status.header):
+    if structure.aspects or status.lights or status.is_declared or names_rag(status.header):
         return True
     graded = list(filter(rag_grade, status.texts))
     return len(set(map(rag_grade, graded))) > 1 or any(len(text) > 1 and " " not in text for text in graded)

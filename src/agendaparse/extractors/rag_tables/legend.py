@@ -13,7 +13,7 @@ from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_name, symbol_in, text_colour_status
 from agendaparse.extractors.rag_tables.sections import split_at_key
-from agendaparse.grammar.tables.colours import GRADES, plain_name
+from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour, plain_name
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
     colour_entries,
@@ -46,6 +46,7 @@ class Key:
         arrows: The direction of travel of each arrow.
         shades: The status of each fill, where shades of one colour differ: dark green for complete.
         status_headers: The headers of the status columns of the paper's other RAG tables.
+        tints: The status of pale grey and pale blue, which are otherwise only shading.
     """
 
     symbols: Mapping[str, Status] = field(default_factory=dict)
@@ -54,6 +55,7 @@ class Key:
     arrows: Mapping[Arrow, Direction] = field(default_factory=dict)
     shades: Mapping[int, Status] = field(default_factory=dict)
     status_headers: frozenset[str] = frozenset()
+    tints: Mapping[str, Status] = field(default_factory=dict)
 
     def status_of_fill(self, cell: Cell) -> Status | None:
         """The status that it gives a cell's fill: that of the nearest shade of its colour, or of the colour's name."""
@@ -85,6 +87,7 @@ def read_key(items: Sequence[Item]) -> Key:
     labels: list[tuple[str, Status]] = []
     arrows: list[tuple[Arrow, Direction]] = []
     fills: list[tuple[int, Status]] = []
+    tints: list[tuple[str, Status]] = []
     for entry in chain(*map(_entries, items), _loose_entries(items)):
         if entry.arrow and (direction := defined_direction(entry.definition)):
             arrows.append((entry.arrow, direction))
@@ -98,12 +101,21 @@ def read_key(items: Sequence[Item]) -> Key:
             symbols.append((entry.symbol, status))
         if entry.colour and grade not in GRADES:
             colours.append((entry.colour, status))
+            if entry.fill is None or is_pale(entry.fill):
+                tints.append((entry.colour, status))
         if entry.fill is not None:  # a shade of green is green, unless it is a stage of progress
             fills.append((entry.fill, defined if defined in _STAGES else status))
         label = entry.label or (entry.definition if grade in GRADES else None)
         if label and _can_be_redefined(label) and (status in GRADES or len(label) == 1):
             labels.append((fold(label), status))
-    return Key(_unambiguous(symbols), _unambiguous(colours), _unambiguous(labels), _unambiguous(arrows), _shades(fills))
+    return Key(
+        _unambiguous(symbols),
+        _unambiguous(colours),
+        _unambiguous(labels),
+        _unambiguous(arrows),
+        _shades(fills),
+        tints=_unambiguous(tints),
+    )
 
 
 def _shades(fills: Iterable[tuple[int, Status]]) -> dict[int, Status]:
@@ -189,10 +201,18 @@ def _adjacent_cells(table: Table) -> list[tuple[Cell, Cell]]:
 def key_strip(table: Table) -> list[_KeyEntry]:
     """The entries of a key in one row or column whose words are each printed on their colour, after any heading."""
     texts = [cell for cell in table.cells if cell.text]
-    cells = [cell for cell in texts if fill_name(cell)]
+    cells = [cell for cell in texts if _sample_colour(cell, cell.text)]
     if len(cells) < max(len(texts) - 1, len(GRADES)) or len({cell.fill for cell in cells}) < len(cells):
         return []
-    return [_KeyEntry(cell.text, colour=fill_name(cell), fill=cell.fill) for cell in cells]
+    return [_KeyEntry(cell.text, colour=_sample_colour(cell, cell.text), fill=cell.fill) for cell in cells]
+
+
+def _sample_colour(sample: Cell, definition: str) -> str | None:
+    """The name of a sample's fill. Pale grey or blue counts only for a stage of progress, and so not in a heading."""
+    if name := fill_name(sample):
+        return name
+    tint = name_colour(sample.fill)
+    return tint if tint and defined_status(definition) not in (None, *GRADES) else None
 
 
 def _pair_entry(sample: Cell, words: Cell) -> _KeyEntry | None:
@@ -200,6 +220,8 @@ def _pair_entry(sample: Cell, words: Cell) -> _KeyEntry | None:
     if not has_words(words.text) or len(sample.text.split()) > MAX_LABEL_WORDS:
         return None
     colour = icon_colour(sample) or fill_name(sample) or text_colour_status(sample)
+    if colour is None and sample.fill != words.fill:
+        colour = _sample_colour(sample, words.text)
     if fold(sample.text) in COLOUR_WORDS:
         return _KeyEntry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
     symbol = symbol_in(sample)

@@ -9,7 +9,13 @@ from itertools import accumulate
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.cells import fill_name, symbol_in
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn, names_level
-from agendaparse.extractors.rag_tables.evidence import category_column, holds_names, is_verdict, names_assessment
+from agendaparse.extractors.rag_tables.evidence import (
+    UNHEADED,
+    category_column,
+    holds_names,
+    is_verdict,
+    names_assessment,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import PARTIES
@@ -81,6 +87,8 @@ class Objection(Enum):
     TOTALS = "it counts ratings"
     HEAT_MAP = "it is a heat map"
     TIMETABLE = "it is a timetable"
+    CHART = "it is a chart, a diagram or a map"
+    MATRIX = "it scores its rows against several subjects, and none is an overall rating"
     CATEGORIES = "its colours tell categories apart"
     ASPECTS = "several columns are coloured, and none is an overall rating"
     CHECKLIST = "nothing says that its ticks are ratings"
@@ -115,7 +123,7 @@ def objection_to(
         return Objection.CRITERIA
     if any(c.texts and all(map(STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
         return Objection.NO_TITLE
-    if _is_checklist(status, others):
+    if is_checklist(status, others):
         return Objection.CHECKLIST
     if _is_headed_as_names(status, others):
         return Objection.CATEGORIES
@@ -140,6 +148,10 @@ def _objection_to_colours(
         return Objection.CATEGORIES
     if objection := _coloured_names(status, others):
         return objection
+    are_fills = all(reading.source == "colour" and not reading.raw for reading in status.readings)
+    is_bare = are_fills and not (status.header or any(c.role for c in columns))
+    if is_bare and len(status.readings) < UNHEADED * len(rows):  # such as the boxes of a diagram
+        return Objection.NO_COLUMN
     return Objection.COLOURED_NAMES if status.variety < len(GRADES) and category_column(status, columns) else None
 
 
@@ -348,7 +360,7 @@ def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     return len(extra) > 1 or (is_palette and is_one_each and not any(c.role == "title" for c in others))
 
 
-def _is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+def is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether the marks are ticks and crosses that no header, key, target or owner makes into ratings."""
     marks = {symbol_in(cell) for cell in status.cells if status.read(cell)}
     if not marks <= {*TICKS, *CROSSES, *_WINGDINGS_TICKS} or not marks.isdisjoint(status.key.symbols):

@@ -30,6 +30,7 @@ from agendaparse.extractors.rag_tables.comment_rows import (
     is_detail,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import aspect_named
 from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.periods import find_period
@@ -68,6 +69,8 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
         return False
     if fill_status(cell) in GRADES and sum(other.fill == cell.fill for other in row) == 1:
         return True
+    if not cell.bold and sum(bool(read_status(other.text)) for other in row) > 1 and not is_known_header(row[0].text):
+        return True  # a row of a dashboard: "Pier | On track | On track"
     return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
 
 
@@ -112,7 +115,8 @@ def plain_header(table: Table, header: TableHeader) -> TableHeader:
     first, *below = table.rows[header.rows :]
     if any(light_in(cell) or _is_figure(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
         return header
-    has_usual = any(is_known_header(cell.text) for cell in first)  # so that the names of colours are evidence too
+    # Under a usual header, the names of colours are evidence too.
+    has_usual = any(is_known_header(cell.text) or aspect_named(cell.text) for cell in first)
     coloured = {cell.column for row in below for cell in row if light_in(cell) or (has_usual and rag_grade(cell.text))}
     above = [cell for cell in first if cell.column in coloured]
     if not any(has_words(cell.text) and not read_status(cell.text) for cell in above):

@@ -7,13 +7,27 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from itertools import combinations, pairwise, starmap
+from typing import NamedTuple
 
 from agendaparse.extractors.common.printed_tables import BodyRow
-from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, in_sequence
+from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, in_sequence, latest
+from agendaparse.extractors.rag_tables.dashboards import (
+    compares_options,
+    dashboard_aspects,
+    lists_projects,
+    matrix_columns,
+)
 from agendaparse.extractors.rag_tables.evidence import is_headed_rating, rated_columns
-from agendaparse.extractors.rag_tables.objections import Objection, has_band_columns, is_heat_map, objection_to
+from agendaparse.extractors.rag_tables.objections import (
+    Objection,
+    has_band_columns,
+    is_checklist,
+    is_heat_map,
+    objection_to,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
+from agendaparse.grammar.tables.card_labels import GENERAL_ASPECTS, aspect_named, labels_status
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
@@ -51,27 +65,92 @@ MIN_ASPECTS = 3  # rated columns; of two, one may be the status under a header t
 SCORE_COLUMNS = 3  # under one header: likelihood, impact and their product
 
 
-def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> list[RagColumn] | Objection:
-    """The status columns, one for each period, or the reason why the table has none."""
+class Dashboard(NamedTuple):
+    """The rated columns of a table that has no overall status."""
+
+    aspects: list[RagColumn]
+
+
+def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> list[RagColumn] | Dashboard | Objection:
+    """The status columns, one for each period; or the aspects of a dashboard; or the reason why a table has neither."""
     if declared := [c for c in columns if c.is_declared]:
         return [*declared, *_previous_ratings(declared, columns, len(rows))]
     allowed = [c for c in columns if c.header not in IGNORED_COLUMNS]
     rated = _without_priorities(rated_columns(allowed, len(rows)), allowed, len(rows))
-    if not rated:
-        return Objection.NO_COLUMN
+    if aspects := dashboard_aspects([c for c in allowed if not _FACTOR.search(c.header)], rated):
+        rated = [c for c in allowed if (c in rated or c in aspects) and _is_overall(c, aspects)]
+        if all(map(_is_secondary, rated)):
+            return _dashboard(aspects, allowed)
     if is_heat_map(rated, columns):
         return Objection.HEAT_MAP
     if len(rated) > MAX_RATED_COLUMNS:  # the choice compares them in pairs
         return Objection.RIVAL_COLUMNS
-    if has_band_columns(rated, columns):
+    if rated and has_band_columns(rated, columns):
         return Objection.CRITERIA
     chosen = _one_rating(_preferred(rated, columns)) or list(filter(_is_unqualified, rated))[-1:]
+    if not aspects and _is_matrix(chosen, allowed):
+        return Objection.RIVAL_COLUMNS if lists_projects(columns) else Objection.MATRIX
     if not chosen:
-        are_adjacent = any(right.index == left.index + 1 for left, right in pairwise(rated))
-        return Objection.ASPECTS if len(rated) >= MIN_ASPECTS and are_adjacent else Objection.RIVAL_COLUMNS
+        return _why_none_is_chosen(rated, columns)
     if _is_secondary(chosen[0]) and any(names_rag(c.header) and not _is_secondary(c) for c in allowed):
         return Objection.NO_COLUMN  # the status itself is blank or could not be read
     return objection_to(chosen, columns, rows) or [*chosen, *_previous_ratings(chosen, allowed, len(rows))]
+
+
+def _why_none_is_chosen(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> Objection:
+    """The objection to a table without a status. One of projects may be a dashboard with unknown headers."""
+    if not rated:
+        return Objection.NO_COLUMN
+    are_adjacent = any(right.index == left.index + 1 for left, right in pairwise(rated))
+    if len(rated) >= MIN_ASPECTS and are_adjacent and not lists_projects(columns):
+        return Objection.ASPECTS
+    return Objection.RIVAL_COLUMNS
+
+
+def _is_overall(column: RagColumn, aspects: Sequence[RagColumn]) -> bool:
+    """Whether a rated column may sum up some aspects. "Delivery RAG" does so beside "Cost", but not "Cost RAG"."""
+    aspect = aspect_named(column.header)
+    if aspect is None and _OVERALL.search(column.header):
+        return True
+    if column not in aspects:
+        if column.role == "commentary":
+            return column.shows_colours
+        return not column.header or column.role in ("status", "previous_status", "period", "title", "ref")
+    return aspect in GENERAL_ASPECTS - {"risk", "risks"} and [c for c in aspects if c.role == "status"] == [column]
+
+
+def _dashboard(aspects: Sequence[RagColumn], columns: Sequence[RagColumn]) -> Dashboard | Objection:
+    """The present ratings among some aspects, unless they compare options or tick off features."""
+    if compares_options(columns):
+        return Objection.MATRIX
+    if is_checklist(aspects[0], columns):
+        return Objection.CHECKLIST
+    current = [c for c in aspects if not c.is_earlier]
+    if not current:
+        return Objection.NO_COLUMN
+    period = latest(current)[0].period
+    return Dashboard([c for c in current if c.period in (None, period)])
+
+
+def _is_matrix(chosen: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
+    """Whether many subjects are scored, and the chosen column is only one of them."""
+    if any(_is_headed_as_status(c) or _is_product(c, columns) for c in chosen) or (
+        len(chosen) > 1 and in_sequence(chosen)
+    ):
+        return False
+    subjects = [c for c in columns if not (_is_headed_as_status(c) or c.is_result or _is_secondary(c))]
+    return bool(matrix_columns(subjects, columns))
+
+
+def _is_headed_as_status(column: RagColumn) -> bool:
+    """Whether a header names a rating or its period. "Health" may be a subject, and "Overall" may head statistics."""
+    header = column.header
+    if column.period or column.is_earlier or names_rag(header) or _RATING.search(header):
+        return True
+    if any(grade.is_graded_in_words and " " in (grade.raw or "") for grade in column.grades):  # "On track"
+        return True
+    is_named = labels_status(header) or _OVERALL.search(header) or aspect_named(header) == "progress"
+    return bool(is_named) and (column.holds_ratings or not column.is_numeric)
 
 
 def _is_unqualified(column: RagColumn) -> bool:

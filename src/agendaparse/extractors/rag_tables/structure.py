@@ -10,6 +10,7 @@ from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
 from agendaparse.extractors.rag_tables.cards.from_forms import is_plain_form
 from agendaparse.extractors.rag_tables.cell_status import read_cell
+from agendaparse.extractors.rag_tables.charts import is_chart
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.field_columns import Fields, assign_fields, period_columns
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
@@ -29,7 +30,7 @@ from agendaparse.extractors.rag_tables.rows import (
     read_body,
     resolve_partial_rows,
 )
-from agendaparse.extractors.rag_tables.status_choice import status_columns
+from agendaparse.extractors.rag_tables.status_choice import Dashboard, status_columns
 from agendaparse.extractors.rag_tables.subtotals import without_totals
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
@@ -54,6 +55,8 @@ class RagStructure:
         fields: The column that supplies each field.
         periods: The label and columns of each period, if several are printed side by side.
         rivals: The runner-up for each field whose column was a close choice; that column if there is no other.
+        aspects: The rated columns of a dashboard, which has no overall status. Its field "status" is the fullest of
+            them, which shows where rows start and end.
     """
 
     header: TableHeader
@@ -62,6 +65,7 @@ class RagStructure:
     fields: Fields
     periods: list[tuple[str, Fields]]
     rivals: Fields
+    aspects: Sequence[RagColumn] = ()
 
     @property
     def status(self) -> RagColumn:
@@ -87,6 +91,8 @@ def structure_or_objection(table: Table, key: Key) -> RagStructure | Objection:
         return _list_structure(table, key)
     if table.width == 2 and is_plain_form(table):  # its rows are fields
         return Objection.NO_COLUMN
+    if is_chart(table):
+        return Objection.CHART
     table = transposed(table) or table
     header = find_header(table)
     header, rows = read_body(table, header if any(header.columns) else plain_header(table, header))
@@ -148,6 +154,12 @@ def structure_of_rows(
     ratings = status_columns(columns, rows) if rows else Objection.NO_COLUMN
     if isinstance(ratings, Objection):
         return ratings
+    aspects: list[RagColumn] = []
+    if isinstance(ratings, Dashboard):
+        aspects = ratings.aspects
+        ratings = [max(aspects, key=lambda c: len(c.readings))]
+        for column in aspects:
+            column.role = "other"  # "Timescale" is no date here, and "Risk" no title
     spanned = len(ratings[0].cells) - len({cell.row for cell in ratings[0].cells})  # extra rows under one status cell
     fields, rivals = assign_fields(columns, ratings, len(rows) - spanned)
     if "title" not in fields:
@@ -158,7 +170,7 @@ def structure_of_rows(
     if not is_headed and 2 * sum(bool(row.text(fields["title"])) for row in rows) <= len(rows):
         return Objection.NO_TITLE  # the panels of a leaflet, or the bars of a chart
     rows = without_totals(rows, fields, columns[fields["status"]])
-    return RagStructure(header, rows, columns, fields, period_columns(columns, ratings), rivals)
+    return RagStructure(header, rows, columns, fields, period_columns(columns, ratings), rivals, aspects)
 
 
 def _cells(rows: Sequence[BodyRow], column: int) -> list[Cell]:

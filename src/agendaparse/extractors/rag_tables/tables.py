@@ -9,11 +9,16 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, key_strip
-from agendaparse.extractors.rag_tables.objections import is_one_scale
+from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
-from agendaparse.extractors.rag_tables.structure import RagStructure, read_structure, structure_with_status
+from agendaparse.extractors.rag_tables.structure import (
+    RagStructure,
+    read_structure,
+    structure_or_objection,
+    structure_with_status,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.furniture.titles import mentions_issuer
@@ -168,7 +173,9 @@ def _read_like_neighbour(
 ) -> RagStructure | None:
     """Read a table that shows too little by itself ("In progress" in every row), if a RAG table has its headers."""
     neighbour = by_header.get(find_header(table).columns) if by_header else None
-    if neighbour is None or not (header := neighbour.status.header):
+    if neighbour is None or neighbour.aspects or not (header := neighbour.status.header):
+        return None
+    if structure_or_objection(table, key) is Objection.MATRIX:
         return None
     structure = read_structure(table, replace(key, status_headers=frozenset({header})))
     if structure is None:

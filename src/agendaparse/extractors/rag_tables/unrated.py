@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.cells import light_in
@@ -26,6 +26,12 @@ def with_reasons(tables: Sequence[Table]) -> Iterator[tuple[Table, Objection]]:
         if reason is Objection.CATEGORIES:
             categories |= names
         yield table, reason
+
+
+def matrices_and_charts(tables: Iterable[Table]) -> dict[Table, Objection]:
+    """Those of some tables that are plainly a matrix or a chart, whatever their words and colours."""
+    found = {table: structure_or_objection(table, NO_KEY) for table in tables}
+    return {table: reason for table, reason in found.items() if reason is Objection.MATRIX or reason is Objection.CHART}
 
 
 def _reason(table: Table) -> Objection:

@@ -61,7 +61,7 @@ def _report_uncertain_columns(structure: RagStructure, ctx: Context) -> None:
         reason = "its header is unknown" if rival is chosen else f"may be in column {second}"
         message = f"`{role}` was read from column {first}, but {reason}. Name the right header as `{role}`"
         ctx.add_diagnostic("rag-column-uncertain", f"{message} in a profile's `[rag_columns]`.", chosen.cells)
-    if categories := category_column(structure.status, structure.columns):
+    if not structure.aspects and (categories := category_column(structure.status, structure.columns)):
         message = (
             f"`status` was read from colours that only follow words such as {categories.texts[0]!r}, and no key "
             "explains them. Add the words to a profile's `[statuses]`, or the coloured column to its `[ignore]`."
@@ -135,10 +135,14 @@ class _RowReader:
     def read(self, row: BodyRow, values: Values, ref: str | None) -> RagRow | None:
         """The values of a row; None for an empty row."""
         name = ref or (values["title"] or "a row")[:60]
-        reading = self._status(row, values, name)
-        raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
+        reading = raw = None
+        if not self._structure.aspects:
+            reading = self._status(row, values, name)
+            raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
         status = reading.status if reading else None
-        if ref is None and values["title"] is None and _is_blank(row, has_status=status is not None):
+        ratings = self._ratings(row, status)
+        is_rated = bool(ratings if self._structure.aspects else status)
+        if ref is None and values["title"] is None and _is_blank(row, has_status=is_rated):
             return None
         printed_ref = values.get("ref")
         self._note_repaired_ref(row, ref, printed_ref)
@@ -165,7 +169,7 @@ class _RowReader:
             history=history,
             commentary=values.get("commentary", reading.rest if reading else None) or None,
             cells={name: row.text(index) for index, name in self._names.items()},
-            ratings=self._ratings(row, status),
+            ratings=ratings,
             where=self._ctx.where(row.own),
         )
 

@@ -1,4 +1,4 @@
-"""The labels of the ratings on a risk's card or in a project's highlight report."""
+"""The labels of the ratings on a risk's card, in a project's highlight report or above a dashboard."""
 
 from __future__ import annotations
 
@@ -25,11 +25,17 @@ _QUALIFIERS = frozenset(
     q3 q4 quarter report reporting risk scheme this total""".split()
 )
 _ASPECTS = frozenset(
-    """benefit benefits budget cost costs finance financial issue issues milestones quality resource resources risks
-    schedule scope spend stakeholders time timeline timescale timescales
-    gross impact inherent initial last likelihood original previous target unmitigated""".split()
+    """benefit benefits budget cost costs finance finances financial funding issue issues milestones quality resource
+    resources resourcing schedule scope spend stakeholders time timeline timelines timescale timescales timetable timing
+    amser amserlen ansawdd cyllideb""".split()
 )
+_OF_RISKS = frozenset(
+    "gross impact inherent initial last likelihood original previous risks target unmitigated".split()
+)
+_AROUND_ASPECT = frozenset("against and last on previous to track within".split())  # "On budget"
 
+GENERAL_ASPECTS = frozenset("delivery milestone outcomes performance programme progress risk risks".split())
+"""Words that name an aspect beside one such as cost. Elsewhere they may name the status."""
 
 _BOUND = regex.compile(r"(?:floor|lower|upper|minimum|tolerance|threshold|benchmark|national)\b.*", regex.IGNORECASE)
 _VALUE_TEXT = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
@@ -57,7 +63,19 @@ def labels_status(label: str) -> bool:
 def labels_rating(label: str) -> bool:
     """Whether a label may name any rating of a record, also one such as "Cost" or "Inherent risk"."""
     words = _words(label) - {"and"}
-    return bool(words) and words <= RATING_WORDS | _QUALIFIERS | _ASPECTS
+    return bool(words) and words <= RATING_WORDS | _QUALIFIERS | _ASPECTS | _OF_RISKS
+
+
+@cached(maxsize=2048)
+def aspect_named(label: str) -> str | None:
+    """The aspect of delivery in a label: "cost" in "Cost RAG". None for "Air quality" or "Overall progress"."""
+    words = _words(label)
+    aspects = words & _ASPECTS
+    if not aspects and words.isdisjoint(("overall", "total", "confidence", "residual", "net")):
+        aspects = words & GENERAL_ASPECTS
+    if aspects and words <= aspects | GENERAL_ASPECTS | RATING_WORDS | _QUALIFIERS | _AROUND_ASPECT:
+        return min(aspects)
+    return None
 
 
 def labels_number(label: str, value: str) -> bool:

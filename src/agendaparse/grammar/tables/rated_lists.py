@@ -9,6 +9,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.numbers.labels import integers_in
+from agendaparse.grammar.tables.card_labels import aspect_named
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import (
     RAG_NAMES,
@@ -79,8 +80,18 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
         above = _introduction(lines, group[0].line)
         if _may_continue_table(lines[group[0].line], group[0].status, above):
             continue
+        if _are_fields_of_card(group, above) and sum(entry.title == group[0].title for entry in rated) > 1:
+            continue
         if _rates_subjects(group, above) and not _is_key(group, above) and not _are_items(group, above, lines):
             yield _table(group, lines)
+
+
+def _are_fields_of_card(entries: Sequence[_RatedEntry], above: str) -> bool:
+    """Whether entries such as "Cost: Red" rate the project that the line above names: "Project: Pier"."""
+    label, colon, _ = above.rpartition("\n")[2].partition(": ")
+    return (
+        bool(colon) and column_role(label) in ("title", "lead") and all(aspect_named(entry.title) for entry in entries)
+    )
 
 
 def _unrated_between(above: _RatedEntry, below: _RatedEntry, lines: Sequence[str]) -> _RatedEntry | None:

@@ -12,11 +12,13 @@ from functools import partial
 from itertools import groupby, islice
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import aspect_named
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import REFERENCE, find_rated_lists
 from agendaparse.grammar.tables.status import (
+    DISCS,
     RAG_NAMES,
     RAG_TERM,
     has_words,
@@ -36,6 +38,7 @@ MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a la
 MAX_COLUMNS = 20
 
 _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
+_MARKS = regex.compile(rf"[RAG{DISCS}](?<!\w\w)[ \t|,;]{{1,20}}[RAG{DISCS}](?!\w)")  # of a dashboard: "R | G"
 _CUE_HINTS = (*RAG_NAMES, "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
@@ -50,9 +53,11 @@ _Splitter = Callable[[int], list[str]]
 
 
 def mentions_status(text: str) -> bool:
-    """Whether a text has a word without which it has no such table. Most pages have none."""
-    text = text.lower()
-    return contains_any(text, _CUE_HINTS) and _CUE.search(text) is not None
+    """Whether a text has a word or marks without which it has no such table. Most pages have none."""
+    lower = text.lower()
+    if contains_any(lower, _CUE_HINTS) and _CUE.search(lower):
+        return True
+    return _MARKS.search(text) is not None
 
 
 def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> list[TypedTable]:
@@ -168,7 +173,13 @@ def _is_header(cells: Sequence[str]) -> bool:
         return False
     if any(len(name) > MAX_HEADER_CHARS or _NOT_A_HEADER.search(name) for name in names):
         return False
-    return any(map(may_be_header, names)) and not any(rag_grade(name) and not names_rag(name) for name in names)
+    is_usual = any(map(may_be_header, names)) or _names_aspects(names)
+    return is_usual and not any(rag_grade(name) and not names_rag(name) for name in names)
+
+
+def _names_aspects(header: Sequence[str]) -> bool:
+    """Whether a header is that of a dashboard: "Project", "Cost", "Time"."""
+    return len({*map(aspect_named, header[1:])} - {None}) > 1
 
 
 class _Rows:
@@ -325,7 +336,8 @@ class _Rows:
         if not any(has_words(text) for row in rows for at, text in enumerate(row) if at != column):
             return False  # totals
         texts = [row[column].strip("*") for row in rows if any(row[1:])]
-        is_headed = column_role(self._header[column]) == "status"
+        is_aspect = aspect_named(self._header[column]) is not None and _names_aspects(self._header)
+        is_headed = is_aspect or column_role(self._header[column]) == "status"
         grades = {rag_grade(text) for text in texts} - {None}
         if is_headed and not self._is_spaced:  # "Behind schedule"
             grades |= {found.status for found in map(read_status, texts) if found and found.status in GRADES}

@@ -8,7 +8,7 @@ from itertools import chain, groupby
 
 from agendaparse.document import Block, Cell, Item
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
-from agendaparse.extractors.rag_tables.cards.fields import STATUS, Field, Kind, is_only_grade
+from agendaparse.extractors.rag_tables.cards.fields import STATUS, Field, Kind, is_only_grade, rated_aspects
 from agendaparse.extractors.rag_tables.cards.grouping import DETAIL_ROLES, Card
 from agendaparse.extractors.rag_tables.cell_status import directions
 from agendaparse.extractors.rag_tables.legend import Key
@@ -106,6 +106,8 @@ def _header(field: Field, card: Card) -> str:
     if not isinstance(field.label, Kind):
         return field.label
     if field is not card.rating or field.label == Kind.BOXED or not has_content(field.value):
+        return ""
+    if any(aspect.value is field.value for aspect in rated_aspects(card.fields)):
         return ""
     return "" if field.label == Kind.IN_LINES and "status" in map(column_role, card.labels) else STATUS
 

@@ -13,7 +13,7 @@ from agendaparse.extractors.common.printed_tables import PeriodCells
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.columns import RANK, is_value
-from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_status
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, aspect_named, labels_status
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.indicator_values import split_status
@@ -83,6 +83,17 @@ def is_rating(field: Field) -> bool:
         return False
     reading = read_cell(field.value)
     return reading is not None and reading.status not in (None, "grey")
+
+
+def is_rated_aspect(field: Field) -> bool:
+    """Whether a field grades one aspect of its card: "Cost: Red"."""
+    return aspect_named(field.label) is not None and is_only_grade(field.value)
+
+
+def rated_aspects(fields: Sequence[Field]) -> list[Field]:
+    """The fields that grade aspects, if there are several."""
+    aspects = list(filter(is_rated_aspect, fields))
+    return aspects if len(aspects) > 1 else []
 
 
 def own_rating(fields: Sequence[Field]) -> Field:

@@ -25,8 +25,8 @@ from agendaparse.extractors.rag_tables.period_rows import period_in_cell
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_number, labels_rating, labels_status
-from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, aspect_named, labels_number, labels_rating, labels_status
+from agendaparse.grammar.tables.columns import column_role, is_known_header, names_subject
 from agendaparse.grammar.tables.periods import is_time
 from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import rated_title
@@ -56,9 +56,17 @@ def is_plain_form(table: Table) -> bool:
     unusual = [value for label, value in values.items() if len(label) > MAX_LABEL or not is_known_header(label)]
     usual = len(values) - len(unusual)
     rated = min(sum(light_in(value) is not None for value in unusual), usual)
-    if usual < 2 or usual <= len(unusual) - rated:
+    aspects = sum(bool(aspect_named(label)) and is_only_grade(value) for label, value in values.items())
+    is_project = aspects > 1 and table.width == 2 and _names_project(rows[0])
+    if not is_project and (usual < 2 or usual <= len(unusual) - rated):
         return False
     return not any(is_known_header(cell.text) for cell in rows[0][1::2])  # a header: "Action | Lead"
+
+
+def _names_project(row: Sequence[Cell]) -> bool:
+    """Whether a row is a label and a name: "Project | Pier", but not "Project | June" or "Measure | Outlook"."""
+    is_labelled = len(row) == 2 and row[0].text.lower().startswith(("project", "scheme"))
+    return is_labelled and names_subject(row[1].text) and column_role(row[1].text) in (None, "title")
 
 
 class FormReader:

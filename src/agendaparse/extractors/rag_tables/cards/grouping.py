@@ -10,7 +10,15 @@ from math import inf
 from typing import NamedTuple
 
 from agendaparse.extractors.rag_tables.cards.cues import MIN_CARDS
-from agendaparse.extractors.rag_tables.cards.fields import STATUS, SURE_RATINGS, Field, Kind, is_rating, shows_grade
+from agendaparse.extractors.rag_tables.cards.fields import (
+    STATUS,
+    SURE_RATINGS,
+    Field,
+    Kind,
+    is_rated_aspect,
+    is_rating,
+    shows_grade,
+)
 from agendaparse.extractors.rag_tables.cards.from_forms import is_plain_form
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import fill_status
@@ -67,7 +75,7 @@ class Card(NamedTuple):
 def card_series(fields: Sequence[Field]) -> Iterator[list[Card]]:
     """Each series of cards among the fields of a paper. The cards of a series have one label for their rating."""
     # In a plain form, the fill of a grade may be the rating under any label.
-    ratings = (f for f in fields if is_rating(f) or (fill_status(f.value) in GRADES and _is_in_card(f)))
+    ratings = (f for f in fields if is_rating(f) or (_is_graded(f) and _is_in_card(f)))
     counts = Counter(field.label.lower() for field in ratings)
     for label in sorted(counts, key=lambda label: (_doubt(label), -counts[label], label not in SURE_RATINGS)):
         checkpoint()
@@ -75,6 +83,10 @@ def card_series(fields: Sequence[Field]) -> Iterator[list[Card]]:
             yield cards
             used = {field.position for card in cards for field in card.fields}
             fields = [field for field in fields if field.position not in used]
+
+
+def _is_graded(field: Field) -> bool:
+    return fill_status(field.value) in GRADES or is_rated_aspect(field)
 
 
 def _doubt(label: str) -> int:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Cell
-from agendaparse.extractors.rag_tables.cards.fields import ACTUAL, Field, Kind, own_rating
+from agendaparse.extractors.rag_tables.cards.fields import ACTUAL, Field, Kind, own_rating, rated_aspects
 from agendaparse.extractors.rag_tables.refs import split_refs
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
@@ -30,7 +30,7 @@ def passages(fields: list[Field], tables: Sequence[int]) -> Iterator[list[Field]
     for section in (fields[start:end] for start, end in pairwise([*headings, len(fields)])):
         for start, end in pairwise(sorted({0, *_title_positions(section), len(section)})):
             passage = section[start:end]
-            has_rating = any(field.role in ("status", "target") for field in passage)
+            has_rating = any(field.role in ("status", "target") for field in passage) or rated_aspects(passage)
             yield _marked(passage, title) if has_rating and (title := _title(passage, tables, counts)) else passage
 
 
@@ -60,7 +60,9 @@ def _starts_tile(fields: Sequence[Field], n: int, *, is_figure_first: bool) -> b
 def _title_positions(section: Sequence[Field]) -> list[int]:
     """Where the titles under one heading are. If a status or a target recurs, there is one for each first label."""
     counts = Counter(field.label for field in section if not isinstance(field.label, Kind))
-    is_several = any(count > 1 and column_role(label) in ("status", "target") for label, count in counts.items())
+    aspects = {field.label for field in rated_aspects(section)}
+    recurring = (label for label, count in counts.items() if count > 1)
+    is_several = any(label in aspects or column_role(label) in ("status", "target") for label in recurring)
     first = next((label for label, count in counts.items() if count > 1 or not is_several), "")
     starts = [n for n, field in enumerate(section) if field.label == first]
     if not is_several:
@@ -85,6 +87,8 @@ def _marked(passage: list[Field], title: Field) -> list[Field]:
     """A passage with its title and rating first."""
     rest = [field for field in passage if field is not title]
     rating = own_rating(rest)._replace(label=Kind.IN_LINES)
+    if not rating.value.blocks and (aspects := rated_aspects(rest)):
+        rating = aspects[0]._replace(label=Kind.IN_LINES)  # it marks the card, but gives it no status
     if not rating.value.blocks and any(field.role in ("actual", "period") for field in rest):
         rating = rating._replace(value=replace(title.value, blocks=[]))  # a tile may have its colour behind its title
     # A numbered paragraph is the report's own.

@@ -1,0 +1,123 @@
+"""Tables that rate each row in several columns: a dashboard reports on projects, and a matrix compares options."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.extractors.rag_tables.cells import fill_status, light_in
+from agendaparse.extractors.rag_tables.columns import RagColumn
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import GENERAL_ASPECTS, aspect_named, labels_status
+from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.columns import names_subject
+from agendaparse.grammar.tables.status import rag_grade, read_answer, read_status
+
+_PROJECTS = regex.compile(r"\b(?:project|programme|scheme|work ?stream|contract|initiative|prosiect)s?\b", regex.I)
+_CANDIDATE = r"(?:option|alternative|scenario|site|bid(?:der)?|tender(?:er)?)"
+_CANDIDATES = regex.compile(rf"\b{_CANDIDATE}s?(?: name| address| description| ref\w*| no\.?)?$", regex.I)
+_ONE_CANDIDATE = regex.compile(rf"(?i:{_CANDIDATE}) (?:\d|\p{{Lu}}\b)|(?i:do (?:nothing|minimum))")  # "Option B"
+_EFFECT = regex.compile(r"[-–+?0/ ]{1,7}")  # the scale of an appraisal: "++", "0", "+/-", "?"
+
+MIN_SUBJECTS = 4  # scored columns of a matrix; one fewer if no header has a role, and two if it compares options
+MAX_OTHER_ASPECTS = 3  # of a project, under headers that are not known: "Design", "Planning"
+
+
+def dashboard_aspects(columns: Sequence[RagColumn], rated: Sequence[RagColumn]) -> list[RagColumn]:
+    """The columns that rate aspects of delivery, such as cost and time, if there are several.
+
+    Args:
+        columns: All columns.
+        rated: Those that rate their rows by their own evidence. An aspect may also be green throughout.
+    """
+    named = [c for c in columns if aspect_named(c.header) and not c.declared_role and _is_graded(c, rated)]
+    names = {aspect_named(c.header) for c in named}
+    if names <= GENERAL_ASPECTS or not _report_progress(named, of_projects=lists_projects(columns)):
+        return []
+    others = [c for c in columns if c not in named and _may_be_aspect(c) and _is_graded(c, rated)]
+    if lists_projects(columns):
+        is_dashboard = len(names) + len(others) > 1 and len(others) <= MAX_OTHER_ASPECTS
+    else:
+        is_dashboard = len(names) > max(len(others), 1)
+    return [c for c in columns if c in named or c in others] if is_dashboard else []
+
+
+def _is_graded(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
+    """Whether a column has grades. One tint is shading, unless a rated column uses it too."""
+    if column in rated:
+        return True
+    if column.is_numeric or not (column.grades and column.holds_ratings):
+        return False
+    if any(grade.source != "colour" for grade in column.grades):
+        return True
+    used = {cell.fill for other in rated for cell in other.cells}
+    return any(cell.fill is None or cell.fill in used or not is_pale(cell.fill) for cell in column.cells)
+
+
+def _report_progress(named: Sequence[RagColumn], *, of_projects: bool) -> bool:
+    """Whether the grades under some aspects are not scores, estimates ("High", "££") or the colours of whole rows."""
+    if all(c.is_numeric or _holds_effects(c) for c in named):
+        return False
+    if any(_shows_only_statuses(c) for c in named):
+        return True
+    return of_projects and not all(c.agrees_with(named[0]) for c in named)
+
+
+def _shows_only_statuses(column: RagColumn) -> bool:
+    """Whether most cells have a status in words, a symbol or no text."""
+    others = [t for t in column.texts if len(t) > 1 and not (read_status(t) or read_answer(t, column.header))]
+    return 2 * len(others) <= len(column.cells)
+
+
+def _may_be_aspect(column: RagColumn) -> bool:
+    """Whether a header names something other than a field of the row: "Design", "Legal RAG"."""
+    if column.role == "status":
+        return names_subject(column.header) and not (column.period or labels_status(column.header))
+    return column.is_unknown and column.holds_ratings
+
+
+def lists_projects(columns: Sequence[RagColumn]) -> bool:
+    """Whether the rows are headed as projects or the like."""
+    return any(_PROJECTS.search(c.header) and not c.holds_ratings for c in columns)
+
+
+def compares_options(columns: Sequence[RagColumn]) -> bool:
+    """Whether the rows or the columns are options or sites, and nobody is delivering them."""
+    if _tracks_delivery(columns):
+        return False
+    if sum(bool(_ONE_CANDIDATE.match(c.header)) for c in columns) > 1:
+        return True
+    for column in columns[:2]:
+        if _CANDIDATES.search(column.header) or column.mostly(_ONE_CANDIDATE.match):
+            return not any(_PROJECTS.fullmatch(c.header) for c in columns if c is not column)
+    return False
+
+
+def _tracks_delivery(columns: Sequence[RagColumn]) -> bool:
+    return any(c.role in ("target", "lead", "due") and not c.grades and not _holds_effects(c) for c in columns)
+
+
+def matrix_columns(candidates: Sequence[RagColumn], columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """Those of some columns that score the rows against many subjects, however few colours each has; else empty."""
+    names = next((c for c in columns if c.is_text and not c.repeats and not c.holds_ratings), None)
+    bands = {(cell.row, cell.fill) for cell in names.cells if cell.fill is not None} if names else set()
+    scored = [c for c in candidates if c is not names and _is_scored(c, bands)]
+    if len(scored) < 2 or _tracks_delivery(columns):
+        return []
+    is_appraisal = sum(map(_holds_effects, scored)) > 1
+    are_alike = len({c.holds_ratings for c in scored}) == 1  # unlike a rating and its coloured comment
+    are_subjects = all(c.is_unknown and c.holds_ratings for c in scored)
+    are_many = len(scored) >= (MIN_SUBJECTS - 1 if are_subjects else MIN_SUBJECTS)
+    return scored if are_many or is_appraisal or (are_alike and compares_options(columns)) else []
+
+
+def _is_scored(column: RagColumn, bands: set[tuple[int, int]]) -> bool:
+    """Whether a column has grades or colours of its own. `bands` has the number and fill of each coloured row."""
+    own = (cell for cell in column.cells if (cell.row, cell.fill) not in bands and cell.colspan == 1)
+    if any(light_in(cell) or fill_status(cell) == "blue" for cell in own):
+        return True
+    return column.mostly(rag_grade) or _holds_effects(column)
+
+
+def _holds_effects(column: RagColumn) -> bool:
+    """Whether a column has the signs of an appraisal. Dashes or zeros alone may only be blanks."""
+    return column.mostly(_EFFECT.fullmatch) and any("+" in text for text in column.texts)

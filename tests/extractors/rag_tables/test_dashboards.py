@@ -1,0 +1,138 @@
+"""A dashboard rates cost, time and the like. Without an overall rating, its rows have `ratings` and no status."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.rag_tables.builders import heading, read_one, read_tables, status_findings, tables
+
+TYPED = "Project | Cost | Time | Quality\nPier | {r} | {g} | {g}\nBasin | {g} | {a} | {g}\nSlipway | {g} | {g} | {g}"
+WORDS = TYPED.format(r="Red", a="Amber", g="Green")
+
+
+def summary(found):
+    """The title of each row, with the initials of its status and its ratings."""
+    rows = (row for table in found for row in table.rows)
+    return ", ".join(
+        f"{row.title} {(row.status or '-')[0]} {''.join(r[0] for r in row.ratings.values())}" for row in rows
+    )
+
+
+def warnings(pack):
+    return [found for found in pack.diagnostics if found.part == "rag_tables"]
+
+
+@pytest.mark.parametrize("delimiter", [" | ", "\t", "    "])
+@pytest.mark.parametrize("grades", ["Red,Amber,Green", "R,A,G", "🔴,🟠,🟢", "Off track,At risk,On track"])
+def test_typed_lines_give_ratings_and_one_warning(grades, delimiter):
+    red, amber, green = grades.split(",")
+    pack = agendaparse.parse_text(TYPED.format(r=red, a=amber, g=green).replace(" | ", delimiter))
+    assert summary(pack.rag_tables) == "Pier - rgg, Basin - gag, Slipway - ggg"
+    (warning,) = warnings(pack)
+    assert (warning.code, warning.severity) == ("rag-no-overall-status", "warning")
+    assert "counts by status leave out its 3 rows" in warning.message
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Job | Cost | Time\nPier | Green | Green", "Pier - gg"),
+        (
+            "Project: Pier\nCost: Red\nTime: Green\nScope: Green\n\n"
+            "Project: Pool\nCost: Green\nTime: Amber\nScope: Green",
+            "Pier - rgg, Pool - gag",
+        ),
+        (
+            "Project: Pier\nCost RAG: Red\nTime RAG: Green\n\nProject: Pool\nCost RAG: Green\nTime RAG: Amber",
+            "Pier - rg, Pool - ga",
+        ),
+    ],
+)
+def test_other_typed_forms(text, expected):
+    assert summary(agendaparse.extract_rag_tables(text=text)) == expected
+
+
+@pytest.mark.parametrize(
+    ("printed", "expected"),
+    [
+        ("Project,Time,Cost,Quality; Pier,#G,#R,#G; Pool,#G,#G,#A", "Pier - grg, Pool - gga"),
+        ("Project,Time,Cost,Quality; Pier,#g,#r,#g; Pool,#g,#g,#g", "Pier - grg, Pool - ggg"),
+        ("Project,Time,Cost; Pier,#G,#G; Pool,#G,#G", "Pier - gg, Pool - gg"),
+        ("Scheme,Budget,Risk; Pier,@disc:R,@disc:G; Pool,@disc:G,@disc:G", "Pier - rg, Pool - gg"),
+        ("Service,Time RAG,Total cost; Pier,#G,#R; Pool,#A,#G", "Pier - gr, Pool - ag"),
+        ("Project,Cost,Design,Legal status; Pier,#G,#R,#G; Pool,#A,#G,#A", "Pier - grg, Pool - aga"),
+        ("Project,Previous cost,Cost,Time; Pier,#G,#R,#G; Pool,#A,#G,#A", "Pier - rg, Pool - ga"),
+        ("Project,Q1 cost RAG,Q2 cost RAG,Q2 time RAG; Pier,#G,#R,#G; Pool,#A,#G,#A", "Pier - rg, Pool - ga"),
+        ("Project,Cost,Time,Comments; Pier,#R,#G,Overdue; Pool,#G,#G,On track", "Pier - rg, Pool - gg"),
+        ("Project,Cost,Time,Variance; Pier,#R,#G,#R £900; Pool,#G,#G,#G £100", "Pier - rg, Pool - gg"),
+        (
+            "Project,Cost,Time; Pier,#R Steel is dear,#G Opens in May; Pool,#G No change,#A Tiles are late",
+            "Pier - rg, Pool - ga",
+        ),
+        ("Site,Lead,Cost,Time; Pier,Ann Ash,#R,#G; Pool,Bo Elm,#G,#A", "Pier - rg, Pool - ga"),
+        ("Project,Cost,Time; Pier,#R,; Pool,,#A; Quay,#G,#G", "Pier - r, Pool - a, Quay - gg"),
+        ("Project,Cost,Time; Pier,#R,#G // !Pool,#G,#A; Quay,#G,#G", "Pier - rg, Pool - ga, Quay - gg"),
+        ("!Project,Pier; Cost,#R; Time,#G // !Project,Pool; Cost,#G; Time,#A", "Pier - rg, Pool - ga"),
+        ("!Project,Pier; Cost,Red; Time,Green // !Project,Pool; Cost,Green; Time,Amber", "Pier - rg, Pool - ga"),
+        # These have an overall rating.
+        ("Project,Status,Cost RAG,Time RAG; Pier,Amber,Red,Green; Pool,Green,Green,Red", "Pier a arg, Pool g ggr"),
+        ("Project,Delivery RAG,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
+        ("Project,Overall view,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
+        ("Project,Overall view,Cost,Time; Pier,Green,Red,Green; Pool,Green,Green,Red", "Pier g grg, Pool g ggr"),
+        ("Project,Summary,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
+    ],
+)
+def test_printed_dashboards(printed, expected):
+    assert summary(read_tables(*tables(printed))[0]) == expected
+
+
+@pytest.mark.parametrize(
+    "printed",
+    [
+        "Mower,Cost,Quality; Ride-on,✓,✗; Push,✗,✓",
+        "Action,Cost,Timescale; Plant trees,#G Low,#R Long; Fit panels,#R High,#A Medium",
+        "Scheme,Cost,Benefits; Bypass,#R 1,#G 5; Bus lane,#G 4,#A 3",
+        "Scheme,Cost,Benefits; Bypass,#R -,#G ++; Bus lane,#G +,#G +",
+        "Project,Cost,Time; Large,#R Over a million,#R Two years; Small,#G Under a million,#G One year",
+        "Project,Cost,Time; Pier,#g,#g; Pool,#g,#g",
+        "Area,Air quality,Water resources; Quay,#R,#G; Mill,#G,#A",
+    ],
+)
+def test_other_tables_under_such_headers_are_no_dashboards(printed):
+    assert not any(table.aspects for table in read_tables(*tables(printed))[0])
+
+
+def test_an_aspect_supplies_no_other_field():
+    row = read_one(*tables("Name,Risk,Timescale,Progress; Pier,Red,On track,Green; Pool,Green,Delayed,Amber")).rows[1]
+    assert (row.title, row.due, row.commentary, row.status_raw, row.status_source) == ("Pool", None, None, None, None)
+
+
+def test_minutes_may_have_a_dashboard():
+    found, _ = read_tables(heading("Works"), *tables("Project,Cost,Time; Pier,On track,At risk"), kind="minutes")
+    assert summary(found) == "Pier - ga"
+
+
+def test_the_warning_counts_cells_that_gave_no_rating():
+    pack = agendaparse.parse_text(WORDS.replace("Amber", "Ambre"))
+    assert summary(pack.rag_tables) == "Pier - rgg, Basin - gg, Slipway - ggg"
+    assert "No rating was read in 1 of 9 cells" in warnings(pack)[0].message
+
+
+def test_a_profile_names_the_status(tmp_path):
+    profile = tmp_path / "profile.toml"
+    profile.write_text('[rag_columns]\nstatus = ["Time"]')
+    pack = agendaparse.parse_text(WORDS, profile=profile)
+    assert summary(pack.rag_tables) == "Pier g rgg, Basin a gag, Slipway g ggg"
+    assert not warnings(pack)
+
+
+def test_projects_with_unknown_aspects_give_a_warning():
+    printed = tables("Project,Design,Land,Build; Pier,#G,#R,#G; Pool,#G,#G,#G")
+    assert [found.code for found in status_findings(*printed)] == ["table-unclaimed"]
+
+
+def test_counts_of_an_aspect():
+    (table,) = agendaparse.extract_rag_tables(text=WORDS)
+    assert table.aspects == ("Cost", "Time", "Quality")
+    assert (table.counts(), table.counts("Cost")) == ({None: 3}, {"red": 1, "green": 2})
+    with pytest.raises(agendaparse.UsageError, match="Cost, Time, Quality"):
+        table.counts("Budget")
