@@ -52,6 +52,7 @@ SLOW_PATHS = (
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
+    "display/test_dashboards.py",
     "archive/linking/test_whole_sites.py", "archive/query/test_counts.py",
     "gate/test_sources.py", "tools/scoring/test_spreadsheets.py",
     "display/test_pyplot.py",

@@ -18,7 +18,7 @@ from agendaparse.display.record_tables import (
     rag_rows_table,
     sections_table,
 )
-from agendaparse.display.status import ordered_counts, repeats_note, status_word
+from agendaparse.display.status import COLOURS, ordered_counts, repeats_note, status_word
 from agendaparse.display.view import (
     Cell,
     ColouredCell,
@@ -51,12 +51,14 @@ from agendaparse.models import (
     MinuteItem,
     Minutes,
     Quality,
+    RagRow,
     RagTable,
     Report,
     SectionBlock,
     Table,
     WorkPlan,
 )
+from agendaparse.models.rag import RagStatus
 from agendaparse.text.cells import cells_of
 from agendaparse.utils.grouping import group_pairs
 
@@ -295,20 +297,39 @@ def _printed_table(table: Table) -> DisplayPart:
 
 @part_of.register
 def _rag_table(table: RagTable) -> DisplayPart:
-    counts = [StatusCell(status, f"{count} {status_word(status)}") for status, count in ordered_counts(table)]
-    totals = DisplayTable((), [counts] if counts else [])
     title = joined((titled("RAG table", table.title), table.period, cited(table.where)))
-    return DisplayPart(title, [totals, rag_rows_table(table.rows)], [totals, *_rows_of_concern(table)])
+    totals = _rag_totals(table)
+    return DisplayPart(title, [*totals, rag_rows_table(table.rows)], [*totals, *_rows_of_concern(table)])
+
+
+def _rag_totals(table: RagTable) -> list[Content]:
+    """The number of rows of each status. A dashboard has a line for each aspect."""
+
+    def cells(aspect: str | None) -> dict[RagStatus | None, StatusCell]:
+        return {status: StatusCell(status, f"{n} {status_word(status)}") for status, n in ordered_counts(table, aspect)}
+
+    if aspects := table.aspects:
+        rows = [(aspect, *map(cells(aspect).get, COLOURS)) for aspect in aspects]
+        return [Line("No overall status", "faint"), DisplayTable((), rows)]
+    return [DisplayTable((), [list(cells(None).values())] if table.rows else [])]
 
 
 def _rows_of_concern(table: RagTable) -> Iterator[Content]:
-    """All the red rows, and then the first amber ones."""
-    red = [row for row in table.rows if row.status == "red"]
-    amber = [row for row in table.rows if row.status == "amber"]
+    """All the red rows, and then the first amber ones. Those of a dashboard are so in any aspect."""
+    aspects = table.aspects
+
+    def cells(row: RagRow) -> list[StatusCell]:
+        if not aspects:
+            return [status_cell(row.status)]
+        return [StatusCell(row.ratings.get(name), f"{name}: {status_word(row.ratings.get(name))}") for name in aspects]
+
+    rated = [(row, {cell.status for cell in cells(row)}) for row in table.rows]
+    red = [row for row, statuses in rated if "red" in statuses]
+    amber = [row for row, statuses in rated if "amber" in statuses and "red" not in statuses]
     shown = red + amber[:MAX_AMBER_ROWS]
     yield DisplayTable(
         (),
-        [(status_cell(row.status), row.ref, cited(row.where), shortened(row.title, MAX_TITLE_CHARS)) for row in shown],
+        [(*cells(row), row.ref, cited(row.where), shortened(row.title, MAX_TITLE_CHARS)) for row in shown],
     )
     if len(amber) > MAX_AMBER_ROWS:
         yield Line(f"… {len(amber) - MAX_AMBER_ROWS:,} more amber", "faint")

@@ -58,11 +58,14 @@ def source_of(tables: Sequence[RagTable]) -> str:
 
 
 def paper_label(pack: AgendaPack) -> str:
-    """The date and committee of a pack. Its file stands for a missing committee, and a table's title for the date."""
+    """The date and committee of a pack. Its file stands for a missing committee, and its only table for the date."""
     date = meeting_date(pack)
     committee = pack.meeting.committee if pack.meeting else None
     body = committee or pack.source.name
-    return joined((date_label(date), body) if date else (body, pack.rag_tables[0].title))
+    if date:
+        return joined((date_label(date), body))
+    tables = pack.rag_tables
+    return joined((body, tables[0].title if len(tables) == 1 else f"{len(tables):,} tables"))
 
 
 def date_label(date: dt.date) -> str:

@@ -19,7 +19,7 @@ from agendaparse.display.status import COLOURS, DARK, repeats_note, status_word
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ReportedRow, identify
 from agendaparse.matching.repeats import RowIndex, distinct_rows, find_repeats
-from agendaparse.models import AgendaPack, Model, RagTable
+from agendaparse.models import AgendaPack, Model, RagRow, RagTable
 from agendaparse.models.navigation import SectionIndex, meeting_date
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
@@ -64,7 +64,8 @@ def plot_rag_bars(
 ) -> Axes:
     """Draw a stacked bar for each table, its length the number of rows of each status.
 
-    An indicator that is printed twice, in a summary and in detail, is counted once.
+    An indicator that is printed twice, in a summary and in detail, is counted once. A dashboard without an overall
+    status gets a bar for each aspect.
 
     Args:
         tables: A pack, one RAG table, or several, which are drawn from the top in this order. An archive gets a bar
@@ -96,9 +97,10 @@ def plot_rag_bars(
         tables = _regrouped(tables, by)
         if len(papers) > 1:
             source += f" (the last of {len(papers):,} papers with RAG tables)"
+    tables = [bar for table in tables for bar in _bars_of(table)]
     axes = _axes(ax, 1.1 + 0.45 * max(len(tables), 1))
     _draw_bars(axes, tables, share)
-    names = [_on_two_lines(table.title or "untitled") for table in tables]
+    names = [table.title or "" for table in tables]
     axes.set_yticks(range(len(tables)), names, parse_math=False)
     axes.invert_yaxis()
     axes.set_xlabel(f"{'share' if share else 'number'} of {subject_of(printed)}{repeats_note(repeats)}")
@@ -125,6 +127,7 @@ def plot_status_timeline(
     """Draw the status of each row of a table from one meeting to the next.
 
     Rows are matched as in `Archive.rag_history`, so one that is renumbered or slightly reworded keeps its line.
+    A row of a dashboard has a line for each aspect.
 
     Args:
         history: An archive, packs, or the table of each meeting by the meeting's date, in any order. All tables of a
@@ -152,24 +155,26 @@ def plot_status_timeline(
         tables, left_out = _counted_once([table for _, table in dated_tables])
         pairs.append((date, RagTable(rows=tuple(row for table in tables for row in table.rows))))
         repeats += left_out
-    names: dict[int, str] = {}
+    names: dict[tuple[int, str | None], str] = {}  # by the identity of the row, and its aspect
     identities = identify(
         [ReportedRow(row.ref, row.title, group=row.group) for row in table.rows] for _, table in pairs
     )
     for (_, table), keys in zip(pairs, identities, strict=True):
         for row, key in zip(table.rows, keys, strict=True):
-            names.setdefault(key, " ".join(filter(None, (row.ref, row.title))))
+            for aspect in _plotted_ratings(row):
+                names.setdefault((key, aspect), _shortened(" ".join(filter(None, (row.ref, row.title))), aspect))
     width = min(max(4.5 + 0.7 * len(pairs), MIN_WIDTH_INCHES), MAX_WIDTH_INCHES)
     axes = _axes(ax, 1.4 + 0.3 * max(len(names), 1), width)
     positions = {identity: position for position, identity in enumerate(names)}
     seen: set[RagStatus | None] = set()
     for column, (_, table) in enumerate(pairs):
         for row, key in zip(table.rows, identities[column], strict=True):
-            label = None if row.status in seen else status_word(row.status)
-            seen.add(row.status)
-            position = positions[key]
-            axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(row.status))
-    axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()], parse_math=False)
+            for aspect, status in _plotted_ratings(row).items():
+                label = None if status in seen else status_word(status)
+                seen.add(status)
+                position = positions[key, aspect]
+                axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(status))
+    axes.set_yticks(list(positions.values()), list(names.values()), parse_math=False)
     axes.set_xticks(range(len(pairs)), [date_label(day) for day, _ in pairs], rotation=35, ha="right")
     axes.set_xlabel((note + repeats_note(repeats)).strip())
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
@@ -267,11 +272,18 @@ def _counted_once(tables: Sequence[RagTable]) -> tuple[list[RagTable], list[list
         if len(tables[summary].rows) >= len(tables[detail].rows):
             rows[summary][summary_index] = rows[detail].pop(detail_index)
     counted = [
-        RagTable(title=table.title, rows=tuple(kept[index] for index in sorted(kept)))
+        RagTable(title=table.title, rows=_as_plotted([kept[index] for index in sorted(kept)], table))
         for table, kept in zip(tables, rows, strict=True)
         if kept or not table.rows  # a table that only repeats others gets no bar
     ]
     return counted, list(repeats.values())
+
+
+def _as_plotted(rows: Sequence[RagRow], table: RagTable) -> tuple[RagRow, ...]:
+    """Some rows of a table. They keep their `ratings` only in a dashboard, where these are drawn."""
+    if table.aspects:
+        return tuple(rows)
+    return tuple(row.model_copy(update={"ratings": {}}) if row.ratings else row for row in rows)
 
 
 def _regrouped(tables: Sequence[RagTable], by: str) -> list[RagTable]:
@@ -282,6 +294,27 @@ def _regrouped(tables: Sequence[RagTable], by: str) -> list[RagTable]:
         raise UsageError(f"RAG rows cannot be plotted by {by!r}.", remedy=f"Use one of: {', '.join(choices)}.")
     groups = group_by(rows, lambda row: (getattr(row, by) if by in GROUPING_FIELDS else row.cells.get(by)) or None)
     return [RagTable(title=value or f"(no {by})", rows=same) for value, same in groups.items()]
+
+
+def _plotted_ratings(row: RagRow) -> dict[str | None, RagStatus | None]:
+    """A row's status under None, or else its rating under each aspect."""
+    if not row.ratings:
+        return {None: row.status}
+    return {aspect: row.ratings[aspect] for aspect in row.ratings}
+
+
+def _bars_of(table: RagTable) -> list[RagTable]:
+    """A table for each bar, with its label as the title: one for the statuses, and one for each aspect."""
+    plain = tuple(row for row in table.rows if not row.ratings)
+    others = tuple(row for row in table.rows if row.ratings)
+    bars = []
+    for aspect in RagTable(rows=others).aspects:
+        rows = (row for row in others if aspect in row.ratings or aspect in row.cells)
+        rated = tuple(RagRow(status=row.ratings.get(aspect)) for row in rows)
+        bars.append(RagTable(title=_shortened(table.title or "", aspect), rows=rated))
+    if plain or not bars:
+        bars.insert(0, RagTable(title=_on_two_lines(table.title or "untitled"), rows=plain))
+    return bars
 
 
 def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
@@ -396,5 +429,8 @@ def _on_two_lines(text: str, width: int = MAX_LABEL_CHARS) -> str:
     return textwrap.fill(text, width, max_lines=2, placeholder="…")
 
 
-def _shortened(text: str) -> str:
-    return text if len(text) <= MAX_LABEL_CHARS else text[: MAX_LABEL_CHARS - 1].rstrip() + "…"
+def _shortened(text: str, aspect: str | None) -> str:
+    """A name on one line, followed by any aspect in full."""
+    if len(text) > MAX_LABEL_CHARS:
+        text = text[: MAX_LABEL_CHARS - 1].rstrip() + "…"
+    return ": ".join(filter(None, (text, aspect)))

@@ -27,6 +27,7 @@ from agendaparse.models import (
     MinuteItem,
     MinuteParagraph,
     RagRow,
+    RagTable,
     Recommendation,
     ReportParagraph,
     Resolution,
@@ -148,6 +149,8 @@ def sections_table(sections: Iterable[Section]) -> DisplayTable:
 
 def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
     """Rows of a RAG table under the headings of their groups, each with its ratings and commentary below its title."""
+    if aspects := RagTable(columns=tuple(rows[0].cells) if rows else (), rows=tuple(rows)).aspects:
+        return _dashboard_table(rows, aspects)
     cells = [
         (row.ref, status_cell(row.status), ARROWS[row.direction],
          [Line(row.title or ""), Line(_ratings_line(row)), Line(shortened(row.commentary), "faint")],
@@ -155,6 +158,18 @@ def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
         for row in rows
     ]  # fmt: skip
     heading = ("", "status", "", "action or measure", "actual", "target", "lead", "due", "")
+    return DisplayTable(heading, cells, groups=[row.group for row in rows])
+
+
+def _dashboard_table(rows: Sequence[RagRow], aspects: Sequence[str]) -> DisplayTable:
+    """Rows that have no overall status, with a coloured column for each aspect."""
+    cells = [
+        (row.ref, *(status_cell(row.ratings.get(aspect)) for aspect in aspects), ARROWS[row.direction],
+         [Line(row.title or ""), Line(shortened(row.commentary), "faint")],
+         row.actual, row.target, row.lead, row.due, cited(row.where))
+        for row in rows
+    ]  # fmt: skip
+    heading = ("", *aspects, "", "project", "actual", "target", "lead", "due", "")
     return DisplayTable(heading, cells, groups=[row.group for row in rows])
 
 

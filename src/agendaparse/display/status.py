@@ -38,9 +38,9 @@ def status_word(status: RagStatus | None) -> str:
     return "not found" if status is None else status.replace("_", " ")
 
 
-def ordered_counts(table: RagTable) -> list[tuple[RagStatus | None, int]]:
-    """Count a table's rows by status, in the order of `COLOURS`."""
-    counts = table.counts()
+def ordered_counts(table: RagTable, rating: str | None = None) -> list[tuple[RagStatus | None, int]]:
+    """Count a table's rows by status or by another rating, in the order of `COLOURS`."""
+    counts = table.counts(rating)
     return [(status, counts[status]) for status in COLOURS if status in counts]
 
 

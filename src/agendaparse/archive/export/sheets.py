@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain, groupby, islice, zip_longest
 from typing import Any, Final, NamedTuple
@@ -23,6 +24,7 @@ from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
 from agendaparse.grammar.tables.figures import FigureColumn, read_figures
 from agendaparse.models.common import Where, describe_lines, line_span
 from agendaparse.models.navigation import file_of
+from agendaparse.models.rag import RATING_PREFIX, rating_column
 from agendaparse.text.cells import cells_of
 
 MAX_CELL_CHARS: Final = 32_767
@@ -96,10 +98,15 @@ def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_s
     names = RowNames(rowset.reader(table.name), lookups_of(table))
     stored = _in_date_order(pa.Table.from_batches(rowset.batches(table.name), table.schema))
 
+    aspects = _aspect_columns(stored) if table.name == "rag_rows" else {}
+    for name, ratings in aspects.items():
+        stored = stored.append_column(name, pa.array(ratings, pa.string()))
+
     def batches() -> Iterator[pa.Table]:
         return (names.added_to(pa.Table.from_batches([batch])) for batch in stored.to_batches(_BATCH_ROWS))
 
     columns = sheet_columns(table, batches())
+    columns += [SheetColumn(name, len(name) + FILTER_BUTTON_CHARS) for name in aspects]
     rows = (row for batch in batches() for row in _rows_of_cells(table, batch, columns))
     written = truncated = 0
     for part, first_row in enumerate(rows, 1):
@@ -111,6 +118,16 @@ def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_s
             written += 1
         sheet.finish()
     return _Summary(table.name, written, truncated, table.meaning)
+
+
+def _aspect_columns(rows: pa.Table) -> dict[str, list[str | None]]:
+    """A column for each rating of the RAG rows that have no status, so that a dashboard can be read and filtered."""
+    columns: dict[str, list[str | None]] = defaultdict(lambda: [None] * len(rows))
+    for index, row in enumerate(rows.select(["status", "ratings"]).to_pylist()):
+        if row["status"] is None:
+            for rating in row["ratings"] or ():
+                columns[_CONTROL.sub("", rating_column(rating["column"]))][index] = rating["text"]
+    return columns
 
 
 def _in_date_order(rows: pa.Table) -> pa.Table:
@@ -127,7 +144,8 @@ def _rows_of_cells(table: ArchiveTable, batch: pa.Table, columns: Sequence[Sheet
     """Convert a batch by column, so that a run of equal values is converted once."""
     cells_by_column = []
     for column in columns:
-        fills = _STATUS_FILLS if column.header in _STATUS_COLUMNS.get(table.name, ()) else None
+        is_status = column.header in _STATUS_COLUMNS.get(table.name, ()) or column.header.startswith(RATING_PREFIX)
+        fills = _STATUS_FILLS if is_status else None
         cells: list[Any] = []
         for value, run in groupby(batch[column.header].to_pylist()):
             cell = _cell(column.header, value)

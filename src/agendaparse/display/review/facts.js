@@ -77,7 +77,13 @@ const HEADLINES = {
   ],
   SectionBlock: (one) => [one.table.title || "(no title)"],
   Quality: (one) => [one.needs_review ? "needs review" : "no warnings", one.reasons.join(", ")],
-  RagRow: (one) => [one.ref, one.title, one.status && spaced(one.status)],
+  RagRow: (one) => [
+    one.ref,
+    one.title,
+    one.status
+      ? spaced(one.status)
+      : Object.entries(one.ratings || {}).map(([name, rating]) => `${name}: ${spaced(rating)}`).join("; "),
+  ],
   RagPeriod: (one) => [one.period, one.actual, one.status && spaced(one.status)],
   Application: (one) => [one.reference, one.site, one.outcome],
   WorkPlanEntry: (one) => [one.date || one.date_raw, one.items.join("; ")],
