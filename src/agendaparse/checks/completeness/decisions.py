@@ -139,7 +139,9 @@ def _check_extents(item: MinuteItem, texts: Sequence[str], headings: Sequence[st
             yield implausible("resolution", resolution.text, "appears to be cut short", resolution.where)
         elif resolution.basis == "cue":
             other_headings = [heading for heading in headings if heading != item.title]
-            if fault := _fault_in(without_subject(text), other_headings):
+            if not is_operative(text) or any(paragraph.startswith(text) for paragraph in texts):
+                text = without_subject(text)  # the cue in it is its own, and not that of the next decision
+            if fault := _fault_in(text, other_headings):
                 yield implausible("resolution", resolution.text, fault, resolution.where)
 
 

@@ -71,6 +71,7 @@ def test_a_list_item_that_a_page_end_cuts(label, page, count):
         (f"{RUST} ", "An invoice for rope had come. It was RESOLVED not to pay.", "resolved"),
         (f"{RUST} ", "Grants Policy - it was resolved to approve and sign.", "resolved"),
         ("", "The trust had approved its accounts and it was resolved to note.", "noted"),
+        ("", "To consider the grants policy - it was RESOLVED to adopt.", "resolved"),
         ("", "At 8pm it was resolved to proceed.", "resolved"),
         (f"{RUST}\nRESOLVED ", "to pay.", "resolved"),
         (f"{RUST} It was resolved ", "to pay the smith.", "resolved"),
