@@ -11,6 +11,7 @@ plt = pytest.importorskip("matplotlib.pyplot")
 TABLE = RagTable(title="Harbour works", rows=[RagRow(title="Paint the railings", status="red")])
 CALLS = {
     "figure": plt.figure,
+    "subplots": plt.subplots,
     "clf": plt.clf,
     "chart": lambda: plt.plot([3, 1, 2]),
     "rag": TABLE.plot,
@@ -25,6 +26,7 @@ def _no_figures():
     plt.close("all")
     yield
     plt.close("all")
+    plt.switch_backend("agg")
 
 
 @pytest.mark.parametrize(
@@ -34,6 +36,7 @@ def _no_figures():
         ("chart rag-saved", "chart", 1),
         ("rag-saved chart", "chart", 1),
         ("figure rag-saved chart", "chart", 1),
+        ("subplots rag-saved chart", "chart", 1),
         ("figure rag-on-gca", "rag", 1),
         ("rag clf chart rag", "chart", 2),
         # As in 0.12.0, pyplot saves the plot, and a loop collects no figures.
@@ -67,7 +70,9 @@ def test_the_title_is_inside_a_callers_figure(size, layout):
     assert axes.get_in_layout()
 
 
-def test_axes_with_room_for_the_title_do_not_move():
+@pytest.mark.parametrize("backend", ["agg", "pdf", "svg"])
+def test_axes_with_room_for_the_title_do_not_move(backend):
+    plt.switch_backend(backend)
     _, axes = plt.subplots(figsize=(7, 7))
     before = axes.get_position().bounds
     assert TABLE.plot(ax=axes).get_position().bounds == before

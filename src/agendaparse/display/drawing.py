@@ -18,7 +18,8 @@ from agendaparse.utils.paths import expand_home
 
 PIXEL_RATIO = 2  # for sharp output on high-density screens
 FILE_BACKENDS = ("agg", "cairo", "pdf", "pgf", "ps", "svg", "template")  # these show nothing
-TITLE_MARGIN_INCHES = 0.05  # below the top of the figure
+TITLE_LINE_POINTS = 14
+POINTS_PER_INCH = 72
 _LAYOUT_ENGINES = (ConstrainedLayoutEngine, TightLayoutEngine)
 
 
@@ -68,14 +69,17 @@ def new_drawing(width: float, height: float) -> Drawing:
     return axes
 
 
-def fit_title(axes: Axes) -> None:
-    """Lower the top of a caller's axes if their title would be cut off. A layout engine does this by itself."""
+def fit_title(axes: Axes, pad_points: float) -> None:
+    """Lower the top of a caller's axes if their title would be cut off. A layout engine does this by itself.
+
+    The title's height is estimated, because measuring it changes the figure's resolution with the PDF and SVG backends.
+    """
     figure = axes.figure
     if not isinstance(figure, Figure) or isinstance(figure.get_layout_engine(), _LAYOUT_ENGINES):
         return
-    top = axes.title.get_window_extent().y1 + TITLE_MARGIN_INCHES * figure.dpi
-    excess = top / figure.bbox.height - 1
+    title_points = pad_points + len(axes.get_title().splitlines()) * TITLE_LINE_POINTS
     left, bottom, width, height = axes.get_position().bounds
+    excess = bottom + height + title_points / POINTS_PER_INCH / figure.get_figheight() - 1
     if 0 < excess < height:
         axes.set_position((left, bottom, width, height - excess))
         axes.set_in_layout(True)  # `set_position` would exclude them from a later layout

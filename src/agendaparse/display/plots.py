@@ -398,7 +398,7 @@ def _add_legend_and_title(axes: Axes, title: str) -> None:
     if not any(axes.get_title(side) for side in ("left", "center", "right")):
         pad = TITLE_GAP_POINTS + lines * LEGEND_LINE_POINTS
         axes.set_title(_on_two_lines(title, MAX_CENTRED_CHARS), pad=pad, fontsize=11, parse_math=False)
-        fit_title(axes)
+        fit_title(axes, pad)
     if pairs:
         names, patches = zip(*pairs, strict=True)
         axes.legend(
