@@ -8,9 +8,11 @@ from agendaparse.grammar.debates.deferrals import (
     defers_the_item,
     first_verb,
     has_inner_list,
+    heading_of_matter,
     mentions_deferral,
     names_one_matter,
     reschedules,
+    settles_a_part,
     without_terms,
 )
 from agendaparse.grammar.debates.paragraph_kinds import without_subject
@@ -20,6 +22,7 @@ from agendaparse.matching.titles import is_procedural, terms_of, words_only
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Resolution
 
 MAX_PARAGRAPHS_OF_ONE_MATTER = 2  # under a standing title such as "Correspondence": the matter and its decision
+OPENING_CHARS = 8  # of a decision, enough to see that it follows its cue
 
 _WORDS_OF_ANY_DEFERRAL = terms_of("next future meeting agenda")
 
@@ -117,8 +120,7 @@ def _leaves_undecided(deferral: str, decisions: Sequence[str]) -> bool:
     """Whether a deferral is of all the business. It may only move an event, or be of a part whose rest is settled."""
     if defers_the_item(deferral):
         return True
-    others = (text for text in decisions if "authoris" not in text.lower())  # an officer may act in the meantime
-    return not reschedules(deferral) and all(first_verb(text) != "settles" for text in others)
+    return not reschedules(deferral) and not any(map(settles_a_part, decisions))
 
 
 def _defers_under_subheading(item: MinuteItem) -> bool:
@@ -126,9 +128,12 @@ def _defers_under_subheading(item: MinuteItem) -> bool:
     deferrals = [paragraph for paragraph in item.paragraphs if mentions_deferral(paragraph.text)]
     if len(deferrals) != 1 or deferrals[0] is item.paragraphs[0]:
         return False
-    opening = first_sentence(deferrals[0].text)
-    is_decision = any(first_sentence(decision.text) in opening for decision in item.resolutions)  # "RESOLVED: To ask."
-    return has_subject_heading(opening) and not (is_decision or mentions_deferral(opening))
+    heading = heading_of_matter(deferrals[0].text)
+    if heading is None or terms_of(heading) & terms_of(item.title):
+        return False
+    opening = deferrals[0].text.removeprefix(heading).lstrip(" :-–—")[:OPENING_CHARS]
+    formal = (decision for decision in item.resolutions if decision.basis == "cue")
+    return not any(decision.text.startswith(opening) for decision in formal)  # "It was RESOLVED:" is no heading
 
 
 def _names_the_item(item: MinuteItem, deferral: str) -> bool:

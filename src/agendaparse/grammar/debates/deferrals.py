@@ -7,6 +7,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -26,7 +27,8 @@ _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments
               | and (?: \ to )? (?! \ adopt | \ refuse ) ) \  | (?: ^ | [).:;]\s ) (?: to\  )? )
       (?: (?: hereby | (?!previous)\w+ly )\  )?
       (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
-        | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
+        | (?: adopt | award ) (?: s | ed )?
+        | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
 )
 _BUSINESS = r"""
     (?: items? | matter | issue | report | application | motion | proposal | presentation | update | hearing
@@ -68,29 +70,48 @@ _TERMS_OF_DEFERRAL = regex.compile(  # "The bench was deferred| until the pier i
         \ (?: until | till | pending | awaiting | because | due | owing | as | so | to\ (?: allow | enable ) ) \b""",
     regex.IX,
 )
-_BEFORE_DECISION = regex.compile(  # "After discussion it was agreed| that the fete be postponed"
-    r"^(?:(?!defer|postpone).){0,200}\b(?:agreed|decided|resolved)\b", regex.IGNORECASE
-)
-_NAMES_BUSINESS = regex.compile(
-    rf"""\b(?: {_BUSINESS} | vote | election | appointment | co-?option | adoption | review | setting
-             | minutes | accounts | budget | precept | policy | plan | strategy )s?\b""",
+_SUBJECT = regex.compile(
+    r"""  \b(?: defer | postpone )\ (?P<subject> [^,.;]{1,120} )  # to postpone |the fete|
+        | (?: ^ | ,\ | \b(?: that | agreed )\  )                  # that |the fete| should be postponed
+          (?P<subject> (?: (?! \b(?: that | agreed )\b ) [^,] ){1,120}? )
+          (?: \ (?: be | been | is | are | was | were | has | have | will | would | should | to | now ) ){1,4}
+          \ (?: deferred | postponed )""",
     regex.IX,
+)
+_AFTER_NOUN = regex.compile(  # "the gift| to the fete"
+    r" (?:of|on|for|from|to|towards|at|in|by|about|regarding|and|planned|scheduled|\d+)\b.*", regex.IGNORECASE
 )
 _TO_A_MEETING = regex.compile(
-    rf"\b(?: to | until | till | for )\ (?:\S+\ ){{0,4}} (?: {MEETING_NOUN} | meeting | agenda | discussion )\b",
+    rf"""\b(?: to | until | till | for )\ (?! defer | postpone ) (?:\S+\ ){{0,4}}
+        (?: {MEETING_NOUN} | meeting | agenda | discussion )\b""",
     regex.IX,
+)
+_TO_A_DATE = regex.compile(
+    rf"\b(?: to | until | till )\ (?:\w+\ ){{0,2}} (?: {MONTH} | spring | summer | autumn | winter | year )\b", regex.IX
 )
 _EVENT = regex.compile(
     r"""\b(?: event | f[eê]te | fair | fayre | festival | carnival | regatta | gala | concert | (?<!working\ )party
-            | parade | ceremony | (?: open | fun )\ day | litter\ pick )
-        (?= \W*$ | \ (?: be | is | was | has | will | would | should | to | for )\b )  # not "the festival grant"
-    """,
+            | parade | ceremony | celebration | opening | launch | switch[-\ ]on | bonfire | firework | display
+            | show | exhibition | market | quiz | dance | picnic | barbecue | bbq | lunch | dinner | supper
+            | competition | challenge | tournament | match | race | run | walk | trail | hunt | trip | visit
+            | day | morning | evening | night | weekend | session | workshop | meeting | assembly
+            | pick | (?: clean | tidy ) (?:[-\ ]up)?
+        )s?$""",
     regex.IX,
 )
-_POSTPONED_TO_A_DATE = regex.compile(
-    rf"""\b postpone [^.;]{{0,80}} \ (?: to | until | till )\ (?:\w+\ ){{0,3}}
-        (?: {MONTH} | spring | summer | autumn | winter | year | 20\d\d )\b""",
+_WORKS = regex.compile(
+    r"""\b(?: works? | repairs? | installation | refurbishment | clearance | cut
+            | (?:re-?)? (?: paint | plant | surfac | decorat | mow | cutt | prun | fell | dredg | clean ) ing )$""",
     regex.IX,
+)
+_INTERIM_STEP = regex.compile(r"\b(?:authoris|quot(?:e|ation)s|site visit|survey)", regex.IGNORECASE)
+_OTHER_MATTER = regex.compile(
+    rf"""(?! (?i: {_BUSINESS} | {ANY_CLLR} | proposed | seconded | all | outcome | action | note )\b )
+        (?P<heading> \p{{Lu}} [^.:–—]{{2,60}} ) (?: \ [-–—] | : )\   # "Gates – ", but not "Discussion: "
+        (?! (?i: (?:item\ )? (?: defer | postpone ) ) ) \p{{Lu}}     # nor "No quotes yet – Deferred"
+        (?! .*\.\ [^.]* \b th(?:e|is)\ item\b )                      # nor if a later sentence returns to the item
+    """,
+    regex.VERBOSE,
 )
 _INNER_LIST = regex.compile(r"•|(?:^|\s)\(?(?:b|ii)[.)]\s")  # "a. The pier ... b. The lido ..."
 _SUPPOSITION = regex.compile(  # in the same clause: not "Ann Ash asked about the rent and the matter was deferred"
@@ -130,10 +151,24 @@ def without_terms(deferral: str) -> str:
 
 def reschedules(deferral: str) -> bool:
     """Whether a text moves an event or works, which decides the business: "that the mowing be postponed until May"."""
-    subject = _BEFORE_DECISION.sub("", without_terms(deferral))
-    if _NAMES_BUSINESS.search(subject) or _TO_A_MEETING.search(deferral) or defers_the_item(deferral):
+    found = _SUBJECT.search(without_terms(deferral))
+    if found is None or _TO_A_MEETING.search(deferral, found.start()):
         return False
-    return bool(_EVENT.search(subject) or _POSTPONED_TO_A_DATE.search(deferral))
+    noun = _AFTER_NOUN.sub("", found["subject"])
+    if "postpone" in found[0].lower():
+        return bool(_EVENT.search(noun) or _WORKS.search(noun))
+    return bool(_EVENT.search(noun) and _TO_A_DATE.search(deferral))  # "defer" is usually said of business
+
+
+def settles_a_part(decision: str) -> bool:
+    """Whether a decision settles something, other than a step to take in the meantime, such as a site visit."""
+    return any(first_verb(part) == "settles" and not _INTERIM_STEP.search(part) for part in decision.split(" and to "))
+
+
+def heading_of_matter(paragraph: str) -> str | None:
+    """Return the run-in heading of a paragraph that turns to a matter of its own: "Gates" in "Gates – One sticks"."""
+    found = _OTHER_MATTER.match(paragraph)
+    return found["heading"] if found else None
 
 
 def has_inner_list(paragraph: str) -> bool:
