@@ -24,6 +24,9 @@ def values(field, pack):
         ("400511|£117.00|County|Planning|400512|£1,480.00|Sedge Builders|New porch - Quay Hall", []),
         ("£117.00|400511|County|Planning: shed|£1,480.00|400512|Sedge Builders|New porch - Quay Hall", []),
         ("400512|Sedge Builders|£1,480.00|Planning:|310412 Quay Hall - New porch", ["310412"]),
+        ("Balance|£1,480.00|Planning – new applications|310412 Quay Hall - New porch", ["310412"]),
+        ("400512|1,480.00|Sedge Builders|New porch - Quay Hall|400513|117.00|County|Planning – boat shed", []),
+        ("400513|Harnwell District Council|Planning application fee|117.00", []),
         ("Sedge Builders|£1,480.00|Planning: 31/0412 Quay Hall - New porch", ["31/0412"]),
     ],
 )
@@ -31,8 +34,14 @@ def test_a_cheque_is_no_application(cells, references):
     assert values("reference", parsed(f"These payments were approved:|{cells}", "Finance")) == references
 
 
-def test_an_application_may_list_its_fee():
-    assert values("reference", parsed(f"{NUMBER}|4 Mill Lane|Erection of a porch|£206")) == [NUMBER]
+def test_an_amount_shows_a_cheque_under_any_title():
+    cells = "400511|£117.00|County|Planning|400512|£1,480.00|Sedge Builders|New porch - Quay Hall"
+    assert values("reference", parsed(cells, "Other Business")) == []
+
+
+@pytest.mark.parametrize(("number", "title"), [(NUMBER, "Other Business"), ("310412", "Planning Applications")])
+def test_an_application_may_list_its_fee(number, title):
+    assert values("reference", parsed(f"{number}|4 Mill Lane|Erection of a porch|£206", title)) == [number]
 
 
 @pytest.mark.parametrize(
@@ -45,6 +54,7 @@ def test_an_application_may_list_its_fee():
         ("Resubmission - Erection of a stable at Fernlea", ["Fernlea"]),
         ("Approval for the erection of a stable", []),
         ("Fernlea, erection of a garage at Back Lane", ["Fernlea"]),
+        ("Fernlea for erection of a dormer at First Floor Level", ["Fernlea"]),
         ("Heron Farm for the erection of a stable at Top Paddock", ["Heron Farm"]),
     ],
 )
@@ -58,6 +68,10 @@ def test_the_word_before_the_works_is_not_always_the_site(entry, sites):
         (f"was discussed ({NUMBER}).", [NUMBER]),
         (f"was received, ref. {NUMBER}.", [NUMBER]),
         (f"was discussed. The reference is {NUMBER}.", [NUMBER]),
+        (f"was noted. Application number {NUMBER}.", [NUMBER]),
+        (f"was discussed (Ref. No. {NUMBER}).", [NUMBER]),
+        (f"was discussed (see {NUMBER}).", [NUMBER]),
+        (f"was received as {NUMBER}.", [NUMBER]),
         (f"has been received ({NUMBER} and 30/01413/LBC).", [NUMBER, "30/01413/LBC"]),
         (f"({NUMBER}) was discussed (29/00100/FUL refers).", [NUMBER]),
         ("was discussed (previously 29/00100/FUL).", [None]),
@@ -87,3 +101,8 @@ def test_a_proposal_in_two_paragraphs_is_whole_and_gives_no_warning(works, propo
     pack = parsed(f"{NUMBER}|4 Mill Lane, Overton|{works}")
     assert values("proposal", pack) == [proposal]
     assert any(found.code == "application-unclaimed" for found in pack.diagnostics) is warns
+
+
+@pytest.mark.parametrize("below", ["Two storey extension out of keeping.", "Erection of a garage for Mr Reed."])
+def test_the_sentence_below_a_whole_entry_is_not_its_proposal(below):
+    assert values("proposal", parsed(f"{NUMBER} 4 Mill Lane - Erection of a porch.|{below}")) == ["Erection of a porch"]

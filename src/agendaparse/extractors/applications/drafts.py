@@ -132,13 +132,14 @@ class Draft:
         proposal = self.labelled.get("proposal") or self.proposal
         if proposal is None or line.field is not None or line.decision is not None:
             return None
-        _, found, stop = self.lines[-2].text.rpartition(proposal)
+        before, found, stop = self.lines[-2].text.rpartition(proposal)
         if not found or stop not in ("", ".", ",", ";") or not _has_only_works(line.text):
             return None
         if _TYPE_OF_CONSENT.fullmatch(proposal):
             return clean(line.text)
         is_wrapped = line.text[0].islower() or proposal.endswith((" and", " of", " with", " to", " for"))
-        is_next_sentence = bool(stop and self.references) and starts_proposal(line.text)
+        has_own_line = not before  # below a whole entry is a comment or the next entry
+        is_next_sentence = has_own_line and bool(stop and self.references) and starts_proposal(line.text)
         return clean(f"{proposal}{stop} {line.text}") if is_wrapped or is_next_sentence else None
 
     def _read_labelled(self, line: FieldLine, name: str, value: str) -> None:

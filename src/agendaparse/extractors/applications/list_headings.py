@@ -20,6 +20,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_proposal,
 )
 from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.sentences import first_sentence
 
 _THE_FOLLOWING = r"""
     [^.\d]{0,60} (?<!\b(?:subject\ to|with|noting)\ ) \bthe\ following
@@ -63,11 +64,14 @@ _NARRATED_ENTRY = regex.compile(  # "An application for| a porch at 4 Mill Lane|
     regex.VERBOSE,
 )
 _CITES_ANOTHER = regex.compile(  # between the verb of such an entry and a number
-    r"""  \b(?: previous | earlier | original | similar | another | see\b | replac | supersed | resubmi )
-        | \b(?: of | to | for | with | as | was | like | after | alongside | following )\ (?:application\ )?\S+$
-        | \.\ (?! \(? (?:(?:the|its)\ )? ref ) (?-i:\p{Lu}\p{Ll})  # a later sentence, except "The reference is"
+    r"""  \b(?: previous | earlier | original | similar | another | see\ also | replac | supersed | resubmi )
+        | \b(?: of | to | for | with | (?<!received\ )as | was | like | after | alongside | following )
+          \ (?:application\ )?\S+$
     """,
     regex.IX,
+)
+_STATES_REFERENCE = regex.compile(  # a later sentence, up to its number: "The reference is ", "Application no. "
+    r"(?:\W*\b(?:the|its|planning|application|ref|reference|number|no|is)\b){0,6}\W*", regex.IGNORECASE
 )
 _LEADING_VERDICT = regex.compile(
     r"""(?P<reference>(?:ref\w*\W{1,3}(?:no\W{1,3})?)?\S{1,12}/[\w/]{3,20}\W{1,3})?
@@ -106,6 +110,8 @@ def _late_references(line: FieldLine, narrated: regex.Match[str]) -> str:
     remark = narrated["remark"]
     found = [reference for reference in find_references(remark) if reference.certain]
     if not found or _CITES_ANOTHER.search(remark, 0, found[0].end):
+        return ""
+    if not _STATES_REFERENCE.fullmatch(remark[len(first_sentence(remark)) : found[0].start]):
         return ""
     return " and ".join(reference.text for reference in linked_references(remark, found)) + " - "
 

@@ -54,7 +54,7 @@ from agendaparse.grammar.applications.subjects import address_score, is_address
 from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.tables.payments import has_money, is_about_finance
 from agendaparse.grammar.text import contains_any
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
@@ -221,6 +221,8 @@ def _consulted_applications(
         decisions = _decisions(draft, resolutions, covers_all=len(entries) == 1)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
+        if _is_payment(draft, topic):
+            continue
         stated = _comment(draft, decisions)
         if not draft.references and (topic.is_planning_item or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
@@ -270,7 +272,7 @@ def _has_planning_subheading(blocks: Sequence[Block]) -> bool:
         if heading := _PLANNING_SUBHEADING.match(block.text):
             row = blocks[max(index - CELLS_TO_AMOUNT, 0) : index + CELLS_TO_AMOUNT + 1]
             is_purpose = heading.end() < len(block.text) and any(_is_amount(cell.text) for cell in row)
-            if not is_purpose or find_references(block.text):
+            if not is_purpose or "applications" in block.text.lower() or find_references(block.text):
                 return True
     return False
 
@@ -469,8 +471,6 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
     reference = draft.references[0]
     site, proposal = draft.subject
-    if not reference.is_planning and _is_payment(draft):
-        return False
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
@@ -479,10 +479,15 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
     return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
 
 
-def _is_payment(draft: Draft) -> bool:
+def _is_payment(draft: Draft, topic: _Topic) -> bool:
     """Whether a number is a cheque's or an invoice's, in a row of payments that has a paragraph for each cell."""
+    if not draft.references or draft.references[0].is_planning or topic.is_planning_item:
+        return False
     number, *cells = draft.lines[draft.lines_above : draft.lines_above + CELLS_TO_AMOUNT + 1]
-    return number.text == draft.references[0].text and any(_is_amount(cell.text) for cell in cells)
+    if number.text != draft.references[0].text:
+        return False
+    is_cheque = number.text.isdecimal() and is_about_finance(topic.title)  # "117.00" may have been read as a label
+    return is_cheque or any(_is_amount(cell.text) for cell in cells)
 
 
 def _is_set_out_as_entry(draft: Draft) -> bool:

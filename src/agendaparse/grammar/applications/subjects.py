@@ -87,6 +87,7 @@ _STRUCTURE = regex.compile(  # works, unless it is in the name of a place: "Stab
 _PROPOSAL_AFTER_SITE = regex.compile(
     rf"(?:[,;]\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX
 )
+_PART_OF_BUILDING = regex.compile(r"\b(?:floor|level|entrance|elevation|front|rear|side)\W*$", regex.IGNORECASE)
 _SENTENCE_AFTER_SITE = regex.compile(  # "4 Quay Drive Dropped kerb"
     rf"(?:\b(?=\p{{Lu}})(?i:{_STREET_WORD}|farm)|{POSTCODE.pattern})\K"
     rf",? (?!(?i:{_STREET_WORD}|farm|house|cottage)\b)"  # not inside "4 Park Road rear extension"
@@ -379,7 +380,8 @@ def _split_after_name(text: str, split: regex.Match[str]) -> Subject:
     if not address_score(name):
         own = _split_before_site(works)
         is_lead_in = split[0].lower().startswith(" for ")  # unlike the house in "Fernlea, new gate at Back Lane"
-        if own.site and (is_lead_in or is_address(own.site) or _NAMED_PLACE.fullmatch(own.site)):
+        is_elsewhere = is_lead_in and not _PART_OF_BUILDING.search(works)
+        if own.site and (is_elsewhere or is_address(own.site) or _NAMED_PLACE.fullmatch(own.site)):
             return own
     return Subject(clean(name), clean(works))
 
