@@ -159,13 +159,12 @@ def resolutions(draw):
         ("The Cabinet:", "{done} {thing}"), ("It was agreed that:-", "{thing} be {done}"),
     ])  # fmt: skip
     before = f"{MINUTES}\n{PRESENT}\n{NO_APOLOGIES}\n# 2. Annual Review\nThe last review was five years old."
-    clauses = [] if "•" in printed else things
 
     def read(pack):
         return [[(_things([one]), _things(one.clauses)) for one in item.resolutions] for item in _items(pack)]
 
     after = "# 3. Questions\nThere had been none for five years."
-    return Paper(before, printed, after, [[], [(things, clauses)], []], read)
+    return Paper(before, printed, after, [[], [(things, things)], []], read)
 
 
 def recommendations(draw):
