@@ -44,6 +44,12 @@ def test_the_name_is_read_as_printed(name, council):
         "Annual Parish Meeting / This is not a council meeting. / 6 May 2031",
         "Annual Parish Meeting / 6 May 2031 / The council meeting starts at 8 pm.",
         "Annual Parish Meeting / 6 May 2031 / Our guests are: / Pier Committee",
+        "6 May 2031 at 7 pm / Annual Parish Meeting",
+        "22 April 2031 / The Annual Parish Meeting will be held on 6 May 2031 at 7 pm.",
+        "Annual Parish Meeting / The annual meeting will be held on 6 May 2031.",
+        "Annual Parish Meeting in the Council Meeting Room on 6 May 2031",
+        "The Chair invites all electors of the parish to the Annual Parish Meeting on 6 May 2031.",
+        "Agenda for the Reconvened Annual Parish Meeting / 6 May 2031",
         "Agenda for the Annual / Parish Meeting / 6 May 2031",
     ],
 )
@@ -63,6 +69,15 @@ def test_a_heading_calls_the_electors(heading):
         "Annual Parish Meeting and Annual Meeting of the Council / 6 May 2031",
         "Annual Parish Meeting and AGM / 6 May 2031",
         "Annual Parish Meeting, 6 May 2031 / You are summoned to a meeting of the council at 8 pm.",
+        "Annual Parish Meeting at 7 pm / Annual Meeting at 8 pm / 6 May 2031",
+        "Annual Parish Meeting, 6 May 2031 at 7 pm / Annual Council Meeting, 6 May 2031 at 8 pm",
+        "Agenda for the Annual Meeting and Annual Parish Meeting / 6 May 2031",
+        "Annual Parish Meeting and the Annual Meeting / 6 May 2031",
+        "Annual Parish Meeting and Ordinary Meeting / 6 May 2031",
+        "Annual Parish Meeting & Full Council / 6 May 2031",
+        "Annual Parish Meeting, 6 May 2031 / After it, you are summoned to a meeting of the council.",
+        "6 May 2031 at 7 pm / The Annual Parish Meeting will be held on 20 May 2031.",
+        "6 May 2031 at 7 pm / The Annual Parish Meeting will follow at 8 pm.",
         "Meeting on 6 May 2031 / Annual Parish Meeting: 20 May",
         "6 May 2031 / Please bring your reports for the Annual Parish Meeting.",
         "6 May 2031 / Venue: / Town Assembly Rooms",
@@ -95,6 +110,23 @@ def test_a_committee_that_is_named_first_meets(name):
 def test_the_place_in_the_heading_outranks_the_properties(heading, mention, stored, council):
     paper = paper_of(f"{heading}\n6 May 2031\nAgenda\n1. The bus to Ashby\n2. To hear from {mention or 'clubs'}.")
     assert read_meeting([paper], context({"Title": stored})).council == council
+
+
+def test_minutes_may_be_from_the_meeting():
+    text = f"# {COUNCIL} / Minutes from the {ELECTORS} held on 6 May 2031 / {RECORD}"
+    assert parse(text).minutes[0].committee == ELECTORS
+
+
+@pytest.mark.parametrize(
+    ("below", "committee"),
+    [
+        ("## A.G.M. Agenda / 1. Election of Chair / 2. Accounts", COUNCIL),
+        ("4. Items for the agenda of the next council meeting", ELECTORS),
+        ("The Annual Council Meeting", ELECTORS),
+    ],
+)
+def test_a_paper_with_both_agendas_is_the_councils(below, committee):
+    assert parse(f"# {COUNCIL} / # {ELECTORS} / 6 May 2031 / {AGENDA} / {below}").meeting.committee == committee
 
 
 def test_a_youth_council_in_the_text_is_not_the_publisher():

@@ -24,8 +24,11 @@ _NAME = regex.compile(
     regex.IX,
 )
 _COUNCIL_MEETING = regex.compile(
-    r"""\b (?: council \s (?:annual\s)? meeting                 # Parish Council Meeting
+    r"""\b (?: council \s (?:annual\s)? meeting (?!\sroom)      # Parish Council Meeting
              | meeting \s of \s (?:[\p{L}'’&-]+\s){0,6} council  # Annual Meeting of Ambry Town Council
+             | (?:ordinary|statutory|monthly) \s meeting | full \s council
+             | (?<= ^ | (?:and|&)\s(?:the\s)? ) annual \s meeting  # "The annual meeting" alone may be either
+             | annual \s meeting (?= \s (?:and|&) \s )
              | annual \s general \s meeting | agm ) \b""",
     regex.IX,
 )
@@ -38,8 +41,8 @@ _ASIDE = regex.compile(
 )
 _INVITATION = regex.compile(
     r"""\b (?: (?:given|notice) \s that                                           # Notice is given that the
-             | (?: invited | invites? \s (?:\w+\s)? \w+ | summoned | come ) \s to  # You are invited to the
-             | attend | notice \s of | given \s of | hold(?:ing)?
+             | (?: invited | invites? \s (?:\w+\s){0,5} \w+ | summoned | come ) \s to  # You are invited to the
+             | attend | (?:minutes|notes) \s from | notice \s of | given \s of | hold(?:ing)?
            ) (?: \s (?:the|an|its|our) )? (?: \s \d{4} )? $""",
     regex.IX,
 )
@@ -48,7 +51,7 @@ _PLACE_WORD = regex.compile(r"St\.|\p{Lu}[\p{L}'’-]*")
 _LINKS_IN_PLACE = frozenset({"and", "&", "with", "cum", "on", "upon", "under", "le"})
 _BEFORE_PLACE = WORDS_OF_MEETING | set(
     "council pc that attend at from its our next final record approved unapproved confirmed unconfirmed amended revised"
-    " cancelled postponed".split()
+    " cancelled postponed adjourned reconvened rescheduled".split()
 )
 
 
@@ -78,6 +81,14 @@ def is_name_split(above: str, below: str) -> bool:
 def mentions_council_meeting(text: str) -> bool:
     """Whether a text names a meeting of the council. "Annual Parish Meeting of Ambry Parish Council" is none."""
     return _COUNCIL_MEETING.search(_NAME.sub(";", text)) is not None
+
+
+def heads_council_agenda(text: str) -> bool:
+    """Whether a text is a title such as "A.G.M. Agenda" or "Agenda for the Annual Council Meeting"."""
+    title = text.lower().replace(".", "")
+    return (
+        "agenda" in title and has_only_meeting_words(title.replace("council", "")) and mentions_council_meeting(title)
+    )
 
 
 def parish_meeting_in(text: str) -> ParishMeeting | None:
