@@ -8,6 +8,7 @@ from tests.extractors.front_sheets import context, paper_of
 
 COUNCIL = "# Ambry Parish Council"
 WHEN = "Friday 20 June 2031, 7.30 pm, Mill Hall"
+DAY = "20 June 2031"
 PROSE = "Cars may be left behind the school, where stewards will show drivers the way."
 EVENTS = "1. Duck race\n2. Tug of war\n3. Barn dance"
 
@@ -24,7 +25,9 @@ def kind_of(text, kind="front_sheet", following=(), properties=None):
         f"# Litter pick\n{WHEN}\nMeeting point: the pier\n{PROSE}",
         f"A free class in first aid will be held on {WHEN}. To book, please contact Ann Ash.",
         f"# Learn to swim\nFree lessons for young children\n{WHEN}",
-        f"# Summer fair\n{WHEN}\n{PROSE}\n{EVENTS}",
+        f"# Summer fair\n20 June 2031\n{PROSE}\n{EVENTS}",
+        f"# Newsletter Spring Edition\n{PROSE}\n# Next meeting\n{WHEN}",
+        f"# The Ambry Beacon\nIssue 12\n{PROSE}\n# Next meeting\n{WHEN}",
         "Notice is hereby given that Quay Road will be closed to all vehicles on 20 June 2031 for repairs.",
         f"# Harbour Board\nNew charges for moorings start on 20 June 2031.\n{PROSE}",
         f"# Newsletter, May 2031\nThe next meeting will be held on {WHEN}.",
@@ -44,26 +47,32 @@ def test_a_publication_is_no_front_sheet(text):
     "text",
     [
         WHEN,
+        f"{WHEN}\n{PROSE}",
+        f"# Allotments\n{WHEN}\n{PROSE}\n{EVENTS}",
+        f"# Pier Working Party\n20 June 2031\n{PROSE}\n{EVENTS}",
+        f"Your attendance is requested on {WHEN} for the following.\n{EVENTS}",
+        f"{WHEN}\nReview Financial Regulations\n{EVENTS}",
+        "20 June 2031\nApologies\nDeclarations of interest\nNewsletter\nAny other business",
         f"Old Forge, Smithy Lane, Little Ashby, ZZ1 2ZZ\nContact: Mrs Ann Mary Ash, weekday mornings\n{WHEN}",
         f"{WHEN}\nChairman: Cllr Bo Elm\nVice-Chairman: Cllr Ann Mary Ash\nPublished: 12 June 2031",
-        f"{WHEN}\nFor further information please contact Ann Ash at the library on any weekday morning.",
+        f"{DAY}\nFor further information please contact Ann Ash at the library on any weekday morning.",
         f"{WHEN}\nThe press and public may come.\n{PROSE}",
         f"You are requested to attend on {WHEN}.\n{PROSE}",
         f"# Allotments\n{WHEN}",
         f"# Pier Committee\n{WHEN}\n{PROSE}",
         f"# Notice of Meeting\n{WHEN}\n{PROSE}\nNewsletter",
-        f"# Full Council\n{WHEN}\n{PROSE}",
+        f"# Full Council\n{DAY}\n{PROSE}",
         f"You are summoned to transact the business below.\n{WHEN}\n{PROSE}",
         f"The council will meet on {WHEN}.\n{PROSE}",
         f"{WHEN}\nThis meeting has been cancelled.\n{PROSE}",
         f"{WHEN}\nCANCELLED\nToo few councillors can come, because snow blocks the roads.",
         f"Cynhelir cyfarfod ar 20 Mehefin 2031 am 7.30 yh.\n{PROSE}",
-        f"{WHEN}\nMembers: Councillors Ann Ash, Bo Elm and Cy Oak\n{PROSE}",
-        f"{WHEN}\n{PROSE}\n1. Apologies\n2. Newsletter\n3. Pier",
-        f"{WHEN}\n{PROSE}\n1. Standing Orders\n2. To approve the accounts\n3. Pier",
-        f"{WHEN}\n{PROSE}\nAnybody may film the meeting.\n{EVENTS}",
-        f"{WHEN}\n{PROSE}\nItems for decision\n{EVENTS}",
-        f"# Joint workshop with harbour users\n{WHEN}\n{EVENTS}",
+        f"{DAY}\nMembers: Councillors Ann Ash, Bo Elm and Cy Oak\n{PROSE}",
+        f"{DAY}\n{PROSE}\n1. Apologies\n2. Newsletter\n3. Pier",
+        f"{DAY}\n{PROSE}\n1. Standing Orders\n2. To approve the accounts\n3. Pier",
+        f"{DAY}\n{PROSE}\nAnybody may film the meeting.\n{EVENTS}",
+        f"{DAY}\n{PROSE}\nItems for decision\n{EVENTS}",
+        f"# Joint workshop with harbour users\n{DAY}\n{EVENTS}",
         f"Newsletter\n{WHEN}\n{PROSE}\n# Agenda\n{EVENTS}",
     ],
 )
@@ -73,15 +82,18 @@ def test_a_summons_a_cancellation_or_a_bare_heading_is_a_front_sheet(text):
 
 def test_the_title_from_a_publishing_system_shows_a_meeting():
     title = "(Public Pack)Agenda Document for Council, 20/06/2031 19:30"
-    assert kind_of(f"{WHEN}\n{PROSE}", properties={"Title": title}) == "front_sheet"
+    assert kind_of(f"{DAY}\n{PROSE}", properties={"Title": title}) == "front_sheet"
 
 
-@pytest.mark.parametrize(("item", "kind"), [(None, "other"), ("2", "front_sheet")])
-def test_a_paper_for_an_item_shows_a_meeting(item, kind):
-    second = paper_of(PROSE, "other")
+@pytest.mark.parametrize(
+    ("behind", "item", "kind"),
+    [("other", None, "other"), ("other", "2", "front_sheet"), ("report", None, "front_sheet")],
+)
+def test_a_report_or_a_paper_for_an_item_shows_a_meeting(behind, item, kind):
+    second = paper_of(PROSE, behind)
     second.pages[0].number = 2
     second.agenda_item = item
-    assert kind_of(f"{WHEN}\n{PROSE}", following=[second]) == kind
+    assert kind_of(f"{DAY}\n{PROSE}", following=[second]) == kind
 
 
 @pytest.mark.parametrize(

@@ -348,7 +348,7 @@ def resolve_kinds(
     printed = [paper for paper in papers if paper.kind != "blank"]
     previous = {paper.place: before for before, paper in pairwise(printed)}
     standalone = len(printed) == 1
-    is_pack = any(paper.agenda_item or paper.kind in (*FRONT_KINDS, "minutes") for paper in printed[1:])
+    is_pack = any(paper.agenda_item or paper.kind in (*FRONT_KINDS, "minutes", "report") for paper in printed[1:])
     labelled: list[tuple[Paper, Outline]] = []
 
     def resolve(paper: Paper) -> Paper:

@@ -10,6 +10,7 @@ from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.extractors.meeting.announcement import Announcement
 from agendaparse.extractors.meeting.council import name_of
+from agendaparse.grammar.dates import find_times
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title, may_head_agenda
 from agendaparse.grammar.meetings.announcements import announces_meeting, is_publication_title, mentions_meeting
 from agendaparse.grammar.meetings.bodies import is_committee
@@ -32,12 +33,14 @@ def has_agenda_heading(paper: Paper) -> bool:
 
 
 def is_titled_as_publication(paper: Paper, *, within: int) -> bool:
-    """Whether one of the first blocks is a title such as "Newsletter", above any meeting or item of business."""
+    """Whether one of the first blocks is a title such as "Newsletter", above any meeting, time or item of business."""
     for block in islice(_opening(paper), within):
         if block.label or announces_meeting(block.text) or is_minutes_title(block.text):
             return False
         if is_publication_title(block.text):
             return True
+        if is_standing_title(block.text) or _is_line_with_time(block.text):
+            return False
     return False
 
 
@@ -56,8 +59,10 @@ def calls_meeting(paper: Paper, sheet: FrontSheet) -> bool:
     if sheet.members:
         return True
     if sheet.agenda.listed:
-        return _lists_business(sheet) or any(map(mentions_meeting, texts)) or not any(map(_is_paragraph, texts))
-    return found is not None and (_is_of_meeting(found) or _is_bare_heading(heading, found))
+        return _lists_business(sheet) or _may_introduce_items(texts, found)
+    if found is None:
+        return False
+    return _is_of_meeting(found) or _is_bare_heading(heading, found) or _opens_without_title(heading, found)
 
 
 def _opening(paper: Paper) -> Iterator[Block]:
@@ -83,6 +88,22 @@ def _is_paragraph(text: str) -> bool:
     return text.count(" ") >= PARAGRAPH_WORDS and text.endswith((".", "!", "?"))
 
 
+def _is_line_with_time(text: str) -> bool:
+    return not _is_paragraph(text) and bool(find_times(text))
+
+
+def _names_committee(found: Announcement) -> bool:
+    body = name_of(found.committee) or ""
+    return is_committee(body) and not is_full_council(body)
+
+
+def _may_introduce_items(texts: list[str], found: Announcement | None) -> bool:
+    """Whether the text above a list has a committee, a meeting or a starting time, or else has no prose."""
+    if (found is not None and _names_committee(found)) or any(map(mentions_meeting, texts)):
+        return True
+    return any(map(_is_line_with_time, _at_top(texts))) or not any(map(_is_paragraph, texts))
+
+
 def _lists_business(sheet: FrontSheet) -> bool:
     """Whether an item is worded as on an agenda: "Apologies", "To approve the accounts"."""
     titles = (item.title or "" for item in sheet.agenda.listed)
@@ -91,8 +112,7 @@ def _lists_business(sheet: FrontSheet) -> bool:
 
 def _is_of_meeting(found: Announcement) -> bool:
     """Whether a committee is named with a time, or the statement with the date is about a meeting."""
-    body = name_of(found.committee) or ""
-    if found.time and is_committee(body) and not is_full_council(body):
+    if found.time and _names_committee(found):
         return True
     return found.date is not None and mentions_meeting(found.date.text) and not states_adoption(found.date.text)
 
@@ -101,12 +121,23 @@ def _is_bare_heading(heading: list[Block], found: Announcement) -> bool:
     """Whether some blocks say little more than who meets, when and where."""
     blocks = (block for block in heading if _is_dated_sentence(block, found) or not _is_practical_detail(block.text))
     texts = [block.text for block in blocks]
-    if any(map(_is_paragraph, texts)):
+    return not any(map(_is_paragraph, texts)) and len(_other_words(texts, found)) <= MAX_OTHER_WORDS
+
+
+def _opens_without_title(heading: list[Block], found: Announcement) -> bool:
+    """Whether only the council, a date, a time and a venue are above the prose. A poster also names its event."""
+    texts = list(takewhile(lambda text: not _is_paragraph(text), (block.text for block in heading)))
+    if not is_full_council(name_of(found.committee) or "") or not any(map(find_times, texts)):
         return False
+    return not _other_words([text for text in texts if not _is_practical_detail(text)], found)
+
+
+def _other_words(texts: list[str], found: Announcement) -> list[str]:
+    """The words that do not say who meets, when or where."""
     values = (name_of(found.council), name_of(found.committee), found.venue[0] if found.venue else None)
     known = {word for value in values for word in folded_words(value or "")}
     words = {word for text in texts for word in folded_words(text)}
-    return len([word for word in words - known if not has_only_meeting_words(word)]) <= MAX_OTHER_WORDS
+    return [word for word in words - known if not has_only_meeting_words(word)]
 
 
 def _is_dated_sentence(block: Block, found: Announcement) -> bool:

@@ -18,8 +18,8 @@ _MENTION = regex.compile(rf"\b (?: {_MEETING} | {COMMITTEE_OR_CABINET} | hearing
 _IN_TITLE = regex.compile(rf"\b {_MEETING} \b | ^ \W* (?:cancell?ed|postponed) \W* $", regex.IX)
 _IN_SENTENCE = regex.compile(
     rf"""\b (?: summon(?:s?ed)? | g?wysi\w+                                    # You are summoned
-              | (?:requested|required) \s to \s attend | transact(?:ed|ing)?
-              | quorum | press \s and \s public | public \s and \s (?:the\s)? press
+              | (?:requested|required) \s to \s attend | attendance \s is \s (?:requested|required)
+              | transact(?:ed|ing)? | quorum | press \s and \s public | public \s and \s (?:the\s)? press
               | (?: attend | invited \s to | given \s (?:that|of) | notice \s (?:that|of) | will \s be \s (?:an?|no) )
                 \s (?:\S+\s){{0,6}} {_MEETING}                                 # Notice is given that a meeting
               | {_MEETING} \s (?:\S+\s){{0,20}}
@@ -32,7 +32,8 @@ _PUBLICATION = regex.compile(
       ^ (?: (?-i:[\p{Lu}\d&]) \S* \s ){0,6}                                # Ambry Parish Council
         (?: news\s?letter | cylchlythyr | (?:parish|village|town|community) \s (?:news|magazine)
           | standing \s orders | financial \s regulations | complaints \s (?:procedure|policy) )
-        (?: $ | \W{1,3} (?: from | issue | no | adopted | (?:\p{L}+\s)? \d+ ) \b )   # Newsletter, May 2031
+        (?: $ | \W{1,3} (?: from | no | adopted | (?:\p{L}+\s)? (?:\d+|issue|edition) ) \b )  # Newsletter, May 2031
+    | ^ issue \s (?:no\.?\s?)? \d+ $                                       # Issue 12
     | ^ annual \s governance \s (?:and|&) \s accountability \s return
     | ^ (?:public\s)? notice \s of \s (?:\p{L}+\s){0,4}                    # Notice of Conclusion of Audit
         (?: (?:vacancy|election|poll|co-option|public\srights) \b | of \s (?:the\s)? audit $ )
