@@ -123,7 +123,7 @@ def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     ],
 )
 def test_minutes_under_another_name_may_be_the_councils(tmp_path, council, is_inferred, codes):
-    april = MINUTES.format(month="April", first=3, second=4, approved="4 March", present=ALL)
+    april = MINUTES.format(month="April", first=3, second=4, approved="4 March", present="Ann Ash and Ed Yew")
     april = april.replace("Elmbury Parish Council", "Minutes" if is_inferred else council)
     april = agendaparse.parse(april.encode(), form="markdown")
     april = april.model_copy(update={"source": m.Source(name=f"{council}/April.md", sha256=april.source.sha256)})
@@ -256,7 +256,7 @@ def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):
 
 @pytest.mark.extended
 @pytest.mark.parametrize("status", ["also_present", "officer"])
-def test_visits_count_where_apologies_do(tmp_path, status):
+def test_a_visitor_who_apologises_is_listed_but_has_no_rate(tmp_path, status):
     listed = [(small.CABINET, status), (small.CABINET, status), (small.CABINET, "apologies"), (small.SCRUTINY, status)]
     packs = []
     for date, (committee, own) in zip(small.DAYS, listed, strict=True):
@@ -265,7 +265,7 @@ def test_visits_count_where_apologies_do(tmp_path, status):
         minutes = minutes.model_copy(update={"attendance": (*minutes.attendance, visitor)})
         packs.append(small.pack(f"{date}.pdf", committee, date, earlier_minutes=(minutes,)))
     with archive_of(tmp_path, packs) as opened:
-        assert str(opened.person("Di Fir")[0].attendance) == "attended 2 of 3 meetings"
-        assert ("Di Fir", 2, 3) in [row[:3] for row in opened.sql(RATES).fetchall()]
+        assert opened.person("Di Fir")[0].attendance is None
+        assert "Di Fir" not in [row[0] for row in opened.sql(RATES).fetchall()]
         visits = "select count(*) from attendance where name = 'Di Fir' and status != 'apologies'"
         assert opened.sql(visits).fetchall() == [(3,)]
