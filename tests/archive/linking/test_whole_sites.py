@@ -86,6 +86,16 @@ def test_an_agenda_follows_its_minutes(tmp_path):
     assert len(archive.tables.meetings) == 2
 
 
+@pytest.mark.parametrize(
+    ("place", "day", "expected"), [("Harnwell ", 2, HARNWELL), ("", 1, HARNWELL), ("", 2, None), ("Sedgeby ", 1, None)]
+)
+def test_the_electors_join_the_council_of_their_place_or_date(tmp_path, place, day, expected):
+    electors = held(day, present=OTHERS, body=f"{place}Annual Parish Meeting")
+    archive = site(tmp_path, [held(1, HARNWELL), electors])
+    assert column(archive, "council") == [HARNWELL, expected]
+    assert len(archive.tables.meetings) == 2
+
+
 def test_a_heading_is_better_evidence_than_a_mention(tmp_path):
     mention = held(2).replace("May 2030", "May 2030 in Sedgeby Village Hall")
     mention += f"\n{NEIGHBOUR} agreed to paint the pier.\n\n{NEIGHBOUR} will pay.\n"

@@ -273,9 +273,9 @@ def count_without_council(catalogue: Catalogue) -> int:
 
 
 def count_councils(catalogue: Catalogue) -> int:
-    """Return the number of councils that head a paper, or that the user has named."""
+    """Return the number of councils that head a paper, whose members a paper lists, or that the user has named."""
     rows = rows_in(catalogue, "files", "council", "council_from")
-    return len({row["council"] for row in rows if row["council_from"] in ("front", "user")})
+    return len({row["council"] for row in rows if row["council_from"] in ("front", "members", "user")})
 
 
 def files_in_conflict(catalogue: Catalogue) -> list[str]:

@@ -5,15 +5,16 @@ from __future__ import annotations
 import datetime as dt
 import hashlib
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.schedule import NotHeld, Schedule
-from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.names import ID_HASH_CHARS, essential_name, normalise_name, place_of
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 from agendaparse.utils.grouping import group_by
@@ -136,11 +137,13 @@ class _Folder:
         meetings = ((file, named) for file in self._files if file.own_council and (named := _main_meeting(file)).date)
         by_date = group_by(meetings, lambda pair: pair[1].date)
         of_folder = _stated_council(self._files) if is_single else None
+        councils = {file.own_council for file in self._files if file.own_council and file.named}
         for file in self._files:
             if file.council is None:
                 own = _main_meeting(file)
                 peers = (peer for peer, named in by_date[own.date] if same_body(own.committee, named.committee))
-                council = _stated_council(list(peers)) or of_folder
+                on_date = {peer.own_council for peer, _ in by_date[own.date]}
+                council = _stated_council(list(peers)) or of_folder or _parish_of(own.committee, councils, on_date)
                 file.council = None if council in file.ruled_out else council
 
     def _listed_meetings(self) -> dict[str, Meeting]:
@@ -176,6 +179,18 @@ def _stated_council(files: Sequence[StoredFile]) -> str | None:
     printed = [file for file in files if file.is_attributed]
     printed = [file for file in printed if file.named] or printed  # a report may be a neighbour's
     return _only([file.own_council for file in printed] or (file.own_council for file in files if not file.is_appendix))
+
+
+def _parish_of(body: str | None, councils: Iterable[str], on_date: Container[str | None]) -> str | None:
+    """The council for a meeting of electors: that of the place in its name, or the only one that met on its date."""
+    if body is None:
+        return None
+    return _only(
+        council
+        for council in councils
+        if is_local_council(council) and essential_name(body, council) in ("meeting", "assembly")
+        if council in on_date or f"{place_of(council)} " in normalise_name(body)
+    )
 
 
 def _only(names: Iterable[str | None]) -> str | None:
