@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from agendaparse.grammar.names.words import COMMON_HONORIFICS, MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import words_in
 
 STEM_CHARS = 5  # words that start alike are the same: "circulate", "circulation"
@@ -13,10 +14,10 @@ MIN_SHARED_TERMS = 2
 MAX_INITIALS = 3
 
 _FORMAL_WORDS = frozenset(
-    """a about action agreed also an and are as asked at be by cllr cllrs councillor councillors for from he in
-    instructed is it mr mrs ms of offered on promised re regarding requested resolved s said she should that the this to
+    """a about action agreed also an and are as asked at be by for from he in
+    instructed is it of offered on promised re regarding requested resolved s said she should that the this to
     undertook volunteered was were will with would""".split()
-)
+).union(MEMBER_TITLE_WORDS, COMMON_HONORIFICS)
 
 
 class TaskWording(NamedTuple):

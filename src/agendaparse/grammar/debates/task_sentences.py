@@ -16,17 +16,18 @@ from agendaparse.grammar.debates.action_owners import split_owners
 from agendaparse.grammar.debates.actions import ActionText
 from agendaparse.grammar.debates.participants import Participants
 from agendaparse.grammar.debates.task_verbs import ADVERB, is_task_at
-from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, SHORT_TITLE
-from agendaparse.grammar.names.words import PARTICLES
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, SHORT_TITLE
+from agendaparse.grammar.names.words import HONORARY, PARTICLES
 from agendaparse.grammar.sentences import sentences, starts_in_brackets
 
 MAX_CONTEXT_CHARS = 250  # that are read before a verb, so that a text without full stops takes linear time
 
+_POST = f"(?i:clerk|officers?|{HONORARY}|{CIVIC_HEAD}|{CHAIR})"  # those that are also printed in lower case
 _AUXILIARY = re.compile(r" (?:to|will|would|should)(?= [a-z])")
 # `(?r)` makes `match` start at the end of a text.
 _FORM = regex.compile(
     rf"""(?r)
-    (?<= \b (?: \p{{Lu}}[\p{{L}}.'’-]* | clerk | officers? | secretary | treasurer | mayor | (?i:{CHAIR}) ) | \) )
+    (?<= \b (?: \p{{Lu}}[\p{{L}}.'’-]* | {_POST} ) | \) )
     (?P<comma>,)? \s {ADVERB}
     (?: (?: agreed | offered | undertook | volunteered | promised ) \s to
       | (?P<asked> was | were | is | are | (?:(?:to|will|would)\s)?be ) \s {ADVERB}
@@ -38,8 +39,8 @@ _FORM = regex.compile(
 _NAMES_LAST = regex.compile(  # as many words as may be names and posts
     rf"""(?r) (?:
       (?: \b (?: \p{{Lu}}[\p{{L}}\d.'’-]* | the | and | of | for | to(?=\sthe\sCouncil) | 151
-               | parish | town | deputy | assistant | vice | clerk | officers? | secretary | treasurer | mayor
-               | {regex.any_of(PARTICLES)} | (?i:{CHAIR}|{ANY_CLLR}) ) (?!\p{{L}})
+               | parish | town | deputy | assistant | vice | {_POST}
+               | {regex.any_of(PARTICLES)} | (?i:{ANY_CLLR}) ) (?!\p{{L}})
         | \( [^()]{{1,40}} \) )
       (?: \s?[/&+]\s? | ,?\s | - )? ){{1,14}}""",
     regex.VERBOSE,
