@@ -48,7 +48,7 @@ def test_typed_lines_give_ratings_and_one_warning(grades, delimiter):
     ],
 )
 def test_other_typed_forms(text, expected):
-    assert summary(agendaparse.extract_rag_tables(text=text)) == expected
+    assert summary(agendaparse.parse_text(text).rag_tables) == expected
 
 
 @pytest.mark.parametrize(
@@ -73,6 +73,14 @@ def test_other_typed_forms(text, expected):
         ("Project,Cost,Time; Pier,#R,#G // !Pool,#G,#A; Quay,#G,#G", "Pier - rg, Pool - ga, Quay - gg"),
         ("!Project,Pier; Cost,#R; Time,#G // !Project,Pool; Cost,#G; Time,#A", "Pier - rg, Pool - ga"),
         ("!Project,Pier; Cost,Red; Time,Green // !Project,Pool; Cost,Green; Time,Amber", "Pier - rg, Pool - ga"),
+        ("Service,Budget,Progress; Pier,#R £900,Amber; Pool,#G £400,Green", "Pier - ra, Pool - gg"),
+        ("Project,Lead,Cost,Time; Pier,Green,#R,#G; Pool,Green,#G,#A", "Pier - rg, Pool - ga"),
+        ("Project,Cost,Time,Latest update; Pier,#R,#G,Overdue; Pool,#G,#G,On track", "Pier - rg, Pool - gg"),
+        ("Site,Cost,Time; Pier,#R,#G; Pool,#G,#A", "Pier - rg, Pool - ga"),
+        ("Name,Cost,Time,Comms,Legal; Pier,#R,#G,#G,#A; Pool,#G,#A,#R,#G", "Pier - rgga, Pool - garg"),
+        ("Project,Cost risk,Time risk; Pier,#R High,#G Low; Pool,#G Low,#A Medium", "Pier - rg, Pool - ga"),
+        ("Project,Budget position,Schedule position; Pier,Red,Green; Pool,Amber,Green", "Pier - rg, Pool - ag"),
+        ("Project,Cost,Time,Priority,Trend; Pier,#R,#G,#R,#R; Pool,#G,#A,#G,#G", "Pier - rg, Pool - ga"),
         # These have an overall rating.
         ("Project,Status,Cost RAG,Time RAG; Pier,Amber,Red,Green; Pool,Green,Green,Red", "Pier a arg, Pool g ggr"),
         ("Project,Delivery RAG,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
@@ -93,6 +101,8 @@ def test_printed_dashboards(printed, expected):
         "Scheme,Cost,Benefits; Bypass,#R 1,#G 5; Bus lane,#G 4,#A 3",
         "Scheme,Cost,Benefits; Bypass,#R -,#G ++; Bus lane,#G +,#G +",
         "Project,Cost,Time; Large,#R Over a million,#R Two years; Small,#G Under a million,#G One year",
+        "Scheme,Cost,Benefits; Bypass,#R High,#G High; Bus lane,#G Low,#A Medium",
+        "Scheme,Cost,Safety,Access,Wildlife; Bypass,#R,#G,#G,#R; Bus lane,#G,#A,#R,#G",
         "Project,Cost,Time; Pier,#g,#g; Pool,#g,#g",
         "Area,Air quality,Water resources; Quay,#R,#G; Mill,#G,#A",
     ],
@@ -101,9 +111,47 @@ def test_other_tables_under_such_headers_are_no_dashboards(printed):
     assert not any(table.aspects for table in read_tables(*tables(printed))[0])
 
 
+@pytest.mark.parametrize("header", ["Outputs", "Outcome", "Partners", "Deadline", "Impact", "Deliverability"])
+def test_an_aspect_may_have_the_header_of_another_field(header):
+    found, _ = read_tables(*tables(f"Project,Cost,Time,{header}; Pier,#R,#G,#A; Pool,#G,#A,#G"))
+    assert summary(found) == "Pier - rga, Pool - gag"
+
+
+@pytest.mark.parametrize("header", ["Combined RAG", "Current position", "This month", "Project health", "DCA"])
+def test_other_names_for_the_overall_rating(header):
+    found = read_one(*tables(f"Project,{header},Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R"))
+    assert [row.status for row in found.rows] == ["amber", "green"]
+
+
+@pytest.mark.parametrize(
+    "printed",
+    [
+        "Risk,Cost,Time,Current risk; Flood,#R,#G,#A; Fire,#G,#R,#G",
+        "Event,Likelihood,Cost,Time,Risk score; Flood,#G,#R,#G,#A; Fire,#A,#G,#R,#G",
+        "Indicator,Target,Actual,Quality,Cost; Calls,90%,#A 88%,#R,#G; Visits,80%,#G 85%,#G,#R",
+        "Action,Cost,Timescale,Progress; Pier,#R High,#G Low,Amber; Pool,#G Low,#R High,Green",
+    ],
+)
+def test_registers_and_scorecards_keep_their_status(printed):
+    assert [row.status for row in read_one(*tables(printed)).rows] == ["amber", "green"]
+
+
 def test_an_aspect_supplies_no_other_field():
     row = read_one(*tables("Name,Risk,Timescale,Progress; Pier,Red,On track,Green; Pool,Green,Delayed,Amber")).rows[1]
     assert (row.title, row.due, row.commentary, row.status_raw, row.status_source) == ("Pool", None, None, None, None)
+
+
+def test_the_trend_of_an_aspect_is_not_that_of_the_row():
+    pack = agendaparse.parse_text(TYPED.format(r="Red ↓", a="Amber ↔", g="Green ↑"))
+    assert [row.direction for row in pack.rag_tables[0].rows] == [None] * 3
+    assert [found.code for found in warnings(pack)] == ["rag-no-overall-status"]
+
+
+def test_an_unknown_aspect_in_labelled_lines_costs_no_project():
+    text = "Project: Pier\nCost: Red\nTime: Green\nComms: Green\n\nProject: Pool\nCost: Green\nTime: Amber\nComms: Red"
+    (table,) = agendaparse.parse_text(text).rag_tables
+    assert summary([table]) == "Pier - rg, Pool - ga"
+    assert table.rows[1].commentary == "Comms: Red"
 
 
 def test_minutes_may_have_a_dashboard():
@@ -125,13 +173,14 @@ def test_a_profile_names_the_status(tmp_path):
     assert not warnings(pack)
 
 
-def test_projects_with_unknown_aspects_give_a_warning():
-    printed = tables("Project,Design,Land,Build; Pier,#G,#R,#G; Pool,#G,#G,#G")
+@pytest.mark.parametrize("header", ["Project", "Indicator", "Risk"])
+def test_unknown_aspects_give_a_warning(header):
+    printed = tables(f"{header},Design,Land,Build; Pier,#G,#R,#G; Pool,#G,#G,#G")
     assert [found.code for found in status_findings(*printed)] == ["table-unclaimed"]
 
 
 def test_counts_of_an_aspect():
-    (table,) = agendaparse.extract_rag_tables(text=WORDS)
+    (table,) = agendaparse.parse_text(WORDS).rag_tables
     assert table.aspects == ("Cost", "Time", "Quality")
     assert (table.counts(), table.counts("Cost")) == ({None: 3}, {"red": 1, "green": 2})
     with pytest.raises(agendaparse.UsageError, match="Cost, Time, Quality"):

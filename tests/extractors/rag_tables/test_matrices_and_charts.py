@@ -30,6 +30,9 @@ def assert_only_noted(printed, reason):
         "Policy,Jobs,Soil,Noise; Quay,#G Yes,#R No,#G Yes; Mill,#G Yes,#G Yes,#G Yes",
         "Policy,Jobs,Health; Quay,+,#G ++; Mill,0,#R -",
         "Site,Access,Health; Quay,Green,Red; Mill,Green,Amber",
+        "Site,Cost,Quality; Quay,#G,#R; Mill,#A,#G",
+        "Route,Cost,Timescale,Safety,Wildlife; Quay,#G,#R,#G,#A; Mill,#A,#G,#R,#G",
+        "Option,Cost,Deliverability,Risk; Lease,#G,#R,#G; Sell,#A,#G,#R",
         "Test,Option A,Option B; Access,#G Good,#R Poor; Noise,#G Good,#G Good",
         "Proposal,Cost,Time; Option 1,#G,#R; Do nothing,#A,#G",
         "Ward,Overall,Income,Crime,Homes; Quay,#R 310,#R 220,#A 900,#R 150; Mill,#A 870,#A 930,#A 990,#R 400",
@@ -70,13 +73,21 @@ def test_the_legend_beside_a_map():
 
 
 def test_a_few_bare_colours_give_no_rows():
-    assert not read_tables(*tables("!Yachts,#R; Ferries,#G; Barges,#G; Tugs,; Punts,; Skiffs,"))[0]
+    assert not read_tables(*tables("!Yachts,#R; Ferries,#G; Barges,#G; Tugs,; ,Berths; Punts,; Skiffs,"))[0]
 
 
 @pytest.mark.parametrize(
     "printed",
     [
         LEGEND,
+        "!Yachts,#R; Ferries,#G; Barges,#G; Tugs,; Punts,; Skiffs,",
+        "Site,Before,After; Yachts,#R,#R; Tugs,#A,#G",
+        "Indicator,North,South,East,West,Total; Yachts,#R 1%,#G 9%,#R 1%,#A 5%,#R 3%; "
+        "Tugs,#G 9%,#A 5%,#G 9%,#G 9%,#G 8%",
+        "Indicator,Result,Region,England; Yachts,#R 40%,+,-; Tugs,#G 90%,0,+",
+        "Audit,High,Medium,Low,Opinion; Yachts,#R 3,#A 2,#G 1,#R; Tugs,#R 0,#A 1,#G 4,#G",
+        "Audit,Design,Use,Assurance; Yachts,Green,Green,Red; Tugs,Green,Green,Green",
+        "Action,Cost,Staff,Benefit,Update; Yachts,#R High,#G Low,#G High,Red; Tugs,#G Low,#R High,#R Low,Green",
         f"{LEGEND}; Punts,-; Skiffs,-",
         "!4,Yachts,#R; 3,Ferries,#G; 2,Barges,#G; 1,Tugs,#A",
         "!80%,Yachts,#R Red; 60%,Ferries,#G Green; 40%,Barges,#G Green; 20%,Tugs,#A Amber",

@@ -148,11 +148,17 @@ def _objection_to_colours(
         return Objection.CATEGORIES
     if objection := _coloured_names(status, others):
         return objection
-    are_fills = all(reading.source == "colour" and not reading.raw for reading in status.readings)
-    is_bare = are_fills and not (status.header or any(c.role for c in columns))
-    if is_bare and len(status.readings) < UNHEADED * len(rows):  # such as the boxes of a diagram
+    if _are_scattered_fills(status, others, len(rows)):
         return Objection.NO_COLUMN
     return Objection.COLOURED_NAMES if status.variety < len(GRADES) and category_column(status, columns) else None
+
+
+def _are_scattered_fills(status: RagColumn, others: Sequence[RagColumn], rows: int) -> bool:
+    """Whether a grid without headers has fills and names in only some rows, as the boxes of a diagram give."""
+    if status.header or any(c.role or (c.is_text and len(c.texts) == rows) for c in others):
+        return False
+    are_fills = all(reading.source == "colour" and not reading.raw for reading in status.readings)
+    return are_fills and len(status.readings) < UNHEADED * rows
 
 
 def _is_margin(column: RagColumn, rows: int) -> bool:

@@ -12,10 +12,14 @@ from typing import NamedTuple
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, in_sequence, latest
 from agendaparse.extractors.rag_tables.dashboards import (
+    RISK,
     compares_options,
     dashboard_aspects,
+    lists_indicators,
     lists_projects,
+    lists_risks,
     matrix_columns,
+    sums_up,
 )
 from agendaparse.extractors.rag_tables.evidence import is_headed_rating, rated_columns
 from agendaparse.extractors.rag_tables.objections import (
@@ -51,7 +55,7 @@ _FACTOR = regex.compile(
     | (?:^|\ )[LIP]$                                                                    # Residual L"""
 )
 _PRIORITY = regex.compile(r"\b(?:priority|importance|urgency)\b", regex.I)
-_RISK = regex.compile(r"\b(?:risk|hazard|threat)", regex.I)
+_NO_ASPECT = regex.compile(rf"{_PRIORITY.pattern}|\bdata quality\b", regex.I)
 _PRODUCT = regex.compile(r"\b(?:total|overall|x)\b|×", regex.I)
 _FUTURE = regex.compile(r"\b(?:forecast|projected|predicted|expected|future|anticipated|appetite)\b", regex.I)
 _OVERALL = regex.compile(r"\boverall\b|\btotal(?:$| (?:risk|score|rating|rag))", regex.I)
@@ -77,8 +81,9 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
         return [*declared, *_previous_ratings(declared, columns, len(rows))]
     allowed = [c for c in columns if c.header not in IGNORED_COLUMNS]
     rated = _without_priorities(rated_columns(allowed, len(rows)), allowed, len(rows))
-    if aspects := dashboard_aspects([c for c in allowed if not _FACTOR.search(c.header)], rated):
-        rated = [c for c in allowed if (c in rated or c in aspects) and _is_overall(c, aspects)]
+    if aspects := dashboard_aspects([c for c in allowed if not _NO_ASPECT.search(c.header)], rated):
+        graded = (c for c in allowed if c in rated or c in aspects or (sums_up(c) and c.grades))
+        rated = [c for c in graded if _is_overall(c, aspects)]
         if all(map(_is_secondary, rated)):
             return _dashboard(aspects, allowed)
     if is_heat_map(rated, columns):
@@ -89,7 +94,8 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
         return Objection.CRITERIA
     chosen = _one_rating(_preferred(rated, columns)) or list(filter(_is_unqualified, rated))[-1:]
     if not aspects and _is_matrix(chosen, allowed):
-        return Objection.RIVAL_COLUMNS if lists_projects(columns) else Objection.MATRIX
+        may_have_status = lists_projects(columns) or lists_indicators(columns) or lists_risks(columns)
+        return Objection.RIVAL_COLUMNS if may_have_status else Objection.MATRIX
     if not chosen:
         return _why_none_is_chosen(rated, columns)
     if _is_secondary(chosen[0]) and any(names_rag(c.header) and not _is_secondary(c) for c in allowed):
@@ -110,18 +116,18 @@ def _why_none_is_chosen(rated: Sequence[RagColumn], columns: Sequence[RagColumn]
 def _is_overall(column: RagColumn, aspects: Sequence[RagColumn]) -> bool:
     """Whether a rated column may sum up some aspects. "Delivery RAG" does so beside "Cost", but not "Cost RAG"."""
     aspect = aspect_named(column.header)
-    if aspect is None and _OVERALL.search(column.header):
+    if sums_up(column) or (aspect is None and _OVERALL.search(column.header)):
         return True
     if column not in aspects:
         if column.role == "commentary":
             return column.shows_colours
-        return not column.header or column.role in ("status", "previous_status", "period", "title", "ref")
+        return not column.header or column.role in ("status", "previous_status", "previous", "period", "title", "ref")
     return aspect in GENERAL_ASPECTS - {"risk", "risks"} and [c for c in aspects if c.role == "status"] == [column]
 
 
 def _dashboard(aspects: Sequence[RagColumn], columns: Sequence[RagColumn]) -> Dashboard | Objection:
     """The present ratings among some aspects, unless they compare options or tick off features."""
-    if compares_options(columns):
+    if compares_options(columns, aspects):
         return Objection.MATRIX
     if is_checklist(aspects[0], columns):
         return Objection.CHECKLIST
@@ -134,12 +140,20 @@ def _dashboard(aspects: Sequence[RagColumn], columns: Sequence[RagColumn]) -> Da
 
 def _is_matrix(chosen: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
     """Whether many subjects are scored, and the chosen column is only one of them."""
-    if any(_is_headed_as_status(c) or _is_product(c, columns) for c in chosen) or (
-        len(chosen) > 1 and in_sequence(chosen)
-    ):
+    if any(_is_headed_as_status(c) or _is_product(c, columns) for c in chosen):
         return False
-    subjects = [c for c in columns if not (_is_headed_as_status(c) or c.is_result or _is_secondary(c))]
-    return bool(matrix_columns(subjects, columns))
+    if len(chosen) > 1 and in_sequence(chosen):
+        return False
+    if lists_indicators(columns) and any(c.is_result or _OVERALL.search(c.header) for c in chosen):
+        return False
+    return bool(matrix_columns(list(filter(_may_be_subject, columns)), columns))
+
+
+def _may_be_subject(column: RagColumn) -> bool:
+    """Whether a column is neither a status, nor a result, nor a step towards the score of a risk."""
+    if _is_headed_as_status(column) or column.is_result:
+        return False
+    return not (_is_secondary(column) or UNCONTROLLED.search(column.header))
 
 
 def _is_headed_as_status(column: RagColumn) -> bool:
@@ -147,7 +161,11 @@ def _is_headed_as_status(column: RagColumn) -> bool:
     header = column.header
     if column.period or column.is_earlier or names_rag(header) or _RATING.search(header):
         return True
+    if "assurance" in folded_words(header):  # an auditor's opinion
+        return True
     if any(grade.is_graded_in_words and " " in (grade.raw or "") for grade in column.grades):  # "On track"
+        return True
+    if column.role == "commentary" and column.grades and column.shows_colours:  # "Update"
         return True
     is_named = labels_status(header) or _OVERALL.search(header) or aspect_named(header) == "progress"
     return bool(is_named) and (column.holds_ratings or not column.is_numeric)
@@ -172,7 +190,7 @@ def _without_priorities(rated: list[RagColumn], columns: Sequence[RagColumn], ro
 
 def _priorities(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> list[RagColumn]:
     """The rated columns that are headed "Priority", or say "High" or "Low" of something other than a risk."""
-    of_risks = any(_RISK.search(c.header) and not c.holds_ratings for c in columns)
+    of_risks = any(RISK.search(c.header) and not c.holds_ratings for c in columns)
     levels = [c for c in rated if not of_risks and c.is_text and c.mostly(RANK.fullmatch) and not names_rag(c.header)]
     return [c for c in rated if c in levels or _PRIORITY.search(c.header)]
 

@@ -162,6 +162,9 @@ def structure_of_rows(
             column.role = "other"  # "Timescale" is no date here, and "Risk" no title
     spanned = len(ratings[0].cells) - len({cell.row for cell in ratings[0].cells})  # extra rows under one status cell
     fields, rivals = assign_fields(columns, ratings, len(rows) - spanned)
+    if fields.get("direction") in {column.index for column in aspects}:  # the trend of one aspect is not the row's
+        del fields["direction"]
+        rivals.pop("direction", None)
     if "title" not in fields:
         return Objection.NO_TITLE
     rows = merge_spanned_rows(rows, fields["title"], fields["status"])

@@ -25,14 +25,16 @@ _QUALIFIERS = frozenset(
     q3 q4 quarter report reporting risk scheme this total""".split()
 )
 _ASPECTS = frozenset(
-    """benefit benefits budget cost costs finance finances financial funding issue issues milestones quality resource
-    resources resourcing schedule scope spend stakeholders time timeline timelines timescale timescales timetable timing
-    amser amserlen ansawdd cyllideb""".split()
+    """benefit benefits budget cost costs expenditure finance finances financial funding issue issues milestones quality
+    resource resources resourcing schedule scope spend stakeholder stakeholders time timeline timelines timescale
+    timescales timetable timing amser amserlen ansawdd cyllideb""".split()
 )
 _OF_RISKS = frozenset(
     "gross impact inherent initial last likelihood original previous risks target unmitigated".split()
 )
-_AROUND_ASPECT = frozenset("against and last on previous to track within".split())  # "On budget"
+_AROUND_ASPECT = frozenset(  # "On budget", "Benefits realisation"
+    "against and engagement last on position previous realisation to track within".split()
+)
 
 GENERAL_ASPECTS = frozenset("delivery milestone outcomes performance programme progress risk risks".split())
 """Words that name an aspect beside one such as cost. Elsewhere they may name the status."""

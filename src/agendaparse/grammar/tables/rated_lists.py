@@ -89,9 +89,8 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
 def _are_fields_of_card(entries: Sequence[_RatedEntry], above: str) -> bool:
     """Whether entries such as "Cost: Red" rate the project that the line above names: "Project: Pier"."""
     label, colon, _ = above.rpartition("\n")[2].partition(": ")
-    return (
-        bool(colon) and column_role(label) in ("title", "lead") and all(aspect_named(entry.title) for entry in entries)
-    )
+    aspects = [entry for entry in entries if aspect_named(entry.title)]
+    return bool(colon) and column_role(label) in ("title", "lead") and 2 * len(aspects) > len(entries)
 
 
 def _unrated_between(above: _RatedEntry, below: _RatedEntry, lines: Sequence[str]) -> _RatedEntry | None:
