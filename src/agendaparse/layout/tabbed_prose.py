@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Line, Segment
+from agendaparse.document.blocks import is_bullet
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_label, is_reference_number, split_label
@@ -82,7 +83,7 @@ def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
         return False
     # A short line in lower case may be the rest of a label ("Portfolio / holder"), unless the label is mid-sentence.
     is_prose = below.box.x1 > after.box.x0 or before.text[:1].islower()
-    return is_prose and _wraps(after, below, margins)
+    return is_prose and not ends_clause(after.text) and _wraps(after, below, margins)
 
 
 def _wraps_to_hanging_indent(line: Line, next_line: Line, margins: Margins) -> bool:
@@ -96,13 +97,23 @@ def _wraps_to_hanging_indent(line: Line, next_line: Line, margins: Margins) -> b
         is_hanging = is_label(label[0].text) and not is_label(title.text) and abs(indent) <= ALIGNED_PT
     else:  # the label is in the segment of the title
         is_hanging = all(split_label(title.text)) and ALIGNED_PT < indent <= MAX_HANGING_INDENT_EM * size_of(title)
-    # A line that stops before the gap may be the rest of the title, unless it ends the sentence.
-    is_prose = below.box.x1 > after.box.x0 or below.text.endswith(".")
-    return is_hanging and is_prose and below.box.x0 < title.box.x1
+    return is_hanging and below.box.x0 < title.box.x1 and _continues_text(line, below)
+
+
+def _continues_text(line: Line, below: Segment) -> bool:
+    """Whether a line under a title continues the text after the gap. In a table, it is the rest of the title."""
+    title, after = line.segments[-2:]
+    is_typed_gap = after.box.x0 - title.box.x1 <= MAX_TYPED_GAP_EM * size_of(title)
+    is_unfinished = not ends_clause(after.text)
+    if below.box.x1 > after.box.x0:  # it crosses the gap
+        return is_typed_gap or is_unfinished
+    if not is_unfinished or not below.text.endswith("."):
+        return False
+    return is_bullet(line.text.partition(" ")[0]) or (is_typed_gap and below.text[:1].islower())
 
 
 def _wraps(after: Segment, below: Segment, margins: Margins) -> bool:
-    """Whether the text after a gap reaches the margin in mid-sentence, directly above another line."""
+    """Whether the text after a gap is prose that reaches the margin, directly above another line."""
     is_next_line = baseline_of(below) - baseline_of(after) <= margins.max_leading * size_of(below)
-    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and not ends_clause(after.text)
-    return is_next_line and is_unfinished and not next_word_fitted(after, below, margins.right)
+    is_prose = after.text.count(" ") + 1 >= MIN_WORDS
+    return is_next_line and is_prose and not next_word_fitted(after, below, margins.right)
