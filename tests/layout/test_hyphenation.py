@@ -19,6 +19,7 @@ START = "The Clerk was asked to obtain three prices for the work on the"
         ("The Cemetery’s gate is shut.", "(cem-", "etery)", "(cemetery)"),
         ("Sheep got in.", "cem-", "etery", "cem-etery"),
         ("Work is ongoing or on-going.", "on-", "going", "on-going"),
+        ("The VAT was recovered.", "re-", "covered", "re-covered"),
         ("It opens today.", "day-to-", "day", "day-to-day"),
         ("It holds upto ten.", "up-", "to-date", "up-to-date"),
         ("Write to townhall@example.org.", "town-", "hall", "town-hall"),

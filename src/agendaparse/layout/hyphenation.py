@@ -5,6 +5,7 @@ The hyphen becomes a soft one in its line, so later stages that join the same li
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
@@ -12,8 +13,12 @@ from typing import NamedTuple
 from agendaparse.document import Block, PageLayout
 from agendaparse.grammar.text import join_lines
 
+MAX_SEARCHES = 40  # of the text for a word; for more, it is faster to list all its words
+
 _SOFT_HYPHEN = "\u00ad"
 _PUNCTUATION = ".,;:!?()[]'\"‘’“”"
+# Without its hyphen, each of these is another word.
+_NEEDS_HYPHEN = re.compile(r"co-ops?|re-(?:cover|form|lay|mark|sent|sign)(?:s|ed|ing)?", re.IGNORECASE)
 
 
 class _LineEndHyphen(NamedTuple):
@@ -29,7 +34,7 @@ def dehyphenate(pages: Sequence[PageLayout]) -> None:
     """Correct the blocks of these pages in place."""
     blocks = list(_blocks(pages))
     hyphens = list(_find_hyphens(blocks))
-    if not hyphens:
+    if not hyphens or not _may_be_printed_whole(hyphens, blocks):
         return
     known_words = _printed_words(blocks)
     for hyphen in hyphens:
@@ -63,8 +68,17 @@ def _find_hyphens(blocks: Sequence[Block]) -> Iterator[_LineEndHyphen]:
             if above.endswith("-"):
                 head = above[:-1].rpartition(" ")[2].lstrip(_PUNCTUATION)
                 tail = _bare(below.partition(" ")[0])
-                if head.isalpha() and tail.isalpha():
+                if head.isalpha() and tail.isalpha() and not _NEEDS_HYPHEN.fullmatch(f"{head}-{tail}"):
                     yield _LineEndHyphen(block, index, head, tail)
+
+
+def _may_be_printed_whole(hyphens: Sequence[_LineEndHyphen], blocks: Sequence[Block]) -> bool:
+    """A cheap test. Most documents break lines only at typed hyphens, and print none of those words without one."""
+    words = {(hyphen.head + hyphen.tail).lower() for hyphen in hyphens}
+    if len(words) > MAX_SEARCHES:
+        return True
+    text = " ".join([block.text.lower() for block in blocks])
+    return any(word in text for word in words)
 
 
 def _printed_words(blocks: Sequence[Block]) -> set[str]:
