@@ -95,6 +95,11 @@ def test_copies_of_one_form_are_not_joined():
     assert len(stitch([part(1, one), part(2, two)])) == 2
 
 
+def test_a_sheet_with_the_same_payees_each_month_is_not_a_form():
+    month = [[payee, "Fee", "£31.50"] for payee in ("Reed Fencing", "Quay Print", "Sedge Mowing")]
+    assert len(stitch([part(1, [["Payee", "Purpose", "Amount"], *month * 3]), part(2, month * 3)])) == 1
+
+
 def test_a_header_with_different_merged_cells_is_still_a_repeat():
     first = part(1, [["", "", "Quarter 2"], ["Ref", "Action", "July to Sept"], ["1", "a", "b"]])
     second = part(2, [["Ref", "Action", "Quarter 2"], ["2", "c", "d"]])
