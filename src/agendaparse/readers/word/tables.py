@@ -6,6 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Box, Shape, Tag
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.headers import is_usual_header
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.tab_tables import is_header_line
 from agendaparse.readers.word.lines import PageStrip
@@ -22,6 +24,7 @@ PADDING = 5.4  # points between the side of a cell and its text
 VERTICAL_PADDING = 1.5  # points above and below the text
 BORDER_WIDTH = 0.5  # points
 MAX_SHADED_CHARS = 24  # of a text whose background colours its cell; a highlighted sentence is only emphasis
+_ITEM_NUMBER = regex.compile(r"\d{1,4}(?:[./]\d{1,4})?\.?")  # "7.", "7.1", "30/112"
 _HIGHLIGHTS = {"red": 0xFF0000, "yellow": 0xFFFF00, "green": 0x00FF00, "darkGreen": 0x008000, "blue": 0x0000FF}
 
 
@@ -139,13 +142,20 @@ class TableOutline(NamedTuple):
 
     rows: int
     columns: int
-    top_row: str  # with tabs between its cells
+    header: tuple[str, ...]  # empty if it has none
+    is_numbered: bool  # as the items of a meeting are
 
     def continues(self, above: TableOutline) -> bool:
-        """Whether this is more rows of the table above: it has neither its own header nor other columns."""
-        if self.top_row != above.top_row and is_header_line(self.top_row):
+        """Whether this is more rows of the table above, going by its header, columns and item numbers."""
+        if above.is_numbered and not above.header:
+            return True  # it lays out the minutes, and a few such rows alone would not be read as items
+        if self.header and self.header != above.header:
             return False
-        return self.columns == above.columns or self.rows == 1  # a total may have fewer cells
+        if self.columns == above.columns:
+            return True
+        if self.is_numbered:
+            return above.is_numbered  # items without actions may lack that column
+        return self.rows == 1  # a total may have fewer cells
 
 
 def outline_of(table: Element) -> TableOutline | None:
@@ -155,8 +165,15 @@ def outline_of(table: Element) -> TableOutline | None:
     rows = [row for row in cells if len(row) > 1]
     if not rows:
         return None
-    texts = ("".join(text.text or "" for text in cell.iter(f"{W}t")) for cell in rows[0])
-    return TableOutline(len(rows), max(map(len, rows)), "\t".join(texts))
+    top_row = tuple(map(_text_of, rows[0]))
+    is_numbered = any(_ITEM_NUMBER.fullmatch(_text_of(row[0])) for row in rows)
+    has_header = is_header_line("\t".join(top_row)) or (is_numbered and is_usual_header(top_row[0]))
+    columns = max(sum(map(_span, row)) for row in rows)
+    return TableOutline(len(rows), columns, top_row if has_header else (), is_numbered)
+
+
+def _text_of(cell: Element) -> str:
+    return "".join(text.text or "" for text in cell.iter(f"{W}t")).strip()
 
 
 def _cell_shapes(box: Box, ruled: bool, fill: int | None) -> Iterator[Shape]:
