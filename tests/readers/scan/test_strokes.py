@@ -35,6 +35,7 @@ def corrected(text, strokes, *, gap=12, box=(50, 70, 64, 100)):
         ("|", [STEM], "I"),
         ("|", [STEM, HEAD, FOOT], "I"),
         ("|", [STEM, (2, 3, 5, 5)], "I"),  # a speck
+        ("|", [(6 - step, 5 * step, 10 - step, 5 * step + 5) for step in range(6)], "I"),  # italic
         ("|", [(5, 3, 9, 38)], "|"),  # a printed bar hangs below the line
         ("|", [(5, -20, 9, 30)], "|"),
         ("|", [(5, 18, 9, 30)], "|"),
@@ -49,9 +50,14 @@ def test_a_stroke_is_read_by_its_shape(text, strokes, expected):
     assert corrected(text, strokes) == expected
 
 
-def test_only_a_one_needs_no_word_after_it():
+def test_only_a_one_needs_no_word_beside_it():
     assert corrected("|", [STEM, FLAG], gap=100) == "1"
     assert corrected("|", [STEM], gap=100) == "|"
+
+
+def test_an_i_may_end_a_line():
+    to_the_left = -(word("against", 0).x1 + 26)
+    assert corrected("|", [STEM], gap=to_the_left) == "I"
 
 
 @pytest.mark.parametrize("left", [52, 60])

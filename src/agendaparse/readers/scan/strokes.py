@@ -20,6 +20,7 @@ CAPITAL_HEIGHTS = (0.6, 0.95)
 # In heights of the stroke:
 MIN_WIDTH_OF_ONE = 0.25
 MIN_OVERHANG = 0.07  # of its flag and foot together
+MAX_LEAN = 0.06  # over its middle half; italics lean by about 0.1
 MIN_DASH_LENGTH = 5.0  # a real tilde is about three
 
 _BAR = regex.compile(r"\(?\|[.,;:)]{0,2}")
@@ -30,9 +31,9 @@ def fix_strokes(words: Sequence[Word], components: Components) -> None:
     """Correct in place a 1 or I that was read as a bar, and a dash that was read as a tilde or as two dashes."""
     for word in words:
         if _BAR.fullmatch(word.text) and (ink := _standing_stroke(word, components)) is not None:
-            if _is_one(ink):
+            if _is_upright(ink) and _is_one(ink):
                 word.text = word.text.replace("|", "1")
-            elif any(_follows(other, word) for other in words):
+            elif any(_follows(other, word) or _follows(word, other) for other in words):
                 word.text = word.text.replace("|", "I")
         elif _MISREAD_DASH.fullmatch(word.text) and _is_dash(word, components):
             word.text = "–"
@@ -51,6 +52,13 @@ def _standing_stroke(bar: Word, components: Components) -> Pixels | None:
     return strokes[0] if len(strokes) == 1 else None
 
 
+def _is_upright(ink: Pixels) -> bool:
+    """Whether a stroke is not italic. An italic I is as wide as a 1."""
+    quarter = len(ink) // 4
+    upper, lower = (np.flatnonzero(ink[row])[-1] for row in (quarter, -1 - quarter))
+    return bool(upper - lower <= MAX_LEAN * len(ink))
+
+
 def _is_one(ink: Pixels) -> bool:
     """Whether a stroke has a flag to the left of its top, or a serif only at its foot. An I is symmetrical."""
     height, width = ink.shape
@@ -61,8 +69,8 @@ def _is_one(ink: Pixels) -> bool:
     return bool(width >= MIN_WIDTH_OF_ONE * height and max(flag, 0) + foot >= MIN_OVERHANG * height)
 
 
-def _follows(word: Word, bar: Word) -> bool:
-    return word.line == bar.line and 0 < word.x0 - bar.x1 < MAX_WORD_GAP * bar.size
+def _follows(word: Word, before: Word) -> bool:
+    return word.line == before.line and 0 < word.x0 - before.x1 < MAX_WORD_GAP * before.size
 
 
 def _is_dash(word: Word, components: Components) -> bool:
