@@ -40,6 +40,10 @@ def with_unmapped_line(words=DECISION):
         glyphs(DECISION),
         glyphs("Harbour dues"),
         glyphs("640"),
+        glyphs("PLANNING APPEALS"),
+        glyphs("Cllr Smith left."),
+        " ".join(map(glyphs, DECISION.split())),
+        "".join(f"(cid:{ord(glyph)})" for glyph in glyphs(DECISION)),
         glyphs("the ") + " " + glyphs("tide "),
         ":DUGHQ¶V",
         "ƚŚĞ\x03ƉŝĞƌ",
@@ -63,6 +67,12 @@ def test_glyph_numbers_are_undecodable(words):
         "\uf0fc \uf0fb " * 20,
         "\x01\x03\x04\x05 \x06\x07\x08\x0e",
         "see ¶V",
+        "\x01HMRC \x01DVLA",
+        "CLLR ASH\x0bCLLR ELM\x0bCLERK",
+        "HMRC\x07DD\x07",
+        "12/05/2030\x031,250.00\x03(31.50)",
+        "WKH Fencing",
+        "(cid:127) Commi(cid:425)ee",
     ],
 )
 def test_sound_text_may_have_control_codes(words):
@@ -103,6 +113,13 @@ def test_a_reliable_and_complete_reading_replaces_the_page(monkeypatch, recognis
 
 def test_a_page_of_gibberish_is_reported_without_ocr():
     assert "text-undecodable" in parse(pdf_of(text("7K#H &R+X 3*4 " * 7, x=20)), ocr=False).quality.reasons
+
+
+@pytest.mark.parametrize(
+    "row", ["DC/30/12 HW1 2AB", "Roads £1.2m -£0.3m", "Ash ash@example.org www.example.org", "Ash * *", "KPI1 Q1 Q2"]
+)
+def test_a_table_of_codes_is_not_reported(row):
+    assert not read(pdf_of("".join(text(row, y=700 - 20 * line) for line in range(9))), ocr=False).notes
 
 
 def test_text_from_such_a_pdf_is_reported():

@@ -63,7 +63,7 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
         if words := " ".join(section.text for section in pack.sections).split():
             yield _unrecognised(words)
         elif not any(diagnostic.severity == "error" for diagnostic in pack.diagnostics):  # that would say why
-            message = "The file has no words, apart from any headers and footers."
+            message = "The pages that were read have no words, apart from any headers and footers."
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": 0})
         return
     if not pack.minutes:

@@ -42,7 +42,7 @@ from agendaparse.readers.scan.selection import (
     copier_notices,
     has_undecodable_text,
     is_garbled,
-    is_gibberish,
+    is_jumbled,
     needs_ocr,
     picture_not_read,
     runs_without_stamps,
@@ -271,7 +271,7 @@ def _undecodable_text(pages: list[Page], undecodable: set[int], *, ocr: bool) ->
         if page.number in undecodable:
             if page.confidence is None or has_undecodable_text(page):  # OCR keeps the text of stamps
                 yield undecodable_notice(page.number)
-        elif lacks_ocr and is_gibberish([run for run in page.runs if not run.hidden]):
+        elif lacks_ocr and is_jumbled(page):
             yield undecodable_notice(page.number)
 
 

@@ -20,6 +20,7 @@ MIN_COMMON_SHARE = 0.03  # with a lower share of common words, a text is neither
 MIN_PROSE_SHARE = 0.72  # of plausible words in a usable text layer
 MIN_TABLE_SHARE = 0.85
 GIBBERISH = 0.47  # the share of plausible words below which visible text is gibberish
+MIN_JUMBLED_SHARE = 0.4  # of its words are jumbles of symbols; a table of codes has fewer
 MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a text layer
 
 MIN_CHARACTERS = 40  # the fewest characters needed to judge a page
@@ -41,6 +42,13 @@ _TOKEN = regex.compile(
     """,
     regex.VERBOSE,
 )
+_LEGIBLE = regex.compile(
+    r"""[a-z]{3} | \d [.,]? \d      # "clerk@example.org", "DC/30/12", "-£1.2m"
+      | ^ [A-Z\d/]+ $               # "KPI1", "N/A"
+      | ^ (.) \1* $                 # "✓", "**"
+    """,
+    regex.VERBOSE,
+)
 _VOWEL = regex.compile(r"[aeiouyw]", regex.IGNORECASE)
 _COMMONEST = frozenset(
     "a an and are as at be by for from has have in is it its of on or that the this to was were will with"
@@ -59,6 +67,15 @@ def is_garbled(page: Page) -> bool:
 def has_undecodable_text(page: Page) -> bool:
     """Whether any visible words, even one line, are in a font without a Unicode map."""
     return has_undecodable_words(" ".join([run.text for run in page.runs if not run.hidden]))
+
+
+def is_jumbled(page: Page) -> bool:
+    """Whether a page is gibberish even without OCR to confirm it, and not just a table of codes, sums or ticks."""
+    runs = [run for run in page.runs if not run.hidden]
+    if not _is_gibberish(runs):
+        return False
+    tokens = _text(runs).split()
+    return sum(not _LEGIBLE.search(token) for token in tokens) >= MIN_JUMBLED_SHARE * len(tokens)
 
 
 def keeps_most_text(reading: Sequence[Run], original: Sequence[Run]) -> bool:
@@ -83,7 +100,7 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
         return anew or not own or garbled
-    return garbled or is_gibberish(own)
+    return garbled or _is_gibberish(own)
 
 
 def copier_faults(pages: Sequence[Page]) -> dict[int, str]:
@@ -172,7 +189,7 @@ def _is_poor(text: str) -> bool:
     )
 
 
-def is_gibberish(runs: Sequence[Run]) -> bool:
+def _is_gibberish(runs: Sequence[Run]) -> bool:
     """Whether visible text is meaningless, as from a font with a wrong Unicode map.
 
     This runs on every page, so it first looks for common words in the opening runs.
