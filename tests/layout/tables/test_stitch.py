@@ -97,7 +97,9 @@ def test_copies_of_one_form_are_not_joined():
 
 def test_a_sheet_with_the_same_payees_each_month_is_not_a_form():
     month = [[payee, "Fee", "£31.50"] for payee in ("Reed Fencing", "Quay Print", "Sedge Mowing")]
-    assert len(stitch([part(1, [["Payee", "Purpose", "Amount"], *month * 3]), part(2, month * 3)])) == 1
+    first = part(1, [["Payee", "Purpose", "Amount"], *month * 3])
+    assert len(stitch([first, part(2, month * 3)])) == 1
+    assert len(stitch([first, part(2, [["Payee", "Purpose", "Budget"], *month * 3], shade=True)])) == 2
 
 
 def test_a_header_with_different_merged_cells_is_still_a_repeat():
