@@ -101,3 +101,44 @@ def test_rows_and_the_entries_in_a_cell_are_separated_but_not_cells():
 def test_typed_lines_that_are_indented_directly_under_a_title(printed, description):
     item = "\n   ".join(printed)
     assert agendaparse.parse_text(f"AGENDA\n1. Apologies\n2. {item}\n3. Moorings").agenda[1].description == description
+
+
+def double_spaced(printed):
+    return pdf(printed, leading=22)
+
+
+@pytest.mark.parametrize("form", [typed, markdown, html, pdf, double_spaced])
+@pytest.mark.parametrize(
+    "printed",
+    [
+        ["Councillor Ash will present the Ambry", "Neighbourhood Development Plan Steering Group", "Annual Report"],
+        ["Presentation by Ann Ash of Northern Coastal", "Housing Association regarding Quay Road", "Homes."],
+        ["To approve the Annual Governance", "Statement and the Annual Internal", "Audit Report"],
+        ["Erection of a new single storey", "extension at Rose Cottage, 14 Mill", "Lane"],
+    ],
+)
+def test_prose_that_is_narrower_than_the_agenda(form, printed):
+    assert form(printed).agenda[1].description == " ".join(printed)
+
+
+def test_a_long_typed_line_may_have_wrapped_although_others_are_longer():
+    printed = ["Erection of a single storey extension at Rose Cottage, 14 Mill", "Lane"]
+    assert typed(printed).agenda[1].description == " ".join(printed)
+
+
+@pytest.mark.parametrize("form", [typed, markdown, html, pdf])
+@pytest.mark.parametrize(
+    "printed",
+    [
+        ["Replacement of the benches on the quay", "Lighting survey for the north promenade", "Lido grant"],
+        ["Lido is closed", "Boat shed", "Quay lighting"],
+        ["Boat shed", "Lido grant", "The lighting survey has been delayed until June"],
+    ],
+)
+def test_entries_that_only_resemble_prose(form, printed):
+    assert form(printed).agenda[1].description == "; ".join(printed)
+
+
+def test_a_justified_line_whose_words_are_far_apart():
+    printed = ["Members to declare any Pecuniary        Interests     or     Other", "Registrable Interests"]
+    assert sorted(typed(printed).agenda[1].description.split()) == sorted(" ".join(printed).split())

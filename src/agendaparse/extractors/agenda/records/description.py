@@ -6,23 +6,26 @@ wrapped is joined with a space. In these comments " / " marks a line break.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Cell
 from agendaparse.document.rows import filled_cells, is_next_row
 from agendaparse.document.texts import text_of_blocks
-from agendaparse.extractors.agenda.paragraphs import MAX_LEADING, had_room, states_purpose
+from agendaparse.extractors.agenda.paragraphs import MAX_LEADING, MIN_WRAP_CHARS, had_room, states_purpose
 from agendaparse.extractors.common.wrapped_lines import wrapped_lines_of
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket, is_finished
-from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.tables.payments import has_finite_verb, has_money
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_SENTENCE_WORDS = 5  # in a line that may be the start of a wrapped sentence
 MIN_FULL_LINE_CHARS = 55  # a shorter line has wrapped only in a narrow column
 MIN_PROSE_WORDS = 12  # in a line of a paragraph that is running text, wherever the margin is
+MIN_FULL_SHARE = 0.85  # of the characters of the longest line nearby, in a full line with the next word
 MIN_WIDTH_PT = 250.0  # between the margins, where an agenda has only short lines
 
 
@@ -39,18 +42,71 @@ def join_description(paragraphs: Sequence[Block], margin: float) -> str:
     """Return the text of an item's paragraphs. `margin` is the agenda's `right_margin`."""
     separated = []
     lists_cases = False
+    wrapped = _wrapped_lines(paragraphs)
     for block, below in zip_longest(paragraphs, paragraphs[1:]):
         cell = _cell_of(block)
         right = cell.box.x1 if cell is not None and cell.box is not None else margin
-        text = _with_lines_separated(block, right)
+        text = _with_lines_separated(block, right, wrapped)
         lists_cases = lists_cases or _starts_with_reference(block.full_text)
-        if below is not None and _ends_entry(block, below, right, lists_cases=lists_cases):
+        if below is not None and _ends_entry(block, below, right, wrapped, lists_cases=lists_cases):
             text += ";"
         separated.append(replace(block, text=text))
     return text_of_blocks(separated)
 
 
-def _ends_entry(above: Block, below: Block, right: float, *, lists_cases: bool) -> bool:
+def _wrapped_lines(paragraphs: Sequence[Block]) -> set[str]:
+    """The lines of running text that fill its own width, which may be less than that of the agenda.
+
+    Layout may have made each a paragraph, if the text is double-spaced or a typist ended the lines.
+    """
+    lines = [line for block in paragraphs for line in _lines_of(block)]
+    if any(_are_scattered_words(*pair) for pair in pairwise(paragraphs)):
+        return set(lines)
+    is_typed = all(block.source_lines for block in paragraphs)
+    wrapped: set[str] = set()
+    for passage in group_consecutive(lines, _may_continue):
+        width = max(map(len, passage))
+        if width < MIN_WRAP_CHARS:
+            continue
+        for filled in group_consecutive(passage, partial(_ends_in_full_line, width=width)):
+            if _is_running_text(filled) or (is_typed and _has_long_line(filled)):
+                wrapped.update(filled[:-1])
+    return wrapped
+
+
+def _lines_of(block: Block) -> Sequence[str]:
+    return [line.text for line in block.lines] or wrapped_lines_of(block)
+
+
+def _length_with_next_word(above: str, below: str) -> int:
+    return len(above) + len(below.partition(" ")[0])
+
+
+def _are_scattered_words(left: Block, block: Block) -> bool:
+    """Whether two paragraphs are words of a justified line, which a converter has set far apart."""
+    are_words = left.text.isalpha() and block.text.isalpha() and (left.text.islower() or block.text.islower())
+    return are_words and block.position.table is None
+
+
+def _may_continue(lines: Sequence[str], below: str) -> bool:
+    return not (ends_clause(lines[-1]) or _are_alike(lines[-1], below))
+
+
+def _ends_in_full_line(lines: Sequence[str], below: str, width: int) -> bool:
+    return _length_with_next_word(lines[-1], below) >= MIN_FULL_SHARE * width
+
+
+def _has_long_line(lines: Sequence[str]) -> bool:
+    return any(_length_with_next_word(*pair) >= MIN_FULL_LINE_CHARS for pair in pairwise(lines))
+
+
+def _is_running_text(lines: Sequence[str]) -> bool:
+    text = " ".join(lines)
+    is_sentence = is_finished(text) or states_purpose(text) or has_finite_verb(text)
+    return is_sentence or any(judge_break(*pair) >= Break.LOWER_CASE for pair in pairwise(lines))
+
+
+def _ends_entry(above: Block, below: Block, right: float, wrapped: Set[str], *, lists_cases: bool) -> bool:
     """Whether two paragraphs are separate entries, with no label or punctuation that shows it."""
     is_labelled = below.bullet or (below.label is not None and not find_reference(below.label))
     if is_labelled or not above.text or ends_clause(above.text) or _is_beside(above, below):
@@ -62,7 +118,7 @@ def _ends_entry(above: Block, below: Block, right: float, *, lists_cases: bool) 
     is_next_case = lists_cases and _starts_with_reference(below.full_text)
     if is_next_case or states_purpose(below.text) or _are_alike(above.full_text, below.full_text):
         return True
-    return _is_set_apart(above, below, right)
+    return _lines_of(above)[-1] not in wrapped and _is_set_apart(above, below, right)
 
 
 def _is_set_apart(above: Block, below: Block, right: float) -> bool:
@@ -77,14 +133,14 @@ def _is_set_apart(above: Block, below: Block, right: float) -> bool:
     return is_spaced or len(above.text) < MIN_FULL_LINE_CHARS or had_room(last, first, right)
 
 
-def _with_lines_separated(block: Block, right: float) -> str:
+def _with_lines_separated(block: Block, right: float, wrapped: Set[str]) -> str:
     """The text of a paragraph, with a semicolon after each line that ends an entry."""
-    texts = [line.text for line in block.lines] or wrapped_lines_of(block)
+    texts = _lines_of(block)
     breaks = list(pairwise(texts))
     if block.lines:
         are_short = [had_room(above, below, right) for above, below in pairwise(block.lines)]
     else:
-        are_short = [len(above) + len(below.partition(" ")[0]) < MIN_FULL_LINE_CHARS for above, below in breaks]
+        are_short = [_length_with_next_word(above, below) < MIN_FULL_LINE_CHARS for above, below in breaks]
     is_narrow = any(is_short and _runs_on(*pair) for is_short, pair in zip(are_short, breaks, strict=True))
     is_prose = is_finished(block.text) or states_purpose(block.text) or len(texts[0].split()) >= MIN_PROSE_WORDS
     is_list = not (is_narrow or is_prose or block.label)
@@ -92,7 +148,7 @@ def _with_lines_separated(block: Block, right: float) -> str:
     for is_short, (above, below) in zip(are_short, breaks, strict=True):
         if ends_clause(above) or _runs_on(above, below):
             continue
-        if (is_list and is_short) or _are_alike(above, below):
+        if (is_list and is_short and above not in wrapped) or _are_alike(above, below):
             text = text.replace(f"{above} {below}", f"{above}; {below}", 1)
     return text
 
