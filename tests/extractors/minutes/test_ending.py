@@ -19,6 +19,11 @@ SIGNATURES = [
     f"signed {BLANK}",
     "............ 4 June 2030",
     "CHAIR: DATED:",
+    "Signed (Chair): Date:",
+    "Chairman's initials ........",
+    "Signed ........ Print name ........ Date ........",
+    "Signed ______ Chairman this ____ day of ______ 2030",
+    f"Cllr Ann Ash {BLANK} Chair",
     "Signed: Ann Ash",
     "Signed …………\nDate …………\nChair, Orle Parish Council",
     f"{BLANK}\nAnn Ash\nTown Mayor",
@@ -46,7 +51,18 @@ def test_a_signature_at_the_foot_of_an_earlier_page(signature):
 
 
 @pytest.mark.parametrize(
-    "text", ["Signed by the Chair", "Chair ........ Ann Ash", "Clerk ........ £310.00", "........", "Date: 4 June 2030"]
+    "text",
+    [
+        "Signed by the Chair",
+        "Chair ........ Ann Ash",
+        "Clerk ........ £310.00",
+        "........",
+        "Date: 4 June 2030",
+        "Date ........ 4 June 2030",
+        "Cllr Ann Ash ........ Chair",
+        "Mayor Making ...... 18 June 2030",
+        "Chairman's Report……",
+    ],
 )
 def test_lines_that_only_resemble_a_signature(text):
     assert texts(minutes_of(START, text, "# 2. Dues", "None.").items[0])[-1] == text
@@ -58,9 +74,11 @@ def test_a_signature_stays_in_the_full_text():
     assert "Dated" in pack.sections[0].blocks[-1].text
 
 
-def test_a_closing_paragraph_that_says_more_is_kept():
-    closed = f"The Chair thanked the caterers. {CLOSED}"
-    assert texts(minutes_of(START, "# 2. Thanks", closed, SIGNATURES[0], PAYMENTS).items[1]) == [closed]
+@pytest.mark.parametrize(
+    "closed", [f"The Chair thanked the caterers. {CLOSED}", "Cups were presented and the meeting closed at 9pm."]
+)
+def test_a_closing_paragraph_that_says_more_is_kept(closed):
+    assert texts(minutes_of(START, "# 2. Thanks", "None.", closed, "Chairman", PAYMENTS).items[1]) == ["None.", closed]
 
 
 def test_a_decision_between_two_signatures_is_kept():
@@ -85,3 +103,31 @@ def test_only_a_minute_on_the_next_meeting_keeps_its_date(title, printed, kept):
     minutes = minutes_of(START, f"# 2. {title}", *printed, SIGNATURES[1])
     assert texts(minutes.items[1]) == printed[:kept]
     assert (minutes.next_meeting, minutes.concluded) == (dt.date(2030, 6, 11), dt.time(20, 40))
+
+
+@pytest.mark.parametrize("annex", ["", PAYMENTS])
+def test_a_minute_on_the_close_keeps_its_text(annex):
+    minutes = minutes_of(START, "# 2. Close of meeting", CLOSED, SIGNATURES[0], annex)
+    assert (texts(minutes.items[1]), minutes.concluded) == ([CLOSED], dt.time(20, 40))
+
+
+@pytest.mark.parametrize(
+    "printed", [["Signed"], ["None.", "The public session closed at 7.20pm.", "Chairman", "He reported on the fete."]]
+)
+def test_words_of_a_signature_as_the_text_of_a_minute(printed):
+    assert texts(minutes_of(START, "# 2. Reports", *printed, "# 3. Dues", "None.").items[1]) == printed
+
+
+@pytest.mark.parametrize(
+    ("below", "kept"),
+    [
+        (["Potholes were reported.", CLOSED], 1),
+        (["Potholes were reported.", SIGNATURES[0]], 1),
+        (["Rope cost £42.00"], 1),
+        (["Action: Clerk to get a quote."], 1),
+        (["These minutes are a draft."], 0),
+    ],
+)
+def test_short_lines_under_a_signature_stay_if_they_are_business(below, kept):
+    minutes = minutes_of(START, "# 2. Benches", f"{TEXT} steps.", SIGNATURES[0], *below)
+    assert texts(minutes.items[1])[1:] == below[:kept]

@@ -9,13 +9,13 @@ from agendaparse.grammar.names.titles import PRESIDER, VICE
 
 MAX_SIGNING_CHARS = 260  # of a line with its dots
 
-_BLANK = regex.compile(r"(?:__|[.…]…|…\.|\.{4}|-{4}|(?:\. ){4})[._…\- ]*+")
+_BLANK = regex.compile(r"(?:__|[.…]{2}…|[.…]…[.…]|…\.\.|\.{4}|-{4}|(?:\. ){4})[._…\- ]*+")
 _SIGNED = r"(?:signed|signature|llofnod\w*|arwyddwyd)"
 _DATED = r"(?:dated?|dyddiad)"
 _OFFICE = rf"(?:{VICE}?(?:{PRESIDER})|clerk)"
 _WITHOUT_BLANK = regex.compile(
     rf"""
-      {_SIGNED} \s* (?: : | $ | {_DATED}\b )     # "Signed: A Ash", but not "Signed by the Chair"
+      {_SIGNED} \s* (?: [:(] | $ | {_DATED}\b )  # "Signed: A Ash", but not "Signed by the Chair"
     | {_OFFICE} [:\s]+ {_DATED} (?: : | $ )      # "CHAIR: DATED:"
     """,
     regex.IX,
@@ -24,7 +24,9 @@ _LABEL = regex.compile(
     rf"""
     \b(?: {_SIGNED} (?:\ (?:by|of))?                                          # Signed by
         | (?: (?:approved|confirmed)\ )? as\ an?\ (?:\w+\ ){{1,3}}record      # as a true record
+          (?:\ of\ the\ meeting)?
         | {_DATED} (?:\ of\ signing)?
+        | initial(?:s|led) | print\ name
         | (?: (?:the|town|parish|presiding|deputy)\ )? {_OFFICE} (?:['’]s)?          # Town Mayor
           (?: (?:,|\ of|\ to)? (?:\ the)? (?-i:\ \p{{Lu}}[\p{{L}}'’-]*){{0,4}}
               \ (?:council|committee|meeting) )?                              # Chair, Orle Parish Council
@@ -32,15 +34,22 @@ _LABEL = regex.compile(
     regex.IX,
 )
 _SIGNED_WITH_BLANK = regex.compile(rf"{_SIGNED}[^._…]{{0,80}}{_BLANK.pattern}(?:{_DATED}.{{0,60}})?", regex.IGNORECASE)
-_LEADER_TO_VALUE = regex.compile(rf"{_OFFICE}[:\s]*{_BLANK.pattern}[^._…]+", regex.IGNORECASE)
+_LEADER = regex.compile(rf"(?!{_SIGNED})(?P<date>{_DATED})?[^._…]+(?!_){_BLANK.pattern}[^._…]+", regex.IGNORECASE)
+_PART_OF_BLANK_DATE = regex.compile(r"\b(?:this|day of|(?:19|20)\d\d)\b")  # "this ____ day of ______ 2030"
+
+
+def has_blank(text: str) -> bool:
+    """Return whether a text has a ruled or dotted line to write on."""
+    may_have = "__" in text or ".." in text or "…" in text or "--" in text or ". . ." in text
+    return may_have and _BLANK.search(text) is not None
 
 
 def starts_signature(text: str) -> bool:
     """Return whether a text is a line to sign or date on: "Chair ______ Dated ______", "...... 4 June 2030"."""
-    has_blank = "__" in text or ".." in text or "…" in text or "--" in text or ". . ." in text
-    if not ((has_blank and _BLANK.search(text)) or _WITHOUT_BLANK.match(text)) or not may_be_in_signature(text):
+    if not (has_blank(text) or _WITHOUT_BLANK.match(text)) or not may_be_in_signature(text):
         return False
-    return not (_LEADER_TO_VALUE.fullmatch(text) and _other_words(text))  # "Chair ...... Ann Ash" says who was elected
+    leader = _LEADER.fullmatch(text)  # the dots may lead to a value: "Chair ...... Ann Ash", "Date ...... 4 June"
+    return leader is None or not (leader["date"] or _other_words(text))
 
 
 def may_be_in_signature(text: str) -> bool:
@@ -64,4 +73,4 @@ def _other_words(text: str) -> str:
     text = _BLANK.sub(" ", text)
     for date in find_dates(text):
         text = text.replace(date.raw, " ")
-    return _LABEL.sub(" ", text).strip(" .…,:;/()-–")
+    return _LABEL.sub(" ", _PART_OF_BLANK_DATE.sub(" ", text)).strip(" .…,:;/()-–")
