@@ -43,6 +43,11 @@ def test_its_own_list_is_kept(label, wording, indent):
     assert decisions(f"{label} {RUST}\n{indent}It was resolved {wording}") == [" ".join(wording.split())]
 
 
+def test_its_own_bullets_under_an_earlier_list_without_indents():
+    wording = "to buy two things.\n• Paint\n• Rope"
+    assert decisions(f"• {RUST}\nRESOLVED {wording}") == [wording.replace("\n", " ")]
+
+
 def test_labels_that_a_converter_put_above_their_clauses():
     clauses = "a)\nb)\nc) Notes the survey."
     text = f"Officers advised the Council to:\n{clauses}\nRESOLVED that the Council:\n{clauses}"
@@ -72,6 +77,7 @@ def test_a_list_item_that_a_page_end_cuts(label, page, count):
         (f"{RUST} ", "Grants Policy - it was resolved to approve and sign.", "resolved"),
         ("", "The trust had approved its accounts and it was resolved to note.", "noted"),
         ("", "To consider the grants policy - it was RESOLVED to adopt.", "resolved"),
+        ("", "The premium is £310. The tax on insurance has risen. It was resolved to pay.", "resolved"),
         ("", "At 8pm it was resolved to proceed.", "resolved"),
         (f"{RUST}\nRESOLVED ", "to pay.", "resolved"),
         (f"{RUST} It was resolved ", "to pay the smith.", "resolved"),

@@ -24,7 +24,7 @@ from agendaparse.grammar.debates.paragraph_kinds import (
 )
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows, is_next_label
-from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.grammar.sentences import has_subject_heading, is_finished, is_unfinished
 from agendaparse.grammar.tables.payments import has_finite_verb, has_money, subject_of
 from agendaparse.layout.page_breaks import is_footnote
 
@@ -159,7 +159,10 @@ class Continuation:
         """Whether a list item that is not left of `intro` may belong to the text, although it fits an earlier list."""
         if self._blocks or refers_below(self.inline_text) or block.left > self.intro.left + INDENT_TOLERANCE:
             return True
-        return block.bullet and (is_operative(block.text) or not is_finished(self.inline_text))
+        if not block.bullet:
+            return False
+        reads_as_point = self.intro.bullet or has_subject_heading(block.text) or has_finite_verb(block.text)
+        return not reads_as_point or is_operative(block.text) or not is_finished(self.inline_text)
 
     def _is_note_a_verb(self, block: Block) -> bool:
         """Whether "Notes:" starts a clause, as it does under "That the Council", and is not the label of a remark."""

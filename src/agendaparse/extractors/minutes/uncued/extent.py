@@ -85,7 +85,10 @@ def with_subject(decision: Decision, previous: Decision | None) -> Decision:
     if previous is not None and previous.first is decision.first:
         taken = previous.cue.end + len(previous.inline_text)
     starts = [start for start, _ in statements(text[: max(verb_start, 0)]) if start >= taken]
-    for start in reversed(starts[-MAX_ANTECEDENT_SENTENCES:]):
+    nearest = starts[-MAX_ANTECEDENT_SENTENCES:]
+    if "pay" in decision.text:  # a remark may come between the amount and the decision
+        nearest = [start for start in nearest if has_money(text[start:verb_start])] or nearest
+    for start in reversed(nearest):
         words = text[start : decision.cue.start]
         if len(words) <= MAX_ANTECEDENT_CHARS and (names_business(words) or has_subject_heading(words)):
             return replace(decision, subject=text[start:verb_start])
