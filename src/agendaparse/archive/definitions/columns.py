@@ -95,7 +95,7 @@ ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
 """The specification of a column: name, type, description and, for a foreign key, its target."""
 
 
-_AFTER_LOOKUPS: Final = {"actions": ("basis",)}
+_AFTER_LOOKUPS: Final = {"actions": ("basis",), "meetings": ("printed_committee",)}
 """The columns that a table gained after its tidy frame and its sheet were released with looked-up names at the end."""
 
 
