@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.meetings.bodies import COUNCIL_KINDS
 from agendaparse.grammar.meetings.names import is_full_council, is_local_council
+from agendaparse.grammar.meetings.parish_meetings import parish_meeting_in
 from agendaparse.grammar.names.words import HONORIFICS
 
 MAX_NAME_CHARS = 200
@@ -103,6 +104,17 @@ def essential_name(committee: str, council: str) -> str:
     optional = {"annual", *normalise_name(council).removeprefix(place).split()}
     words = f" {normalise_name(committee)} ".replace(f" {place} ", " ").split()
     return " ".join(word for word in words if word not in optional)
+
+
+@lru_cache(maxsize=4096)
+def is_meeting_of_electors(committee: str | None, council: str | None) -> bool:
+    """Whether a body is the Parish Meeting of a council's own place, under any name such as "Elm Parish Assembly"."""
+    if not committee or not council or committee == council or not is_local_council(council):
+        return False
+    found = parish_meeting_in(committee) or parish_meeting_in(f"Annual {committee}")
+    if found is None or not found.name.endswith(committee):  # "Parish Meeting Working Group"
+        return False
+    return normalise_name(found.place) in ("", place_of(council))
 
 
 def place_of(council: str) -> str:

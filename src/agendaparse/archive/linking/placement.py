@@ -12,9 +12,8 @@ from typing import NamedTuple
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.schedule import NotHeld, Schedule
-from agendaparse.archive.names import ID_HASH_CHARS, essential_name, normalise_name, place_of
+from agendaparse.archive.names import ID_HASH_CHARS, is_meeting_of_electors, normalise_name, place_of
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 from agendaparse.utils.grouping import group_by
@@ -188,7 +187,7 @@ def _parish_of(body: str | None, councils: Iterable[str], on_date: Container[str
     return _only(
         council
         for council in councils
-        if is_local_council(council) and essential_name(body, council) in ("meeting", "assembly")
+        if is_meeting_of_electors(body, council)
         if council in on_date or f"{place_of(council)} " in normalise_name(body)
     )
 

@@ -10,13 +10,17 @@ from dataclasses import replace
 import pyarrow as pa
 
 from agendaparse.archive.linking.files import Meeting
-from agendaparse.archive.names import essential_name, meeting_key, normalise_name, place_of, spelling_rank
+from agendaparse.archive.names import (
+    essential_name,
+    is_meeting_of_electors,
+    meeting_key,
+    normalise_name,
+    place_of,
+    spelling_rank,
+)
 from agendaparse.archive.writing.rows import with_column
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.papers import MeetingName
 from agendaparse.utils.grouping import group_by, group_pairs
-
-_ASSEMBLY = regex.compile(r"(?<=\b(?:parish|town) )assembly$")  # another name for the meeting of the electors
 
 
 class CommitteeSpellings:
@@ -64,7 +68,7 @@ class CommitteeSpellings:
             if council and date and (name := self.preferred(council, printed)):
                 essence = None if (council, name) in self._distinct else essential_name(name, council)
                 days.setdefault((council, essence or name, date), set()).add(name)
-        joined = {}
+        joined: dict[str, Meeting] = {}
         for (council, _, date), names in days.items():
             shortest = MeetingName(council, min(sorted(names), key=len), date)
             meeting = Meeting(meeting_key(*shortest) or "", shortest)
@@ -99,6 +103,8 @@ def _short_name(name: str, council: str, names: Collection[str]) -> str:
 
     The place stays if it tells the body from another: "Elm Area Committee" beside "Ambry Area Committee".
     """
+    if is_meeting_of_electors(name, council):
+        return _letters("Parish Meeting")
     full = _plain(name)
     short = full.removeprefix(f"{place_of(council)} ")
     if short != full and any(other != full and other.endswith(f" {short}") for other in map(_plain, names)):
@@ -107,7 +113,7 @@ def _short_name(name: str, council: str, names: Collection[str]) -> str:
 
 
 def _plain(name: str) -> str:
-    return _ASSEMBLY.sub("meeting", " ".join(word for word in normalise_name(name).split() if word != "annual"))
+    return " ".join(word for word in normalise_name(name).split() if word != "annual")
 
 
 def _letters(name: str) -> str:
