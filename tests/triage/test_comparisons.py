@@ -265,7 +265,7 @@ def test_a_visitor_who_apologises_is_listed_but_has_no_rate(tmp_path, status):
         minutes = minutes.model_copy(update={"attendance": (*minutes.attendance, visitor)})
         packs.append(small.pack(f"{date}.pdf", committee, date, earlier_minutes=(minutes,)))
     with archive_of(tmp_path, packs) as opened:
-        assert opened.person("Di Fir")[0].attendance is None
+        assert str(opened.person("Di Fir")[0].attendance) == "attended 2 of 3 meetings"
         assert "Di Fir" not in [row[0] for row in opened.sql(RATES).fetchall()]
         visits = "select count(*) from attendance where name = 'Di Fir' and status != 'apologies'"
         assert opened.sql(visits).fetchall() == [(3,)]

@@ -43,11 +43,16 @@ def has_outside_post(entry: Mapping[str, Any]) -> bool:
         return True
     if not is_local_council(entry["council"] or entry["committee"] or ""):
         return False
-    if is_principal_councillor(entry):
+    if is_principal_councillor(entry) or is_visitor(entry):
         return True
     position = entry["position"] or ""
-    if entry["office"] or HONORARY_POST.match(position):
-        return False
+    return not entry["office"] and not HONORARY_POST.match(position) and post_kind(position) in ("paid", "external")
+
+
+def is_visitor(entry: Mapping[str, Any]) -> bool:
+    """Whether somebody at a parish council is listed only as a county councillor, a police officer or the like."""
+    if entry["office"]:
+        return _PRINCIPAL_COUNCILLOR.search(entry["office"]) is not None
     is_police = entry["name"].partition(" ")[0].lower().rstrip(".") in POLICE
     is_in_parliament = not _PARLIAMENTARY.isdisjoint(entry["post_nominals"] or ())
-    return is_police or is_in_parliament or post_kind(position) in ("paid", "external")
+    return is_police or is_in_parliament or is_principal_councillor(entry)

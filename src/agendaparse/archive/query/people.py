@@ -77,14 +77,16 @@ def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackF
 
 
 def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
-    """The sums of a person's rows of `attendance_rates`."""
+    """The sums of a person's rows of `attendance_rates`. An officer or a visitor has none, and is counted as listed."""
     records = [
         mention.record
         for mention in person.mentions
         if mention.record_table == "attendance" and mention.part != "substituted"
     ]
     entries = tables["attendance"].filter(is_in("id", records)).rows()
-    rates = list(AttendanceCounter(tables).rates(entries, person.first, person.last))
+    counter = AttendanceCounter(tables)
+    dates = (person.first, person.last)
+    rates = counter.rates(entries, *dates) or counter.rates_as_listed(entries, *dates)
     totals = (sum(rate[name] for rate in rates) for name in ("attended", "expected", "not_read"))
     return AttendanceRate(*totals) if rates else None
 

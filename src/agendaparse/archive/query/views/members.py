@@ -6,14 +6,14 @@ import datetime as dt
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from agendaparse.archive.definitions.minutes_tables import IN_ATTENDANCE, MEMBER_STATUSES
-from agendaparse.archive.names import normalise_name
-from agendaparse.archive.posts import has_outside_post, is_staff
+from agendaparse.archive.definitions.minutes_tables import IN_ATTENDANCE
+from agendaparse.archive.names import is_meeting_of_electors
+from agendaparse.archive.query.membership import Membership, body_of, is_expected
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 
 _ATTENDANCE_COLUMNS: Final = (
     "pack", "council", "committee", "meeting_date", "meeting", "name", "person_key", "person_id", "status",
-    "office", "position", "post_nominals",
+    "office", "position", "post_nominals", "role",
 )  # fmt: skip
 
 
@@ -67,67 +67,47 @@ class AttendanceCounter:
     """Counts a person's meetings, for the view and for `Archive.person`."""
 
     def __init__(self, tables: Readers) -> None:
-        """Find the meetings whose attendance was not read, those that need review, and whom agendas list."""
+        """Find the meetings whose attendance was not read, and those that need review."""
         meetings = tables["meetings"]
         self._unread = {row["id"]: row | {"meeting": row["id"]} for row in meetings.where(attendance_read=False).rows()}
-        self._unread_by_body = grouped((row for row in self._unread.values() if row["meeting_key"]), _body)
+        self._unread_by_body = grouped((row for row in self._unread.values() if row["meeting_key"]), body_of)
         self._to_review = set(by_id(meetings.where(needs_review=True)))
-        members = tables["members"].rows("person_id", "council", "committee")
-        self._summoned = {(row["person_id"], _body(row)) for row in members if row["person_id"]}
+        self._membership = Membership(tables, self._unread)
 
-    def rates(self, entries: Sequence[Row], first: dt.date | None, last: dt.date | None) -> Iterator[Row]:
-        """Yield the counts by committee and year, from a person's rows of `attendance` and first and last mention.
+    def rates(self, entries: Sequence[Row], first: dt.date | None, last: dt.date | None) -> list[Row]:
+        """Return the counts by committee and year, from a person's rows of `attendance` and first and last mention.
 
-        Only the committees and years in which they were a member count.
+        Only the committees and years in which they were a member count. A meeting of electors has no members,
+        so it counts only for those of another body.
         """
-        has_post = any(map(has_outside_post, entries))
-        for body, listed in grouped(entries, _body).items():
-            if not any(map(_is_expected, listed)):
+        rates = [
+            self._counts(year, in_year, at_body)
+            for year, in_year, at_body in self._years(entries, first, last)
+            if self._membership.was_member(in_year, at_body, entries)
+        ]
+        return [] if all(is_meeting_of_electors(row["committee"], row["council"]) for row in rates) else rates
+
+    def rates_as_listed(self, entries: Sequence[Row], first: dt.date | None, last: dt.date | None) -> list[Row]:
+        """Return the same counts wherever a person is listed as present or absent, even as an officer or a visitor."""
+        return [self._counts(*year) for year in self._years(entries, first, last)]
+
+    def _years(
+        self, entries: Sequence[Row], first: dt.date | None, last: dt.date | None
+    ) -> Iterator[tuple[int | None, list[Row], list[Row]]]:
+        """Yield each year at each body, with its entries and unread meetings, and all the entries at that body."""
+        for body, listed in grouped(entries, body_of).items():
+            if all(row["status"] in IN_ATTENDANCE and not is_expected(row) for row in listed):
                 continue
-            is_summoned = (listed[0]["person_id"], body) in self._summoned
             unread = [row for row in self._unread_by_body[body] if first and first <= row["meeting_date"] <= last]
             by_date = sorted((*listed, *unread), key=lambda row: (row["meeting_date"] or dt.date.min, row["pack"]))
             for year, rows in grouped(by_date, lambda row: row["meeting_date"] and row["meeting_date"].year).items():
-                if not is_summoned and not self._was_member(rows, listed, entries, has_post=has_post):
-                    continue
-                meetings = {row["meeting"] for row in rows}
-                expected = meetings.difference(self._unread)
-                attended = expected & {row["meeting"] for row in rows if row.get("status") in IN_ATTENDANCE}
-                yield rows[-1] | {
-                    "year": year, "attended": len(attended), "expected": len(expected),
-                    "not_read": len(meetings - expected), "to_review": len(expected & self._to_review),
-                }  # fmt: skip
+                yield year, rows, listed
 
-    def _was_member(
-        self, in_year: Sequence[Row], at_body: Sequence[Row], anywhere: Sequence[Row], *, has_post: bool
-    ) -> bool:
-        """Whether somebody was a member of a body in one year, given their rows of `attendance`.
-
-        Anybody may send apologies, so what counts is where they are listed when they attend. An outside post
-        is not enough: a county councillor may sit on a parish council too, and a member may become its clerk.
-        """
-        seats, visits = self._seats_and_visits(at_body)
-        if len(visits) > len(seats):
-            seats, visits = self._seats_and_visits(in_year)
-            return any(not has_outside_post(row) for row in seats) and len(seats) >= len(visits)
-        if not has_post:
-            return True
-        for seats, visits in map(self._seats_and_visits, (in_year, at_body, anywhere)):
-            if seats or visits:
-                return len(seats) >= len(visits)
-        return False
-
-    def _seats_and_visits(self, entries: Sequence[Row]) -> tuple[list[Row], list[Row]]:
-        """The entries in which somebody attended among the members, and those as an officer or a visitor."""
-        there = (row for row in entries if row["meeting"] not in self._unread and row["status"] in IN_ATTENDANCE)
-        as_member = grouped(there, _is_expected)
-        return as_member[True], as_member[False]
-
-
-def _is_expected(entry: Row) -> bool:
-    """Whether an entry may be a member's."""
-    return entry["status"] in MEMBER_STATUSES and not is_staff(entry)
-
-
-def _body(row: Row) -> tuple[str, str]:
-    return normalise_name(row["council"] or ""), normalise_name(row["committee"] or "")
+    def _counts(self, year: int | None, rows: Sequence[Row], listed: Sequence[Row]) -> Row:
+        meetings = {row["meeting"] for row in rows}
+        expected = meetings.difference(self._unread)
+        attended = expected & {row["meeting"] for row in rows if row.get("status") in IN_ATTENDANCE}
+        return rows[-1] | {
+            "year": year, "attended": len(attended), "expected": len(expected),
+            "not_read": len(meetings - expected), "to_review": len(expected & self._to_review),
+        }  # fmt: skip
