@@ -30,13 +30,22 @@ def test_a_second_label_at_the_end_of_an_action_has_its_task_below(start):
     ]
 
 
-def owners(*ending):
-    """The owners of actions in minutes that end with some lines, each with its left edge and row."""
+def items_ending(*ending):
+    """The items of minutes that end with some lines, each with its left edge and row."""
     opening = ["Minutes of the Harbour Committee held on 4 May 2031", *HEAD.replace("*", "").splitlines()]
     lines = [*((72, row, text) for row, text in enumerate(opening)), (72, 5, "A letter would be sent."), *ending]
     content = "".join(f"BT /F1 10 Tf {left} {700 - 26 * row} Td ({text}) Tj ET " for left, row, text in lines)
-    items = agendaparse.parse(pdf_of(content), ocr=False).minutes[0].items
-    return [action.owner for item in items for action in item.actions]
+    return agendaparse.parse(pdf_of(content), ocr=False).minutes[0].items
+
+
+def owners(*ending):
+    return [action.owner for item in items_ending(*ending) for action in item.actions]
+
+
+def test_a_stray_word_at_the_margin_does_not_split_its_paragraph():
+    lines = [(72, 6, "The gate sticks in the"), (480, 7, "Porch"), (72, 8, "wet weather.")]
+    item = items_ending(*lines, (72, 13, "3. Lido"), (72, 14, "It is open."))[-2]
+    assert (item.paragraphs[-1].text, item.actions) == ("The gate sticks in the wet weather.", ())
 
 
 @pytest.mark.parametrize(
@@ -484,7 +493,7 @@ def test_a_task_in_a_column_does_not_take_the_owner_of_another_entry(cell, expec
 @pytest.mark.parametrize(
     ("entries", "expected"),
     [
-        (["Trees"], []),
+        (["Porch"], []),
         (["Trees", "Porch", "Clerk"], ["Clerk"]),
         (["Elm"], ["Elm"]),
         (["Ned", "Clerk"], ["Ned", "Clerk"]),
@@ -505,9 +514,13 @@ def test_an_unknown_word_at_the_margin_is_an_owner_only_with_other_evidence(entr
         *((word, []) for word in ("Nodwyd", "Gwefan", "Hysbysfyrddau", "Chwef", "Amount", "Power", "Amount Power")),
         *((owner, [owner]) for owner in ("Clerc", "All", "Cllr Power", "Parks Team")),
         ("Clerc/Gwefan", ["Clerc"]),
+        ("Clerc\nNodwyd\nPawb\nNodwyd", ["Clerc, Pawb"]),
+        ("Gwefan Nodwyd", []),
+        ("Trees", []),
+        ("Cllrs Ash and Power", ["Cllrs Ash and Power"]),
     ],
 )
-def test_welsh_remarks_and_headers_of_payments_own_nothing(entry, expected):
+def test_welsh_remarks_and_things_own_nothing(entry, expected):
     rows = [["1", "**Apologies**\nThere were none.", ""], ["2", "**Gate**\nIt sticks in wet weather.", entry]]
     minutes = minutes_of("Present: Cllrs Ash and Elm", table(["Item", "Minute", "Action"], *rows))
     assert [action.owner for action in minutes.actions()] == expected

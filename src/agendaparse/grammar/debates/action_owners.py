@@ -52,7 +52,11 @@ _DESTINATION = regex.compile(  # "Clerk/Agenda"
     r"(?:next\s)?agenda | website | notice\s?boards? | agenda\snesaf | (?:y\s|g)wefan | hysbysf(?:wrdd|yrddau)",
     regex.IX,
 )
-_PAYMENT_HEADERS = frozenset("amount balance cheque gross net payee power total vat".split())
+_THINGS = frozenset(
+    """amount balance cheque gross net payee power total vat
+    benches bins drainage drains footpath footpaths grass hedge insurance lighting litter playground potholes precept
+    signs tree trees verges""".split()
+)
 _DOCUMENT = regex.compile(  # the last word of "Annual Report" or "Standing Orders"
     r"(?:account|agenda|assessment|budget|minute|newsletter|notice|order|plan|register|regulation|report)s?|policy",
     regex.IGNORECASE,
@@ -69,7 +73,7 @@ _OWNER_NOUNS = frozenset(_GROUPS).union(
     JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, _DEPARTMENTS
 )
 _ORGANISATION_NOUNS = _DEPARTMENTS.union(ORGANISATIONS, ["council"])
-_LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS) - {"assistant"}
+_LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS, ["clerc", "pawb"]) - {"assistant"}
 _TASK_WORDS = frozenset(
     """add advise agree arrange ask chase check circulate contact continue copy e-mail email forward inform invite
     letter monitor need notice noticeboard refer remind reply report request respond send speak talk try update
@@ -96,10 +100,17 @@ def is_open_status(text: str) -> bool:
     return _OPEN_STATUS.fullmatch(text.strip(" .")) is not None
 
 
+def is_thing(text: str) -> bool:
+    """Whether an entry is a header of payments or a subject of business: "Amount", "Trees"."""
+    return _THINGS.issuperset(text.lower().split())
+
+
 def is_owner(text: str) -> bool:
     """Whether a text only names people, posts or bodies: "Clerk", "Ann Ash/BE", "Panel members"."""
     parts = split_owners(text)
     if not parts or not _is_one_owner(parts[0]):
+        return False
+    if is_thing(parts[0]):  # a later part may be a surname: "Cllrs Ash and Power"
         return False
     has_remit = " of " in parts[0] or " for " in parts[0]  # "Head of Parks and Open Spaces"
     return all(_is_one_owner(part) or (has_remit and part.istitle()) for part in parts[1:])
@@ -162,7 +173,7 @@ def _is_one_owner(text: str) -> bool:
         return False
     if is_remark(text) or _DESTINATION.fullmatch(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
         return False
-    if _PAYMENT_HEADERS.issuperset(map(str.lower, words)):
+    if _DESTINATION.fullmatch(words[0]) and is_remark(words[-1]):  # two entries run together: "Website Noted"
         return False
     if any(word.islower() and word not in _LINKS for word in words):  # "Parish clerk", but not "Notify police"
         is_known = (word.lower() in _QUALIFIERS or word in _LINKS or _is_certain(word) for word in words)

@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 
 from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
-from agendaparse.grammar.debates.action_owners import is_certain_owner, is_whole_entry, owners_in
+from agendaparse.grammar.debates.action_owners import is_certain_owner, is_thing, is_whole_entry, owners_in
 from agendaparse.grammar.debates.action_tables import column_kind
 from agendaparse.grammar.debates.actions import assigns_task
 from agendaparse.grammar.line_breaks import Break, judge_break
@@ -24,13 +24,16 @@ def stray_margin_words(blocks: Sequence[Block], preamble: Sequence[Block]) -> se
     if not entries or any(entry.lower().startswith("action") or column_kind(entry) == "owner" for entry in entries):
         return set()
     listed = {word for block in preamble for word in words_in(block.table.text if block.table else block.text)}
-    names = list(filter(None, map(owners_in, entries)))
+    names = [*filter(None, map(owners_in, entries)), *filter(is_thing, entries)]
     unknown = [name for name in names if not is_certain_owner(name) and listed.isdisjoint(words_in(name))]
     return set(unknown) if 2 * len(unknown) > len(names) else set()
 
 
 def attach_owners(body: Sequence[Block], stray_words: Container[str] = ()) -> list[Block]:
-    """Attach each name at the right margin to the paragraph beside it, and rejoin that paragraph if it was split."""
+    """Attach each name at the right margin to the paragraph beside it, and rejoin that paragraph if it was split.
+
+    A stray word is attached as an empty entry. Like "Noted", it names no owner and is no part of the paragraph.
+    """
     found: list[Block] = []
     further: list[tuple[Line, str, Block]] = []  # entries that may be beside a paragraph which is still to come
     interrupted: Block | None = None
@@ -45,10 +48,8 @@ def attach_owners(body: Sequence[Block], stray_words: Container[str] = ()) -> li
         if match is None or beside is None or not _is_text(beside):
             found.append(block)
             continue
-        if block.text in stray_words and not assigns_task(beside.text, block.text):
-            found.append(block)
-            continue
-        first, *others = _entries(block, match["owner"])
+        is_stray = block.text in stray_words and not assigns_task(beside.text, block.text)
+        first, *others = [""] if is_stray else _entries(block, match["owner"])
         _attach(beside, first, block)
         further += [(line, text, block) for line, text in zip(block.lines[1:], others, strict=False)]
         interrupted = beside if beside is found[-1] else None
