@@ -391,7 +391,7 @@ def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
     if part == "agenda":
         return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines) or is_bare_agenda(lines)
     if part == "minutes":
-        return any(map(_is_minuted, lines)) or _is_note_of_tasks(lines)
+        return any(map(_is_minuted, lines)) or is_note_of_tasks(lines)
     return part == "reports" and any(_is_recommendation(line) and not _REQUEST.match(line) for line in lines)
 
 
@@ -414,7 +414,7 @@ def _is_minuted(line: str) -> bool:
     )
 
 
-def _is_note_of_tasks(lines: Sequence[str]) -> bool:
+def is_note_of_tasks(lines: Sequence[str]) -> bool:
     """Whether a very short text gives a task to an officer or a councillor: "Clerk to write to the county"."""
     from agendaparse.grammar.debates.task_sentences import gives_task  # slow to import
 

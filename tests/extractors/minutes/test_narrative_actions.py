@@ -3,6 +3,8 @@
 import pytest
 
 import agendaparse
+from agendaparse.grammar.debates.participants import Participants
+from agendaparse.grammar.debates.task_sentences import tasks_in
 from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
 
@@ -20,6 +22,10 @@ There were none.
 
 def actions(*body, council=PARISH):
     return minutes_of(council, OPENING, *body).actions()
+
+
+def texts(paragraph):
+    return [task.text for task in tasks_in(paragraph, Participants((), has_departments=False))]
 
 
 def owners(*body, council=PARISH):
@@ -72,6 +78,9 @@ def test_what_others_will_do_is_no_task(other):
         ("The Cabinet Member for Leisure", True),
         ("The Section 151 Officer", True),
         ("The Leader", True),
+        ("The officer", True),
+        ("The Executive Director, Place", True),
+        ("The Assistant Director - Housing", True),
         ("The Director of Harnwell Hospital", False),
         ("A Project Manager", False),
     ],
@@ -99,6 +108,31 @@ def test_a_principal_council_has_officers_who_are_not_listed(post, is_own):
         "[The Clerk, Jo Fir], will find a joiner.",
         "[Cllr Elm] will have a look at it.",
         "[Clerk] to reply.",
+        "[Al Box, Di Yew and the Clerk] will meet.",
+        "Motion Carried and [the Clerk] will write.",
+        "Quote Accepted and [Clerk] to write.",
+        "[Clerk] to object to the plan.",
+        "It was agreed that [the Clerk] would object to the plan.",
+        "If it was loose, it was agreed that [the Clerk] would find a joiner.",
+        "If no reply comes, [the Clerk] will write again.",
+        "[The Clerk] was asked to have the rail mended.",
+        "[Clerk] to note the date.",
+        "[Clerk] to serve notice on the tenant.",
+        "[Clerk] to suggest dates.",
+        "[Clerk] to present the report in June.",
+        "[Clerk] to put a sign at this point of the pier.",
+        "[Officers] will answer questions in writing.",
+        "[Cllr Ash] to support the Clerk with the bid.",
+        "[Cllr Ash] will speak on our behalf at the inquiry.",
+        "[Cllrs Ash and Elm] said they would inspect it.",
+        "[Officers] replied that they would inspect it.",
+        "Cllr Ash explained that [officers] would inspect it.",
+        "Members were informed that [officers] would inspect it.",
+        "It was agreed by all that [the Clerk] would write.",
+        "Proposed by Cllr Ash, all in favour [Clerk] to write.",
+        "Cllr Ash felt it was unsafe, [Clerk] to report it.",
+        "[The Chair of the Committee] agreed to write.",
+        "[Minutes Secretary] to write.",
         "[Clerk] to agree a date.",
         "[The Clerk] was asked to order the bin discussed at the last meeting.",
         "[Clerk] to bring the plans.",
@@ -123,6 +157,7 @@ def test_an_owner_starts_a_clause(marked):
         "She met the ranger and the Clerk to discuss it.",
         "There were talks with Al Box (Highways), Cllr Ash and Cllr Elm to settle it.",
         "The owner wrote to Cllr Ash and Cllr Elm to explain it.",
+        "They authorize Al Box and Cllr Elm to attend.",
         "She invited Jo Fir, Treasurer, to speak.",
         "It was left for Mr. Bo Elm to decide.",
         # It is no fact of this meeting.
@@ -138,7 +173,23 @@ def test_an_owner_starts_a_clause(marked):
         "The rule reads “Each May, the Clerk will inspect the pier”.",
         "Clerk to find a joiner - done.",
         "Clerk to find a joiner. This has been done.",
+        "Clerk to find a joiner. - Done",
+        "Outstanding action from May: Clerk to find a joiner.",
+        "Cllr Ash offered to paint it, but this was declined.",
+        "Cllr Ash said they would mend it.",
+        "Should the owner appeal, officers would defend the decision.",
+        "Under the new scheme, officers would set the fees.",
+        # It is an opinion.
+        "Cllr Ash would object to more houses.",
+        "Cllr Ash said she would encourage residents to respond.",
+        "Cllr Ash said she would go with the advice.",
+        "Cllr Ash said she would find it hard to refuse.",
+        "Officers would advise against a refusal.",
         # It is no task.
+        "Cllr Ash would replace Cllr Elm on the panel.",
+        "Cllr Ash would sit in the gallery.",
+        "Cllr Ash agreed to serve as warden.",
+        "The Clerk will leave the authority in June.",
         "Cllr Ash would like a new rail.",
         "Cllr Ash will be away.",
         "Cllr Ash will not attend.",
@@ -148,6 +199,24 @@ def test_an_owner_starts_a_clause(marked):
         "Officers would normally consult the owner.",
         "Letters sent: Clerk to residents.",
         # It is done within the meeting.
+        "Cllr Ash agreed to withdraw her question.",
+        "Cllr Ash would join the meeting later.",
+        "Cllr Ash said she would take part in the debate.",
+        "Cllr Ash said she would address Members.",
+        "Cllr Ash would speak on application 30/001.",
+        "Cllr Ash was asked to report at this point.",
+        "Cllr Ash was asked to give her view.",
+        "Cllr Ash will pay tribute to him.",
+        "The Chair will read out a notice.",
+        "The Chair said she would take both cases together.",
+        "The Chair said she would use her casting vote.",
+        "The Chair agreed to suspend standing orders.",
+        "The Chair agreed to accept the report as urgent.",
+        "The Chair agreed to take it as a late item.",
+        "Two papers were late, which the Chair agreed to accept:",
+        "Officers would present the report.",
+        "Officers would answer questions afterwards.",
+        "Officers were asked to advise on its height.",
         "Cllr Ash agreed to withdraw the amendment.",
         "Cllr Ash said she would support the application.",
         "Cllr Ash said she would vote against it.",
@@ -189,6 +258,42 @@ def test_a_deadline_may_be_relative(due):
 )
 def test_a_task_has_the_bullets_that_it_introduces(text, expected):
     assert [action.text for action in actions(text)] == expected
+
+
+@pytest.mark.parametrize(
+    ("words", "due"),
+    [
+        ("by this Friday", "this Friday"),
+        ("by 5pm on 4 June", "4 June"),
+        ("no later than 4 June", "4 June"),
+        ("prior to the June meeting", "the June meeting"),
+        ("in time for Easter", "Easter"),
+        ("within 14 days", "within 14 days"),
+        ("within 14 days of a complaint", None),
+        ("that if it is not paid by June the lease ends", None),
+    ],
+)
+def test_other_wordings_of_a_deadline(words, due):
+    assert [action.due for action in actions(f"Clerk to tell the owner {words}.")] == [due]
+
+
+@pytest.mark.parametrize("mark", ["•", "-", "(b)", "ii.", "8)"])
+def test_a_task_is_one_point_of_a_list_that_runs_on(mark):
+    text = f"It is shut. {mark} Clerk to find a joiner. {mark} Clerk to buy paint. {mark} The lamp works."
+    assert texts(text) == ["Clerk to find a joiner.", "Clerk to buy paint."]
+
+
+def test_a_task_keeps_a_list_that_runs_on_after_its_colon():
+    assert texts("Clerk to report: • a plank • a lamp") == ["Clerk to report: • a plank • a lamp"]
+
+
+def test_etc_may_end_the_sentence_before_a_task():
+    assert texts("It needs planks, nails etc. Clerk to buy them.") == ["Clerk to buy them."]
+
+
+def test_a_task_adds_no_item_to_longer_minutes():
+    notes = "Boats, buoys, ropes and chains at the north quay.\n" * 12
+    assert minutes_of(PARISH, "Present: Cllrs Ash and Elm", notes, "Clerk to write.").items == ()
 
 
 def test_a_sentence_is_cut_where_another_owners_task_starts():

@@ -37,6 +37,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.task_sentences import gives_task
 from agendaparse.grammar.meetings.minutes_words import item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
+from agendaparse.grammar.part_marks import is_note_of_tasks
 from agendaparse.grammar.sentences import is_finished
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
@@ -265,7 +266,8 @@ def _add_untitled_item(outline: Outline) -> None:
     after = max((at + 1 for at, block in enumerate(outline.preamble[:start]) if block.has_role(*lists)), default=start)
     narrative = [at for at, block in enumerate(outline.preamble[after:], after) if is_narrative(block.text)]
     start = min(start, narrative[0]) if len(narrative) >= MIN_BUSINESS_BLOCKS else start
-    if not outline.items and start == len(outline.preamble):  # a note of nothing but tasks
+    has_no_business = not outline.items and start == len(outline.preamble)
+    if has_no_business and is_note_of_tasks([block.text for block in outline.preamble]):
         tasks = (
             at for at, block in enumerate(outline.preamble) if not block.has_role(*lists) and gives_task(block.text)
         )

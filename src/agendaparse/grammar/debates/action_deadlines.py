@@ -8,13 +8,15 @@ from agendaparse.grammar.dates import CAPITALISED_MONTH, LEAP_YEAR, WEEKDAYS, fi
 MAX_DEADLINE_CHARS = 50
 
 _SEASONS = ("christmas", "easter", "spring", "summer", "autumn", "winter")
-_CUE = r"(?i:due\sby|by|before|due:?|deadline:?)\s"
+_CUE = r"(?i:due\sby|by|before|prior\sto|no\slater\sthan|in\stime\sfor|due:?|deadline:?)\s"
 _ARTICLE = r"(?P<article>(?:the\s)?(?:end\s(?:of\s)?)?)"
-_AFTER_CUE = regex.compile(rf"\b{_CUE}{_ARTICLE}")
+_HOUR = r"(?:(?:noon|\d\d?(?:[.:]\d\d)?\s?[ap]m)\s(?:on\s)?)?"
+_AFTER_CUE = regex.compile(rf"\b{_CUE}{_HOUR}{_ARTICLE}")
+_PERIOD = regex.compile(r"\bwithin\s(?:the\snext\s)?\w+\s(?:working\s)?(?:day|week|fortnight|month)s?\b(?!\sof)")
 _AT_ANY_WORD = regex.compile(rf"(?<![\w.])(?:{_CUE})?{_ARTICLE}\w")
 _NAMED_TIME = regex.compile(
     rf"""(?: {CAPITALISED_MONTH} | {regex.any_title_case((*WEEKDAYS, *_SEASONS))} | [Nn]ext\s[Mm]eeting
-      | (?: next | the ) \s (?: week | month ) | next \s {regex.any_title_case(WEEKDAYS)} ) \b
+      | (?: next | this | the ) \s (?: week | month ) | (?: next | this ) \s {regex.any_title_case(WEEKDAYS)} ) \b
     (?: ,?\s\d{{1,4}}\b | \smeeting )?+ (?!\s\p{{Lu}}\p{{Ll}})     # not "by June Ash"
     """,
     regex.VERBOSE,
@@ -22,9 +24,10 @@ _NAMED_TIME = regex.compile(
 
 
 def deadline_in(task: str) -> str | None:
-    """Return the first deadline that a word such as "by" introduces."""
+    """Return the first deadline that a word such as "by" introduces, or else a period: "within 14 days"."""
     deadlines = (_deadline_at(task, start) for start in _AFTER_CUE.finditer(task))
-    return next(filter(None, deadlines), None)
+    period = _PERIOD.search(task)
+    return next(filter(None, deadlines), period.group() if period else None)
 
 
 def split_deadline(entry: str) -> tuple[str, str | None]:

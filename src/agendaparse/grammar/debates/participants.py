@@ -8,9 +8,10 @@ from functools import cached_property
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_owners import OWN_POST, split_owners
+from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.posts import has_job_word
-from agendaparse.grammar.names.titles import ANY_CLLR, CABINET_MEMBER, CIVIC_HEAD, CLLRS, RANK, VICE
+from agendaparse.grammar.names.titles import ANY_CLLR, CABINET_MEMBER, CHAIR, CIVIC_HEAD, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import HONORIFICS, ORGANISATIONS, PARTICLES, POST_KINDS, SERVICE_POST, STAFF_POSTS
 from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import lower_case_words
@@ -23,6 +24,7 @@ _POST = regex.compile(
     rf"""{OWN_POST}
     | (?:the\s)? (?:{RANK}\s|{VICE})?
       (?: (?:committee\s)?clerk (?:\sto\sthe\scouncil)? | officers | secretariat | (?:town\s|lord\s)?{CIVIC_HEAD}
+        | {CHAIR}\sof\sthe\s(?:council|committee) | minutes?\ssecretary
         | chief\sexecutive | (?: monitoring | proper | responsible\sfinanc(?:e|ial) ) \s officer )""",
     regex.IX,
 )
@@ -30,7 +32,9 @@ _JOB_TITLE = regex.compile(
     rf"""(?:[Tt]he\s)?
     (?: (?: (?!The\s|An?\s) \p{{Lu}}[\p{{L}}\d-]++ \s (?:(?:and|&|151)\s)? ){{0,4}}   # "Parks and Harbours"
         (?: {SERVICE_POST} | Solicitor | Head(?=\sof) | {CABINET_MEMBER} )
-        (?: \s(?:of|for) (?: ,?\s (?:(?:and|&)\s)? \p{{Lu}}[\p{{L}}'’-]++ ){{1,7}} )?  # "of Law and Governance"
+        (?: \s(?:of|for) (?: ,?\s (?:(?:and|&)\s)? \p{{Lu}}[\p{{L}}'’-]++ ){{1,7}}     # "of Law and Governance"
+          | (?:,|\s[-–]) (?: \s (?: & | (?i:{regex.any_of(sorted(SERVICE_WORDS))}) ) ){{1,5}} )?  # ", Place"
+      | (?<=[Tt]he\s) officer
       | {VICE}? Leader (?:\sof\sthe\sCouncil)? )""",
     regex.VERBOSE,
 )
