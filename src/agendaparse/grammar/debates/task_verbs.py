@@ -40,7 +40,7 @@ _OPINION = regex.compile(  # after "would" only: "Clerk to object" is a task
     regex.VERBOSE,
 )
 _IN_MEETING = regex.compile(
-    r"""(?: (?: withdraw | accept | amend | alter | move | put | take | incorporate | include
+    rf"""(?: (?: withdraw | accept | amend | alter | move | put | take | incorporate | include
               | defer | introduce | follow | reword | speak \s (?:to|on|against) )
             \s (?: the | this | that | an? | his | her | their | both ) \s (?:\w+\s)?
             (?: motion | amendment | proposal | proposition | recommendation | vote | item | nomination ) s? \b
@@ -51,11 +51,11 @@ _IN_MEETING = regex.compile(
       | (?: leave | withdraw (?:\sfrom)? )
         (?: \s the \s (?: room | meeting | chamber | council ) | \s(?:and|at|during|early|for|when|while) | (?=\W*$) )
       | withdraw \s (?: it | this | his | her ) | suspend \s standing | join \s the \s meeting
-      | (?: take | consider ) \s (?:\w+\s){1,3} (?: together | first ) | accept (?=:)
+      | (?: take | consider ) \s (?:\w+\s){{1,3}} (?: together | first ) | accept (?=:)
       | (?: answer | respond\sto ) \s (?:any\s)? questions (?! \s (?:in\swriting|by) )
       | (?: present | introduce ) \s the \s (?: report | application | item ) (?=\W*$)
       | sign \s (?:the\s)? minutes | declare | note (?! \s the \s date ) | sum\sup | reserve \s (?:his|her)
-      | support (?! \s (?:the\sclerk|cllr\.?\s\w+) \s (?:in|with) ) | address \s members
+      | support (?! \s (?:the\sclerk|{ANY_CLLR}\.?\s\w+) \s (?:in|with) ) | address \s members
       | read \s (?: out | the\sfollowing ) | pay \s tribute
       | agree \s (?: that | to ) | move \s (?: approval | refusal | deferral | that )
       | speak \s (?: as | against | first | on\s(?:application|item) | in \s (?: favour | support | objection ) )

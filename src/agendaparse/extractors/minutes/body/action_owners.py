@@ -18,14 +18,15 @@ def stray_margin_words(blocks: Sequence[Block], preamble: Sequence[Block]) -> se
     """Return the words at the right margin that only look like names, such as the last column of an unruled list.
 
     There are none if the margin has a header such as "Action", or if most of its entries are plainly people: they are
-    initials or posts, or the attendance has them.
+    full names, initials or posts, or the attendance has them.
     """
     entries = [block.text for block in blocks if _is_at_margin(block)]
     if not entries or any(entry.lower().startswith("action") or column_kind(entry) == "owner" for entry in entries):
         return set()
     listed = {word for block in preamble for word in words_in(block.table.text if block.table else block.text)}
     names = [*filter(None, map(owners_in, entries)), *filter(is_thing, entries)]
-    unknown = [name for name in names if not is_certain_owner(name) and listed.isdisjoint(words_in(name))]
+    words = [name for name in names if " " not in name or is_thing(name)]
+    unknown = [word for word in words if not is_certain_owner(word) and listed.isdisjoint(words_in(word))]
     return set(unknown) if 2 * len(unknown) > len(names) else set()
 
 
