@@ -48,6 +48,11 @@ def test_its_own_bullets_under_an_earlier_list_without_indents():
     assert decisions(f"• {RUST}\nRESOLVED {wording}") == [wording.replace("\n", " ")]
 
 
+def test_its_own_bullets_after_a_second_lead_in():
+    wording = "to close the pier to all boats\nTo buy:\n• Paint"
+    assert decisions(f"• {RUST}\n    RESOLVED {wording}") == [wording.replace("\n", " ")]
+
+
 def test_labels_that_a_converter_put_above_their_clauses():
     clauses = "a)\nb)\nc) Notes the survey."
     text = f"Officers advised the Council to:\n{clauses}\nRESOLVED that the Council:\n{clauses}"
@@ -78,6 +83,7 @@ def test_a_list_item_that_a_page_end_cuts(label, page, count):
         ("", "The trust had approved its accounts and it was resolved to note.", "noted"),
         ("", "To consider the grants policy - it was RESOLVED to adopt.", "resolved"),
         ("", "The premium is £310. The tax on insurance has risen. It was resolved to pay.", "resolved"),
+        ("", "The premium is £310. The pier is now covered. The tax has risen. It was resolved to pay.", "resolved"),
         ("", "At 8pm it was resolved to proceed.", "resolved"),
         (f"{RUST}\nRESOLVED ", "to pay.", "resolved"),
         (f"{RUST} It was resolved ", "to pay the smith.", "resolved"),

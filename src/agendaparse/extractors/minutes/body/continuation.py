@@ -145,6 +145,8 @@ class Continuation:
             return False
         if self._expects_more or not self._last_text or is_unfinished(self._last_text):  # even above a subheading
             return False
+        if self._unsure and is_operative(self._unsure[-1].text):  # a further lead-in: "That the Board:"
+            return False
         is_outdented = block.left < self.intro.left - INDENT_TOLERANCE
         if not is_outdented and self._may_be_clause(block):
             return False

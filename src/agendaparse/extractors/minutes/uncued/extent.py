@@ -85,7 +85,7 @@ def with_subject(decision: Decision, previous: Decision | None) -> Decision:
     if previous is not None and previous.first is decision.first:
         taken = previous.cue.end + len(previous.inline_text)
     starts = [start for start, _ in statements(text[: max(verb_start, 0)]) if start >= taken]
-    nearest = starts[-MAX_ANTECEDENT_SENTENCES:]
+    nearest = starts[-MAX_ANTECEDENT_SENTENCES - 1 :]  # the last one is its own
     if "pay" in decision.text:  # a remark may come between the amount and the decision
         nearest = [start for start in nearest if has_money(text[start:verb_start])] or nearest
     for start in reversed(nearest):
