@@ -78,7 +78,7 @@ def test_an_exact_heading_beats_an_ignored_one_with_another_number():
 def test_an_ignored_agenda_item_describes_the_one_above():
     pack = parse(AGENDA + LIST.format("To sign them."), {"ignore": {"headings": ["Minutes"]}})
     assert [one.number for one in pack.agenda] == ["1", "3"]
-    assert pack.agenda[0].description.endswith("Minutes To sign them.")
+    assert pack.agenda[0].description.endswith("Minutes; To sign them.")
     assert warnings(pack) == []
 
 
