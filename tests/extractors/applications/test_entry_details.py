@@ -106,3 +106,28 @@ def test_a_proposal_in_two_paragraphs_is_whole_and_gives_no_warning(works, propo
 @pytest.mark.parametrize("below", ["Two storey extension out of keeping.", "Erection of a garage for Mr Reed."])
 def test_the_sentence_below_a_whole_entry_is_not_its_proposal(below):
     assert values("proposal", parsed(f"{NUMBER} 4 Mill Lane - Erection of a porch.|{below}")) == ["Erection of a porch"]
+
+
+@pytest.mark.parametrize("rest", ["30/01500/FUL|6 Quay Lane, Overton", "Fernlea|30/01500/FUL"])
+def test_a_proposal_does_not_take_the_works_that_the_next_entry_lacks(rest):
+    pack = parsed(f"{NUMBER}|4 Mill Lane, Overton|Demolition of garage.|Erection of a porch|{rest}")
+    assert values("proposal", pack)[0] == "Demolition of garage"
+    assert "application-unclaimed" in [found.code for found in pack.diagnostics]
+
+
+@pytest.mark.parametrize("works", ["New garage", "Proposal: New garage"])
+def test_two_sentences_are_one_proposal_if_the_next_entry_has_its_own(works):
+    pack = parsed(f"{NUMBER}|4 Mill Lane|Demolition of shed.|Erection of a porch|30/01500/FUL|6 Quay Lane|{works}")
+    assert values("proposal", pack) == ["Demolition of shed. Erection of a porch", "New garage"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "sites"),
+    [
+        ("Unauthorised Erection of a fence at 4 Mill Lane", []),
+        ("Erection of a fence at 4 Mill Lane – Appeal pending", []),
+        ("Replacement of an unauthorised fence at 4 Mill Lane", ["4 Mill Lane"]),
+    ],
+)
+def test_a_listed_appeal_or_breach_is_no_application(entry, sites):
+    assert values("site", parsed(f"These were noted:|i) {entry}")) == sites

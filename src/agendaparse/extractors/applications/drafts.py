@@ -95,6 +95,7 @@ class Draft:
     remarks: list[FieldLine] = field(default_factory=list)  # the lines, or parts of them, that give no detail
     remarks_above: int = 0  # how many of them come before the first reference, as the heading of a list does
     lines_above: int = 0  # how many lines come before the first reference
+    may_join_sentences: bool = True  # false if a second sentence of works may be another entry's proposal
 
     def add(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> None:
         """Add a line and take the details that it gives."""
@@ -140,7 +141,9 @@ class Draft:
         is_wrapped = line.text[0].islower() or proposal.endswith((" and", " of", " with", " to", " for"))
         has_own_line = not before  # below a whole entry is a comment or the next entry
         is_next_sentence = has_own_line and bool(stop and self.references) and starts_proposal(line.text)
-        return clean(f"{proposal}{stop} {line.text}") if is_wrapped or is_next_sentence else None
+        if is_wrapped or (is_next_sentence and self.may_join_sentences):
+            return clean(f"{proposal}{stop} {line.text}")
+        return None
 
     def _read_labelled(self, line: FieldLine, name: str, value: str) -> None:
         detail, *verdicts = _BEFORE_VERDICT.split(value, maxsplit=1)

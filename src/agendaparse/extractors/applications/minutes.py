@@ -187,8 +187,7 @@ def _decided_applications(
     """The applications in a minute of a council that grants or refuses them."""
     is_only_entry = len(entries) == 1
     found: list[ApplicationText] = []
-    for entry in entries:
-        draft = _draft(entry)
+    for entry, draft in zip(entries, _drafts(entries), strict=True):
         decisions = _decisions(draft, resolutions, covers_all=is_only_entry)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
@@ -216,8 +215,7 @@ def _consulted_applications(
     headings = find_list_outcomes([*title_lines, *lines], entries)
     other_cases = lines_of_other_cases(topic.title, listed)
     found: list[ApplicationText] = []
-    for index, entry in enumerate(entries):
-        draft = _draft(entry)
+    for index, (entry, draft) in enumerate(zip(entries, _drafts(entries), strict=True)):
         decisions = _decisions(draft, resolutions, covers_all=len(entries) == 1)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
@@ -333,12 +331,18 @@ def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
     return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
-def _draft(entry: ApplicationEntry) -> Draft:
-    """Read the fields of an entry."""
-    draft = Draft()
-    for part in entry.parts:
-        draft.add(part.line, part.references, is_title=part.is_title)
-    return draft
+def _drafts(entries: Sequence[ApplicationEntry]) -> list[Draft]:
+    """Read the fields of each entry. If a later one lacks its works, they may be printed above its reference."""
+    drafts = []
+    may_join_sentences = True
+    for entry in reversed(entries):
+        draft = Draft(may_join_sentences=may_join_sentences)
+        for part in entry.parts:
+            draft.add(part.line, part.references, is_title=part.is_title)
+        if draft.references and draft.proposal is None and "proposal" not in draft.labelled:
+            may_join_sentences = False
+        drafts.append(draft)
+    return drafts[::-1]
 
 
 def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, covers_all: bool) -> list[str]:

@@ -77,7 +77,7 @@ def is_listed_without_comment(draft: Draft, heading: str, *, is_planning_item: b
     is_only_applications = heads_applications(heading)
     has_bullet = any(isinstance(line.source, Block) and line.source.label for line in draft.lines[-1:])
     if is_only_applications and has_bullet and is_address(site) and starts_proposal(proposal):
-        return True
+        return not OTHER_CASE.search(draft.lines[-1].text.replace(proposal, ""))  # "... - appeal lodged"
     if not is_planning_item or _is_other_business(draft, site):
         return False
     if "site" in draft.labelled and "proposal" in draft.labelled:
