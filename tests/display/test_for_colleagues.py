@@ -78,7 +78,7 @@ def test_a_preview_has_sums_as_money_and_names_the_file():
     ],
 )
 def test_ratings_are_shown_without_the_examples_in_their_headers(headers, shown):
-    row = RagRow(title="Flooding", ratings=dict(zip(headers, ["red", "not_started"], strict=True)))
+    row = RagRow(title="Flooding", status="red", ratings=dict(zip(headers, ["red", "not_started"], strict=True)))
     assert shown in str(RagTable(rows=[row]))
 
 

@@ -17,6 +17,7 @@ from agendaparse.display.record_tables import (
     paragraphs_table,
     rag_rows_table,
     sections_table,
+    short_headers,
 )
 from agendaparse.display.status import COLOURS, ordered_counts, repeats_note, status_word
 from agendaparse.display.view import (
@@ -309,19 +310,20 @@ def _rag_totals(table: RagTable) -> list[Content]:
         return {status: StatusCell(status, f"{n} {status_word(status)}") for status, n in ordered_counts(table, aspect)}
 
     if aspects := table.aspects:
-        rows = [(aspect, *map(cells(aspect).get, COLOURS)) for aspect in aspects]
+        rows = [(name, *map(cells(aspect).get, COLOURS)) for aspect, name in short_headers(aspects).items()]
         return [Line("No overall status", "faint"), DisplayTable((), rows)]
     return [DisplayTable((), [list(cells(None).values())] if table.rows else [])]
 
 
 def _rows_of_concern(table: RagTable) -> Iterator[Content]:
     """All the red rows, and then the first amber ones. Those of a dashboard are so in any aspect."""
-    aspects = table.aspects
+    aspects = short_headers(table.aspects)
 
     def cells(row: RagRow) -> list[StatusCell]:
         if not aspects:
             return [status_cell(row.status)]
-        return [StatusCell(row.ratings.get(name), f"{name}: {status_word(row.ratings.get(name))}") for name in aspects]
+        ratings = ((name, row.ratings.get(aspect)) for aspect, name in aspects.items())
+        return [StatusCell(status, f"{name}: {status_word(status)}") for name, status in ratings]
 
     rated = [(row, {cell.status for cell in cells(row)}) for row in table.rows]
     red = [row for row, statuses in rated if "red" in statuses]

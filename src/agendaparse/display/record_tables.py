@@ -169,17 +169,19 @@ def _dashboard_table(rows: Sequence[RagRow], aspects: Sequence[str]) -> DisplayT
          row.actual, row.target, row.lead, row.due, cited(row.where))
         for row in rows
     ]  # fmt: skip
-    heading = ("", *aspects, "", "project", "actual", "target", "lead", "due", "")
+    heading = ("", *short_headers(aspects).values(), "", "project", "actual", "target", "lead", "due", "")
     return DisplayTable(heading, cells, groups=[row.group for row in rows])
 
 
 def _ratings_line(row: RagRow) -> str:
-    """A row's ratings under short names, or under their whole headers where the short names would be equal."""
-    names = [_short_header(header) for header in row.ratings]
-    return "; ".join(
-        f"{name if names.count(name) == 1 else header}: {status_word(status)}"
-        for name, (header, status) in zip(names, row.ratings.items(), strict=True)
-    )
+    names = short_headers(list(row.ratings))
+    return "; ".join(f"{names[header]}: {status_word(status)}" for header, status in row.ratings.items())
+
+
+def short_headers(headers: Sequence[str]) -> dict[str, str]:
+    """The short name of each rating, or its whole header where the short names would be equal."""
+    names = [_short_header(header) for header in headers]
+    return {header: name if names.count(name) == 1 else header for header, name in zip(headers, names, strict=True)}
 
 
 def _short_header(header: str) -> str:

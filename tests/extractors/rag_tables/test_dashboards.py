@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.models import RagRow, RagTable
 from tests.extractors.rag_tables.builders import heading, read_one, read_tables, status_findings, tables
 
 TYPED = "Project | Cost | Time | Quality\nPier | {r} | {g} | {g}\nBasin | {g} | {a} | {g}\nSlipway | {g} | {g} | {g}"
@@ -185,3 +186,18 @@ def test_counts_of_an_aspect():
     assert (table.counts(), table.counts("Cost")) == ({None: 3}, {"red": 1, "green": 2})
     with pytest.raises(agendaparse.UsageError, match="Cost, Time, Quality"):
         table.counts("Budget")
+
+
+@pytest.mark.parametrize(
+    ("headers", "shown"),
+    [
+        (["Cost e.g. fees (column 5)", "Time (eg fees)"], ["Cost", "Time"]),
+        (["Cost", "Cost (column 4)"], ["Cost", "Cost (column 4)"]),
+    ],
+)
+def test_aspects_are_shown_without_the_examples_in_their_headers(headers, shown):
+    table = RagTable(rows=[RagRow(title="Pier", ratings=dict.fromkeys(headers, "red"))])
+    pack = agendaparse.parse_text(WORDS).model_copy(update={"rag_tables": (table,), "diagnostics": ()})
+    for display in (str(table), table._repr_html_(), str(pack)):
+        assert all(name in display for name in shown)
+        assert "fees" not in display
