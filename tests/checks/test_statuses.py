@@ -137,13 +137,14 @@ def test_shapes_of_other_sizes_are_no_icons(width, height):
     assert status_findings(*blocks, found=[], icons=shapes) == []
 
 
-def test_a_row_of_icons_after_each_name_is_reported():
+@pytest.mark.parametrize(("offset", "expected"), [(0, ["table-unclaimed"]), (3, [])], ids=["row", "map"])
+def test_icons_after_each_name_are_reported_if_they_form_a_row(offset, expected):
     blocks, icons = [], []
     for top, title, colours in zip(range(100, 500, 40), RATED, ("GR", "GA", "GG"), strict=False):
         blocks.append(Block(text=title, lines=[Line(1, [Segment(title, Box(80, top, 300, top + 12), [])])]))
-        for left, colour in zip((340, 400), colours, strict=True):
-            icons.append(Shape("drawing", Box(left, top, left + 12, top + 12), COLOURS[colour], None))
-    assert [found.code for found in status_findings(*blocks, found=[], icons=icons)] == ["table-unclaimed"]
+        for left, y, colour in zip((340, 400), (top, top + offset), colours, strict=True):
+            icons.append(Shape("drawing", Box(left, y, left + 12, y + 12), COLOURS[colour], None))
+    assert [found.code for found in status_findings(*blocks, found=[], icons=icons)] == expected
 
 
 def test_a_heading_may_repeat_the_status_of_its_rows():

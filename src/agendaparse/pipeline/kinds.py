@@ -15,7 +15,7 @@ from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import FrontSheet, label_front_sheet
-from agendaparse.extractors.rag_tables import has_rag_table
+from agendaparse.extractors.rag_tables import find_matrices_and_charts, has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.extractors.work_plans.header import is_action_plan
 from agendaparse.grammar.dates import find_dates
@@ -249,10 +249,12 @@ class KindEvidence:
 
     @property
     def is_data_tables(self) -> bool:
-        """Whether the paper is mostly tables that only a report would hold. RAG tables and plans have records."""
+        """Whether the paper is mostly tables of data, and not RAG tables, plans, matrices or charts."""
         if not _is_mostly_tables(self.paper) or self._is_titled_plan:
             return False
-        return not self._has_rag_table and bool(self._report and self._report.tables)
+        if self._has_rag_table or not (self._report and self._report.tables):
+            return False
+        return _is_mostly_tables(self.paper, excluding=self._ctx.guarded(find_matrices_and_charts, self.paper) or ())
 
     @property
     def is_completed_form(self) -> bool:
@@ -404,8 +406,8 @@ def _is_uncertain(paper: Paper) -> bool:
     return len(paper.kind_probabilities) > 1 and paper.kind in paper.kind_probabilities and paper.parent is None
 
 
-def _is_mostly_tables(paper: Paper) -> bool:
-    in_tables = sum(len(item.text) for item in paper.items if isinstance(item, Table))
+def _is_mostly_tables(paper: Paper, excluding: Sequence[Table] = ()) -> bool:
+    in_tables = sum(len(item.text) for item in paper.items if isinstance(item, Table) and item not in excluding)
     return 2 * in_tables >= sum(len(item.text) for item in paper.items)
 
 

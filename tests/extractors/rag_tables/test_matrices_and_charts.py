@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from agendaparse.document import Box
 from tests.extractors.rag_tables.builders import (
     COLOURS,
@@ -81,6 +82,7 @@ def test_a_few_bare_colours_give_no_rows():
     [
         LEGEND,
         "!Yachts,#R; Ferries,#G; Barges,#G; Tugs,; Punts,; Skiffs,",
+        "Site,Condition,Insured; Yachts,Red,Green; Tugs,Green,Green; Punts,Amber,Green; Skiffs,Green,Green",
         "Site,Before,After; Yachts,#R,#R; Tugs,#A,#G",
         "Indicator,North,South,East,West,Total; Yachts,#R 1%,#G 9%,#R 1%,#A 5%,#R 3%; "
         "Tugs,#G 9%,#A 5%,#G 9%,#G 9%,#G 8%",
@@ -99,3 +101,33 @@ def test_a_few_bare_colours_give_no_rows():
 def test_similar_tables_keep_their_rows(printed):
     row = read_one(*tables(printed)).rows[0]
     assert (row.title, row.status) == ("Yachts", "red")
+
+
+def test_two_rival_ratings_of_sites_give_a_warning():
+    printed = tables("Site,Condition,Insured; Quay,#R,#G; Mill,#G,#R; Pit,#A,#G")
+    assert [found.code for found in status_findings(*printed)] == ["table-unclaimed"]
+
+
+@pytest.mark.parametrize(
+    ("printed", "code"),
+    [
+        ("!,<,Harbour,<; Moorings,<,<,; ,@disc:R,,; ,@disc:G,,; ,@disc:G,,", "table-not-rated"),
+        ("!,,Harbour,; Moorings,,,; ,@disc:R,,; ,@disc:G,,; ,@disc:G,,", "table-unclaimed"),
+    ],
+    ids=["diagram", "regular"],
+)
+def test_an_irregular_grid_of_drawings_is_a_diagram(printed, code):
+    assert [found.code for found in status_findings(*tables(printed))] == [code]
+
+
+@pytest.mark.parametrize(("unit", "reports"), [("", 0), ("£", 1)], ids=["matrix", "budget"])
+def test_a_lone_matrix_is_no_report_but_a_shaded_budget_is(unit, reports):
+    red, green = f'<td bgcolor="#ff0000">{unit}310', f'<td bgcolor="#00b050">{unit}920'
+    html = (
+        "<html><body><h1>Wards</h1><table><tr><th>Ward<th>Jobs<th>Crime<th>Homes<th>Parks"
+        f"<tr><td>Quay{red}{green}{red}{green}<tr><td>Mill{green}{red}{green}{red}</table></body></html>"
+    )
+    pack = agendaparse.parse(html.encode())
+    assert (len(pack.reports), len(pack.rag_tables)) == (reports, 0)
+    (table,) = (block.table for block in pack.sections[0].blocks if block.table)
+    assert table.colours

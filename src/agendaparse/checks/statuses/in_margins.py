@@ -12,6 +12,7 @@ from agendaparse.grammar.tables.status_keys import defined_status
 MIN_ICON_PT = 7.0  # a smaller shape is a bullet, or a sample in the legend of a chart
 MAX_ICON_PT = 72.0
 MAX_ICON_RATIO = 1.3  # of its longer side to its shorter; the bar of a chart has any
+MAX_OFFSET_PT = 1.0  # between the middles of the icons in a row
 
 
 def icons_by_page(pages: Iterable[PageLayout]) -> dict[int, list[Shape]]:
@@ -34,9 +35,15 @@ def icon_beside(block: Block, icons: Mapping[int, Sequence[Shape]]) -> list[Stat
     line = block.lines[0]
     middle = line.box.mid_y
     level = [icon for icon in icons[line.page] if icon.box.top <= middle <= icon.box.bottom]
-    are_aspects = len({round(icon.box.width) for icon in level}) == 1 and all(
-        icon.box.x0 > line.box.x1 for icon in level
-    )
+    are_aspects = _form_row(level) and all(icon.box.x0 > line.box.x1 for icon in level)
     if not (len(level) == 1 or are_aspects) or defined_status(block.text):  # a key
         return []
     return [StatusMark(str(name_colour(icon.fill)), Form.ICON, block) for icon in level]
+
+
+def _form_row(icons: Sequence[Shape]) -> bool:
+    """Whether icons have one width and are aligned, unlike the symbols on a map."""
+    if len({round(icon.box.width) for icon in icons}) != 1:
+        return False
+    middles = [icon.box.mid_y for icon in icons]
+    return max(middles) - min(middles) <= MAX_OFFSET_PT

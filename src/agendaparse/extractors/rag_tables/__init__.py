@@ -16,7 +16,20 @@ are:
 `cell_status`, `cells` and `arrows` read a single cell. `unrated` tells the check why a coloured table gave no rows.
 """
 
-from agendaparse.extractors.rag_tables.label import cell_roles, has_rag_table, label_rag_tables, status_test
+from agendaparse.extractors.rag_tables.label import (
+    cell_roles,
+    find_matrices_and_charts,
+    has_rag_table,
+    label_rag_tables,
+    status_test,
+)
 from agendaparse.extractors.rag_tables.records import extract_rag_tables
 
-__all__ = ["cell_roles", "extract_rag_tables", "has_rag_table", "label_rag_tables", "status_test"]
+__all__ = [
+    "cell_roles",
+    "extract_rag_tables",
+    "find_matrices_and_charts",
+    "has_rag_table",
+    "label_rag_tables",
+    "status_test",
+]

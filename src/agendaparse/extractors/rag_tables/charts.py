@@ -18,6 +18,7 @@ _TICK = regex.compile(r"£?[0-9][0-9,]{0,14}(?:\.[0-9]{1,3})?[%km]?")  # "20%", 
 MIN_TICKS = 4  # on an axis; one fewer if it starts at zero
 MIN_MAP_SHAPES = 50  # in one cell; an icon has a few
 MAX_ICON_RATIO = 3.0  # between the areas of the icons in a column
+MIN_ROW_LAYOUTS = 3  # ways to divide the rows of a diagram; a table with group headings has two
 
 
 def is_chart(table: Table) -> bool:
@@ -28,6 +29,15 @@ def is_chart(table: Table) -> bool:
     has_map = any(len(cell.drawings) >= MIN_MAP_SHAPES and 2 * cell.rowspan > len(table.rows) for cell in table.cells)
     is_drawn = has_map or _has_axis(table) or any(map(_has_unequal_shapes, columns.values()))
     return is_drawn and not any(rag_grade(cell.text) for cell in table.cells)
+
+
+def may_be_diagram(table: Table) -> bool:
+    """Whether a grid with drawings is irregular and mostly without text. This is too weak a sign to refuse rows."""
+    if _has_header(table) or any(rag_grade(cell.text) for cell in table.cells):
+        return False
+    layouts = {tuple(cell.colspan for cell in row) for row in table.rows}
+    is_sparse = 2 * sum(bool(cell.text) for cell in table.cells) < len(table.cells)
+    return is_sparse and len(layouts) >= MIN_ROW_LAYOUTS and any(cell.drawings for cell in table.cells)
 
 
 def _has_header(table: Table) -> bool:

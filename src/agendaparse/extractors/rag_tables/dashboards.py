@@ -135,7 +135,7 @@ def compares_options(columns: Sequence[RagColumn], scored: Sequence[RagColumn]) 
     if sum(bool(_ONE_OPTION.match(c.header)) for c in columns) > 1:
         return True
     for column in columns[:2]:
-        are_sites = _SITES.search(column.header) and not _rate_works(scored)
+        are_sites = _SITES.search(column.header) and not (_rate_works(scored) or _are_two_unknowns(scored))
         if are_sites or _OPTIONS.search(column.header) or column.mostly(_ONE_OPTION.match):
             return not any(_PROJECTS.fullmatch(c.header) for c in columns if c is not column)
     return False
@@ -145,6 +145,11 @@ def _rate_works(scored: Sequence[RagColumn]) -> bool:
     """Whether most columns are aspects of delivery, as for the sites of a capital programme."""
     names = [name for c in scored if (name := aspect_named(c.header))]
     return 2 * len(names) > len(scored) and not _CRITERIA.issuperset(names)
+
+
+def _are_two_unknowns(scored: Sequence[RagColumn]) -> bool:
+    """Whether too little is scored to show a choice of sites. "Condition" and "Insured" rate those of an estate."""
+    return len(scored) == 2 and all(c.is_unknown and not aspect_named(c.header) for c in scored)
 
 
 def _tracks_delivery(columns: Sequence[RagColumn]) -> bool:

@@ -50,6 +50,16 @@ def has_rag_table(paper: Paper) -> bool:
     return paper.kind not in _PROCEEDINGS and any(_tables_of_item([paper]))
 
 
+def find_matrices_and_charts(paper: Paper) -> list[Table]:
+    """The scoring matrices and charts of a paper. One with sums of money has none, as a shaded budget looks alike."""
+    tables = [item for item in paper.items if isinstance(item, Table)]
+    if any("£" in table.text for table in tables):
+        return []
+    from agendaparse.extractors.rag_tables.unrated import matrices_and_charts
+
+    return list(matrices_and_charts(tables))
+
+
 def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
     """The field that each block of a RAG table supplies, and why, for `agendaparse inspect`; keyed by `id(block)`."""
     roles: dict[int, Role] = {}

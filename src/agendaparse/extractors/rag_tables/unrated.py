@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.cells import light_in
+from agendaparse.extractors.rag_tables.charts import may_be_diagram
 from agendaparse.extractors.rag_tables.legend import NO_KEY, key_strip, read_key
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
 from agendaparse.extractors.rag_tables.status_choice import MIN_ASPECTS
@@ -45,7 +46,11 @@ def _reason(table: Table) -> Objection:
         return found
     if key_strip(table) or read_key([table]) != NO_KEY:
         return Objection.KEY
-    return _reason_by_colours(table) if found is Objection.NO_COLUMN else found
+    if found is Objection.NO_COLUMN:
+        found = _reason_by_colours(table)
+    if found in (Objection.NO_COLUMN, Objection.NO_TITLE) and may_be_diagram(table):
+        return Objection.CHART
+    return found
 
 
 def _reason_by_colours(table: Table) -> Objection:
