@@ -7,6 +7,9 @@ everything else. It leaves out:
     @pytest.mark.sweep(every=5)  most of the generated cases of a test; these are `extended` too
     SLOW_PATHS                   folders and files that are `extended` as a whole, and that it does not even import
 
+Choose by measured cost (`pytest FILE --durations=0`): a file whose tests take under 40 ms each, on average, needs no
+entry in SLOW_PATHS. The tests of a new rule stay in the short run unless they need a slow tool.
+
 A sweep is for cases that are generated: seeds in a `range`, or the combinations of several `parametrize` marks.
 The short run has every fifth, and also the first case with each written value, so it never skips a written case.
 
@@ -37,31 +40,26 @@ SLOW_PATHS = (
     "readers/pdf/test_compiled.py", "readers/test_libreoffice.py", "runtime", "test_build.py", "test_evidence.py",
     "tools", "triage", "versions",
     # These parse many whole papers, or one many times.
-    "checks/test_completeness.py", "checks/test_listed_applications.py", "combinations",
-    "extractors/minutes/debate/test_generated.py", "extractors/minutes/test_payments.py", "gate", "invariance",
-    "matching/test_copies.py", "model_reader", "pipeline", "profiles", "readers/test_copied_pages.py",
-    "readers/test_mail.py", "robustness", "split", "test_users_files.py",
-    # These read the same words in many places, or from several formats or programs.
-    "extractors/test_wording_in_every_format.py", "grammar/test_word_lists.py", "layout/tables/test_group_rows.py",
-    "layout/tables/test_spreadsheets.py", "readers/text/test_pdf_libraries.py",
-    # These parse a paper for each case, and are not about the five parts.
-    "extractors/applications/test_parish_lists.py", "extractors/applications/test_report_forms.py",
-    "extractors/applications/test_unnumbered.py", "matching/test_interests.py", "readers/html/test_meeting_page.py",
+    "combinations", "extractors/applications/test_unnumbered.py", "extractors/minutes/debate/test_generated.py",
+    "extractors/minutes/test_payments.py", "gate", "invariance", "matching/test_copies.py", "model_reader", "pipeline",
+    "profiles", "readers/test_copied_pages.py", "readers/test_mail.py", "robustness", "split", "test_users_files.py",
+    # These read the same words in many places, or from several formats.
+    "extractors/test_wording_in_every_format.py", "grammar/test_word_lists.py",
     # This reads the whole source. `make check` runs it too.
     "test_architecture.py",
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
-    "display/test_dashboards.py",
-    "archive/linking/test_whole_sites.py", "archive/query/test_counts.py",
-    "gate/test_sources.py", "tools/scoring/test_spreadsheets.py",
-    "display/test_pyplot.py",
-    "archive/query/test_queries.py", "batch/test_run.py", "gate/test_floors.py", "model_reader/test_pointers.py",
-    "model_reader/test_reading.py", "pipeline/test_kinds.py", "profiles/test_effects.py", "split/test_bookmarks.py",
-    "split/test_cases.py", "split/test_packs.py", "split/test_ranges.py", "split/test_split.py",
-    "readers/scan/test_strokes.py",
-    "versions/test_interface.py", "versions/test_parser_identity.py", "versions/test_versions.py",
-    "pipeline/test_meeting_evidence.py",
+    "archive/linking/test_whole_sites.py", "archive/query/test_counts.py", "archive/query/test_queries.py",
+    "archive/query/test_repeated_payments.py", "batch/test_run.py", "display/test_dashboards.py",
+    "display/test_for_colleagues.py", "display/test_pyplot.py", "gate/test_floors.py", "gate/test_sources.py",
+    "model_reader/test_pointers.py", "model_reader/test_reading.py", "pipeline/test_kinds.py",
+    "pipeline/test_meeting_evidence.py", "profiles/test_effects.py", "readers/scan/test_postprocess.py",
+    "readers/scan/test_selection.py", "readers/scan/test_strokes.py", "split/test_bookmarks.py", "split/test_cases.py",
+    "split/test_packs.py", "split/test_ranges.py", "split/test_repeated_forms.py", "split/test_report_ends.py",
+    "split/test_split.py", "split/test_subheadings.py", "tools/scoring/test_spreadsheets.py",
+    "triage/test_comparisons.py", "versions/test_interface.py", "versions/test_parser_identity.py",
+    "versions/test_pickles.py", "versions/test_versions.py",
 )  # fmt: skip
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
 NEEDS_DEV = "tests of tools that `make test-more` installs"

@@ -185,7 +185,7 @@ BATCHES = {
 }
 
 
-@pytest.mark.parametrize("step", [1, pytest.param(-1, marks=pytest.mark.extended)])
+@pytest.mark.parametrize("step", [1, -1])
 @pytest.mark.parametrize("case", BATCHES)
 def test_the_order_of_batches_does_not_matter(tmp_path, case, step):
     site(tmp_path / "at once", BATCHES[case])
