@@ -82,8 +82,7 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
     allowed = [c for c in columns if c.header not in IGNORED_COLUMNS]
     rated = _without_priorities(rated_columns(allowed, len(rows)), allowed, len(rows))
     if aspects := dashboard_aspects([c for c in allowed if not _NO_ASPECT.search(c.header)], rated):
-        graded = (c for c in allowed if c in rated or c in aspects or (sums_up(c) and c.grades))
-        rated = [c for c in graded if _is_overall(c, aspects)]
+        rated = _overall_ratings(aspects, rated, allowed)
         if all(map(_is_secondary, rated)):
             return _dashboard(aspects, allowed)
     if is_heat_map(rated, columns):
@@ -111,6 +110,14 @@ def _why_none_is_chosen(rated: Sequence[RagColumn], columns: Sequence[RagColumn]
     if len(rated) >= MIN_ASPECTS and are_adjacent and not lists_projects(columns):
         return Objection.ASPECTS
     return Objection.RIVAL_COLUMNS
+
+
+def _overall_ratings(
+    aspects: Sequence[RagColumn], rated: Sequence[RagColumn], columns: Sequence[RagColumn]
+) -> list[RagColumn]:
+    """The graded columns of a dashboard that may sum up its aspects."""
+    graded = (c for c in columns if c in rated or c in aspects or (sums_up(c) and c.grades))
+    return [c for c in graded if _is_overall(c, aspects)]
 
 
 def _is_overall(column: RagColumn, aspects: Sequence[RagColumn]) -> bool:
