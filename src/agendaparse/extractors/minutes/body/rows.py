@@ -14,7 +14,7 @@ from agendaparse.document.rows import filled_cells
 from agendaparse.extractors.common.wrapped_lines import line_texts
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.sentences import ends_clause, has_finite_verb
+from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation, has_finite_verb
 from agendaparse.grammar.tables.payments import has_money, read_entries
 
 
@@ -79,5 +79,6 @@ def _are_typed_rows(above: str, below: str) -> bool:
 
 
 def with_semicolon(row: str) -> str:
-    """Return a row with a semicolon at its end, unless it has punctuation of its own."""
-    return row if ends_clause(row) or row.endswith(",") else f"{row};"
+    """Return a row with a semicolon at its end, unless it has punctuation of its own. The stop of "Ltd." is none."""
+    is_punctuated = row.endswith(",") or (ends_clause(row) and not ends_in_abbreviation(row))
+    return row if is_punctuated else f"{row};"
