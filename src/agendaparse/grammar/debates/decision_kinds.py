@@ -15,7 +15,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import Verb
 from agendaparse.grammar.debates.paragraph_kinds import subjunctives
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form, starts_with_past_form
-from agendaparse.grammar.meetings.minutes_words import BODY
+from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLRS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -65,9 +66,25 @@ _FIRST_LABEL = regex.compile(  # which hides the opening words from the patterns
     r"""
       ^ (?: (?i:that|to) \b [\s:,;–-]* )?                               # "That:", if a label follows
         (?: \(?\w{1,3}\) | \w\. | \d[\d.]*\.\d+ | [•·] ) \s+            # "(a)", "1.", "7.2" or a bullet
-    | ^ (?i:that) [:,;] [\s–-]*                                         # "That:-" without a label
+    | ^ (?i:that|to) [:,;] [\s–-]*                                      # "That:-" without a label
     """,
     regex.VERBOSE,
+)
+_ASIDE = r"(?: having | after | following | on | in | for | subject | with ) \s [^,:;.]{3,120} ,"
+_FORMAL_LEAD_IN = regex.compile(
+    rf"""
+    (?: that,?\s? )? (?: {_ASIDE}\s? )?                                 # "That, after a debate,"
+    (?: it\s(?:was|is|be)
+      | (?:th(?:e|is)\s)?
+        (?: (?-i:{BODY_FOR}) | {BODY_NOUN} | members | {CLLRS} | leader | mayor
+          | {CABINET_MEMBER} (?:\sfor(?:\s(?-i:\p{{Lu}}[\w,]++|and|&)){{1,8}})? )
+    )?                                                                  # "the Cabinet"
+    (?: ,\s{_ASIDE} )? \s?                                              # ", having read the report,"
+    (?: (?:\w+ly|hereby|therefore)\s )?
+    (?: (?:agree|resolve|decide)[sd]? (?:\s\w+ly)? \s? )?               # "agrees"
+    (?: to | that | as\sfollows | the\sfollowing )? [\s:;,–—-]*         # "to:"
+    """,
+    regex.IX,
 )
 _DIRECTS = regex.compile(  # "... and that the Clerk should reply"
     r"\b and \s+ that \s+ (?:\w+\s+){1,5} (?:should|shall) \s+ (?!be\s+noted)", regex.IGNORECASE | regex.VERBOSE
@@ -95,6 +112,14 @@ def decision_kind(text: str, verb: Verb = "resolved") -> DecisionKind:
     if verb == "recommended" or _RECOMMENDS.search(text, 0, OPENING_WINDOW):
         return "recommended"
     return "noted" if (verb == "noted" or _notes(text)) and not _does_more(text) else "resolved"
+
+
+def is_noting_clause(lead_in: str, clause: str) -> bool:
+    """Return whether a clause only notes, under a lead-in such as "Cabinet agreed to:" that decides nothing itself.
+
+    "Receive the tenders" under "to authorise the Clerk to:" does more than note.
+    """
+    return _notes(clause) and _FORMAL_LEAD_IN.fullmatch(lead_in) is not None and not _does_more(clause)
 
 
 def recommended_to(text: str) -> str | None:

@@ -9,7 +9,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
-from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to
+from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, is_noting_clause, recommended_to
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Evidence, Resolution, ResolutionClause
 
@@ -56,6 +56,8 @@ def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionCla
     models = []
     for clause in decision.clauses:
         kind, to = _classify(decision, f"{lead_in} {clause.text}".strip())
+        if kind == "resolved" and is_noting_clause(lead_in, clause.text):
+            kind = "noted"
         where = ctx.where(decision.sources or sources_of(clause.blocks), text=clause.text if clause.inline else None)
         models.append(ResolutionClause(label=clause.label, text=clause.text, kind=kind, to=to, where=where))
     return tuple(models)
