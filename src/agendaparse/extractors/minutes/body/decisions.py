@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile, zip_longest
 
@@ -13,6 +13,7 @@ from agendaparse.extractors.minutes.block_roles import DECIDED
 from agendaparse.extractors.minutes.blocks import cues_in, opening_cue_of
 from agendaparse.extractors.minutes.body.clauses import DecisionClause, find_clauses
 from agendaparse.extractors.minutes.body.continuation import Continuation
+from agendaparse.extractors.minutes.body.defeated_clauses import passed_clauses
 from agendaparse.extractors.minutes.body.false_cues import without_false_cues
 from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragraph_starts
@@ -105,6 +106,7 @@ class Decision:
         basis: How it is recorded. Without a printed cue, `cue` is empty and marks where the text starts.
         sources: The printed blocks to cite, if they are not those of `first` and `continuation`.
         subject: If its text is only a verb, the words before it that say what it is about, with the cue.
+        omitted: The defeated clauses in its blocks, and the notes on them, which are no part of its text.
     """
 
     cue: Cue
@@ -118,6 +120,7 @@ class Decision:
     basis: ResolutionBasis = "cue"
     sources: Sequence[Block] = ()
     subject: str = ""
+    omitted: Sequence[str] = ()
 
     @property
     def printed_cue(self) -> str:
@@ -147,6 +150,9 @@ class Decision:
             text = text[: trailer_start(text, last_start + 1)].rstrip()
             if is_operative(self.continuation[-1].text):
                 text = text[: next_event_start(text, last_start)].rstrip()
+        for passage in self.omitted:
+            before, _, after = text.partition(passage)
+            text = f"{before.rstrip()}{after}".strip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 
@@ -168,10 +174,17 @@ def find_decisions(
         if motion is not None:
             found += filter(None, [_decision_of(motion)])
             index = motion.end
-    found = without_false_cues(found, body, context)
-    for decision in found:
-        decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
-    return found
+    return [with_clauses(decision, body) for decision in without_false_cues(found, body, context)]
+
+
+def with_clauses(decision: Decision, body: Sequence[Block]) -> Decision:
+    """Return a decision with its lettered or numbered clauses, but without any that the minute says was defeated."""
+    decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
+    if not decision.clauses:
+        return decision
+    next_paragraph = body[decision.end].text if decision.end < len(body) else ""
+    clauses, omitted = passed_clauses(decision.text, decision.clauses, next_paragraph)
+    return replace(decision, clauses=clauses, omitted=omitted) if omitted else decision
 
 
 def _has_wording(text: str) -> bool:

@@ -15,6 +15,7 @@ from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import starts_quotation
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.defeats import find_defeat
 from agendaparse.grammar.debates.motion_lines import (
     LinePart,
     Token,
@@ -44,6 +45,7 @@ from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.grammar.values import has_digits
 from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.utils.grouping import join_consecutive
 
@@ -276,6 +278,8 @@ def _motion(
     motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=head.is_moved)
     motion.head = list({row.index: row.block for row in rows[head.start : head.end]}.values())
     end, closed = _wording_below(rows, head.end)
+    if closed and not head.is_moved and _loses_only_a_clause(rows, head, end):
+        return None
     may_be_above = motion.is_moved and (end == head.end or not head.first(*_CAPTIONS))
     above = _wording_above(rows, free, head.start) if may_be_above else head.start
     limit = len(rows)  # of the rows that may have its outcome
@@ -311,6 +315,16 @@ def _motion(
     if head.names.get(LinePart.MOVER) == head.names.get(LinePart.SECONDER):  # a misprint, which the checks report
         motion.seconder = None
     return motion if _is_set_out(motion, rows[head.start : head.end], attending) else None
+
+
+def _loses_only_a_clause(rows: Sequence[_MotionRow], head: _MotionHead, end: int) -> bool:
+    """Whether the vote at `end` is on a part of a resolution: "Recommendation 2 was lost" under "RESOLVED: (1) ..."."""
+    has_clauses = any(starts_list(row.block) for row in rows[head.end : end])
+    has_own_number = any(has_digits(row.block.text) for row in rows[head.start : head.end])  # "Resolution 12"
+    if not has_clauses or has_own_number or head.first(LinePart.CUE) is None:
+        return False
+    defeat = find_defeat(rows[end].block.text)
+    return defeat is not None and defeat.is_partial
 
 
 def _closes_business(rows: Sequence[_MotionRow], head: _MotionHead, free: int) -> bool:

@@ -6,9 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
-from agendaparse.extractors.minutes.body.clauses import find_clauses
 from agendaparse.extractors.minutes.body.continuation import refers_below
-from agendaparse.extractors.minutes.body.decisions import Decision, continue_below
+from agendaparse.extractors.minutes.body.decisions import Decision, continue_below, with_clauses
 from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
 from agendaparse.extractors.minutes.body.quotations import inside_quotations, starts_quotation
 from agendaparse.extractors.minutes.outline import OutlineItem
@@ -106,7 +105,7 @@ def _sentences(item: OutlineItem) -> Iterator[tuple[Decision, Evidence]]:
             is_last = end >= len(block.text)
             if is_last and (block.has_role(RoleName.CAPTION) or _goes_on(text, body[index + 1 : index + 2])):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
-                decision.clauses = find_clauses(decision.text, block, decision.continuation)
+                decision = with_clauses(decision, body)
                 skipped.update(range(index, decision.end))
             if decision.continuation or names_business(text) or not is_unfinished(text):  # more than a lead-in
                 yield decision, evidence

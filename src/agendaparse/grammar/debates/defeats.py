@@ -1,0 +1,69 @@
+"""Notes that say a part of a decision did not pass: "Recommendation 3 was not approved (2 for, 3 against)"."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST
+from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.text import contains_any
+
+_LABEL = r"(?: \d{1,2}(?:\.\d{1,2}|[a-z])? | [ivx]{2,4} | [a-z] )"
+_DEFEAT = regex.compile(
+    rf"""
+    (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}})) ) [(\[]?   # not "to note that"
+    (?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )?        # "On being put to the vote,"
+    (?: (?:the|this|these|one|two|a)\s (?:\w+\s){{0,2}} )?              # "the last", "one of the"
+    (?: recommendation | resolution | proposal | clause | part | paragraph | point ) s?
+    (?: (?:,|\sand|\s&)? \s \(? (?P<label>{_LABEL}) \b \)? ){{0,9}}     # "2, 3 and 5"
+    (?: \s(?:above|below) )?
+    \s (?: (?:was|were)\s (?:put\sto\s\w+\svote\sand\s(?:was\s)?)? (?:{LOST}|not\ssupported) | fell(?!\s(?:with|out)) )
+    \b
+    | [(\[] (?:{DEFEATED}|not\s(?:approved|agreed)) (?=[)\],:])         # "(Lost)"
+    | [-–]\s (?:{DEFEATED}|not\s(?:approved|agreed)) (?=$|\.|\s[(\d])   # "- not agreed"
+    """,
+    regex.IX,
+)
+_KEY_WORDS = ("not ", "lost", "defeated", "negatived", "voted", "fell", "failed", "unsuccessful", "rejected", "turned")
+_SINGLES_OUT = regex.compile(r"\b(?:one of|the (?:following|first|second|third|last))\b", regex.IGNORECASE)
+_VOTE = regex.compile(rf"\b(?:{DEFEATED}|fell|votes?|against)\b", regex.IGNORECASE)
+
+
+class Defeat(NamedTuple):
+    """A note on a defeat.
+
+    Attributes:
+        start: Its offset in the text.
+        text: Its words, to the end of their sentence.
+        labels: The labels that it names, in lower case. "The last recommendation fell" names none.
+    """
+
+    start: int
+    text: str
+    labels: frozenset[str]
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether it singles out some clauses, unlike "The recommendation was lost"."""
+        return bool(self.labels) or _SINGLES_OUT.search(self.text) is not None
+
+    @property
+    def mentions_vote(self) -> bool:
+        """Whether it reports a vote. "Recommendation 3 was rejected" may instead be the answer to another body."""
+        return _VOTE.search(self.text) is not None
+
+
+def find_defeat(text: str) -> Defeat | None:
+    """Return the first note on a defeat in a text."""
+    match = _DEFEAT.search(text) if contains_any(text.lower(), _KEY_WORDS) else None
+    if match is None:
+        return None
+    labels = frozenset(label.lower() for label in match.captures("label"))
+    return Defeat(match.start(), text[match.start() : sentence_end(text, match.end())], labels)
+
+
+def is_defeat_of_clause(paragraph: str) -> bool:
+    """Return whether all that a paragraph says is which clauses were defeated."""
+    defeat = find_defeat(paragraph)
+    return defeat is not None and bool(defeat.labels) and defeat.text == paragraph

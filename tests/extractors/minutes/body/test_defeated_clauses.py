@@ -1,0 +1,90 @@
+"""A defeated clause is no part of a decision. If it is not clear which one fell, a warning says so."""
+
+import pytest
+
+from tests.extractors.minutes.decision_samples import parsed
+
+ONE, TWO, THREE = "(1) To paint the pier.", "(2) To sell the ferry.", "(3) To dredge the creek."
+
+
+def read(*paragraphs):
+    pack = parsed(" | ".join(["RESOLVED:", *paragraphs]))
+    [decision] = pack.minutes[0].decisions()
+    return decision, any("did not pass" in diagnostic.message for diagnostic in pack.diagnostics)
+
+
+@pytest.mark.parametrize(
+    ("paragraphs", "passed"),
+    [
+        pytest.param([ONE, "Recommendation 2 was not approved.", TWO, THREE], [ONE, THREE], id="above"),
+        pytest.param([ONE, TWO, "On being put to the vote, part (2) was lost.", THREE], [ONE, THREE], id="below"),
+        pytest.param([ONE, "Clause 1 fell (2 for, 3 against).", TWO, THREE], [TWO, THREE], id="first"),
+        pytest.param([ONE, TWO, THREE, "Recommendation 3 was defeated."], [ONE, TWO], id="last"),
+        pytest.param([ONE, "Recommendations 2 and 3 were not carried.", TWO, THREE], [ONE], id="several"),
+        pytest.param([ONE, f"{TWO} Recommendation 2 was lost.", THREE], [ONE, THREE], id="same paragraph"),
+        pytest.param([ONE, TWO, "Recommendation 3 was lost."], [ONE, TWO], id="not printed"),
+        pytest.param([ONE, TWO, "The following recommendation was not agreed:", THREE], [ONE, TWO], id="set apart"),
+    ],
+)
+def test_a_defeated_clause_is_left_out(paragraphs, passed):
+    decision, is_flagged = read(*paragraphs)
+    assert decision.text == " ".join(passed)
+    assert [f"({clause.label}) {clause.text}" for clause in decision.clauses] == passed
+    assert not is_flagged
+
+
+@pytest.mark.parametrize(
+    "paragraphs",
+    [
+        pytest.param([ONE, TWO, THREE, "One of the recommendations was lost."], id="no label"),
+        pytest.param([ONE, TWO, THREE, "Recommendation 2 was lost."], id="perhaps renumbered"),
+        pytest.param([ONE, TWO, THREE, "Recommendations 1, 2 and 3 were lost."], id="all"),
+        pytest.param([ONE, f"{TWO} (Not agreed, 2 for and 3 against)", THREE], id="in brackets"),
+        pytest.param([ONE, "(2) To sell the ferry - not agreed.", THREE], id="after a dash"),
+        pytest.param(
+            [ONE, "(2) To answer the Panel. Recommendation 3 was rejected.", THREE], id="perhaps another body's"
+        ),
+        pytest.param([ONE, "(2) To ask why Recommendation 3 was lost.", THREE], id="inside a sentence"),
+    ],
+)
+def test_an_unclear_defeat_is_flagged(paragraphs):
+    decision, is_flagged = read(*paragraphs)
+    assert len(decision.clauses) == 3
+    assert is_flagged
+
+
+@pytest.mark.parametrize(
+    "clause",
+    [
+        pytest.param("(2) That recommendation 3 be rejected.", id="a decision to reject"),
+        pytest.param("(2) To note that recommendation 3 was not approved by Cabinet.", id="news"),
+        pytest.param("(2) To note that Recommendation 3 was lost at Cabinet.", id="news with a capital"),
+        pytest.param("(2) To let the hut. The proposal fell within the budget.", id="fell within"),
+    ],
+)
+def test_other_words_of_defeat(clause):
+    decision, is_flagged = read(ONE, clause, THREE)
+    assert decision.text == f"{ONE} {clause} {THREE}"
+    assert not is_flagged
+
+
+@pytest.mark.parametrize(
+    ("cue", "note"),
+    [
+        pytest.param("RESOLVED:", "The recommendation was lost.", id="no label"),
+        pytest.param("Resolution 31/12", "On being put to the vote, resolution 12 was lost.", id="its own number"),
+    ],
+)
+def test_the_defeat_of_the_whole(cue, note):
+    assert not parsed(f"{cue} | {ONE} | {TWO} | {note}").minutes[0].items[1].resolutions
+
+
+def test_the_vote_on_a_defeated_clause_is_kept():
+    note = "On being put to the vote, recommendation 2 was lost by 2 votes to 3."
+    item = parsed(f"RESOLVED: | {ONE} | {TWO} | {note} | {THREE}").minutes[0].items[1]
+    assert [motion.outcome for motion in item.motions] == ["lost"]
+
+
+def test_a_defeated_clause_gives_no_task():
+    text = f"RESOLVED: | {ONE} | (2) That the Clerk be asked to sell the ferry. | Recommendation 2 was lost. | {THREE}"
+    assert not parsed(text).minutes[0].items[1].actions
