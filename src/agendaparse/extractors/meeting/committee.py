@@ -19,6 +19,7 @@ from agendaparse.extractors.meeting.positions import lines_under_council, names_
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.sole_decider import is_decision_session
 from agendaparse.grammar.field_types import FieldChooser, is_plausible_body
 from agendaparse.grammar.meetings.bodies import (
     PackTitle,
@@ -219,8 +220,11 @@ def _full_name(best: NamedBody, bodies: Sequence[NamedBody]) -> NamedBody:
 
 
 def _deciding_member(front: FrontMatter) -> NamedBody | None:
-    names = ((line.text.strip(" .,:"), line) for line in front.before_items)
-    return next((NamedBody(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
+    for line in front.before_items:
+        name = line.text.strip(" .,:")
+        if is_deciding_member(name) or is_decision_session(name):
+            return NamedBody(name, "printed", [line])
+    return None
 
 
 def _named_by_function(front: FrontMatter) -> Iterator[NamedBody]:

@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
 from agendaparse.grammar.debates.refusals import refusal_as_approval
+from agendaparse.grammar.debates.sole_decider import SoleDecider
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
@@ -248,6 +249,7 @@ class ItemContext(NamedTuple):
         opening: Its first paragraph, which may name the body: "Cabinet considered a report".
         is_notified: Whether the business is applications that another authority decides.
         is_consultee: Whether the body has no power to decide applications.
+        decider: The one member or officer who takes its decisions, if it is such a meeting.
     """
 
     council: str | None = None
@@ -256,6 +258,7 @@ class ItemContext(NamedTuple):
     opening: str = ""
     is_notified: bool = False
     is_consultee: bool = False
+    decider: SoleDecider | None = None
 
     def is_title(self, phrase: str) -> bool:
         """Whether a noun phrase names the item: "the Tree Strategy" under that title."""
@@ -327,6 +330,8 @@ def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]
 def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
     """Yield each verb of deciding in the sentence at `start`, and whether it shows a decision of this meeting."""
     before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
+    if context.decider is not None:
+        sentence = context.decider.as_meeting(sentence)
     reworded = refusal_as_approval(sentence, before)
     for predicate in find_predicates(reworded, past_only=True):
         verdict = _evidence(predicate, reworded, context)
