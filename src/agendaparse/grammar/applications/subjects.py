@@ -138,6 +138,10 @@ _SEPARATOR = regex.compile(
     """,
     regex.VERBOSE,
 )
+_DASH_OR_COLON = regex.compile(r" ?(?:[-–—]{1,2}|:) ?")
+_NOUN_OF_ACTION = regex.compile(  # "repointing of chimney", "minor changes to doors", but not "members to reply"
+    r"(?:[\w-]+ )?[\w-]+(?<![eo]rs|llrs) (?:of|(?<=s )to) \w"
+)
 _LAST_BRACKET = regex.compile(r"(?P<outside>[^()]++)\((?P<inside>[^()]++)\)\W*")
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
@@ -277,7 +281,8 @@ def _split_heading(text: str, *, named: bool) -> Subject:
         and all(description.lower() in _VAGUE_PROPOSALS for description in described)
     ):
         described = others[:1]  # works in unusual words, beside their site
-    return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
+    descriptions = [_with_details(works, text, [*described, *others]) for works in _whole_descriptions(described, text)]
+    return Subject(site, max(descriptions, key=_rank_as_proposal, default=None))
 
 
 def _classify_segments(text: str) -> tuple[list[str], list[str], list[str]]:
@@ -329,6 +334,34 @@ def _whole_descriptions(parts: list[str], heading: str) -> list[str]:
         lambda first, second: f"{first}. {second}" in heading and not _REPORTS_EVENT.search(f"{first} {second}"),
         lambda first, second: f"{first}. {second}",
     )
+
+
+def _with_details(works: str, heading: str, parts: list[str]) -> str:
+    """Extend works over the `parts` that follow after a dash or a colon: "Variation of condition 2 - new roof"."""
+    if " " not in works or works.lower() in ("proposed development", "proposed works"):  # only a label
+        return works
+    rest = heading.partition(works)[2]
+    while gap := _DASH_OR_COLON.match(rest):
+        rest = rest[gap.end() :]
+        detail = max(filter(rest.startswith, parts), key=len, default=None)
+        if detail is None or not _is_detail(detail, works):
+            break
+        works += gap[0] + detail
+        rest = rest.removeprefix(detail)
+    return works
+
+
+def _is_detail(part: str, works: str) -> bool:
+    """Whether the part after some works says more about them, and is no remark such as "reply by Friday"."""
+    if _REPORTS_EVENT.search(part) or part.endswith(
+        (" requested", " agreed", " granted")
+    ):  # "extension of time requested"
+        return False
+    if starts_proposal(part):
+        return " " in part  # "Outline" alone is the type of the application
+    if names_building_works(part) or _MENTIONS_WORKS.search(part) or _STRUCTURE.search(part):
+        return True
+    return not names_building_works(works) and _NOUN_OF_ACTION.match(part) is not None
 
 
 def _may_be_works(text: str) -> bool:
