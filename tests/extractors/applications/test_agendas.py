@@ -270,3 +270,54 @@ def test_an_address_in_the_title_is_preferred_to_part_of_the_building():
 @pytest.mark.parametrize("title", ["War Memorial application", "New cemetery application"])
 def test_a_memorial_or_a_cemetery_may_need_planning_permission(title):
     assert listed(agenda(PARISH, title, FIRST)) == [PORCH]
+
+
+ADDRESS = "4 Mill Lane, Overton ZZ1 2AB"
+
+
+@pytest.mark.parametrize(
+    ("body", "before", "site"),
+    [
+        pytest.param(PLANNING, "", ADDRESS, id="postcode"),
+        pytest.param(PLANNING, "", ADDRESS.upper(), id="capitals"),
+        pytest.param(PLANNING, "", "4 Mill Lane, Overton", id="house and town"),
+        pytest.param(PLANNING, "", "Land at Hill Farm, Overton", id="land"),
+        pytest.param(PLANNING, "", "The Plough, Mill Lane, Overton", id="no number"),
+        pytest.param(PLANNING, "", "Old Depot, Meeting House Lane ZZ1 2AB", id="named building"),
+        pytest.param(PLANNING, "Castle Ward - ", ADDRESS, id="ward"),
+        pytest.param(PLANNING, "Application 1: ", ADDRESS, id="numbered application"),
+        pytest.param(DISTRICT + "Licensing Panel", "Licensing Act 2003: ", f"The Plough, {ADDRESS}", id="licence"),
+    ],
+)
+def test_an_item_that_is_titled_by_its_address(body, before, site):
+    assert listed(agenda(body, before + site)) == [(None, site, None)]
+    assert listed(agenda(body, before + site, "To consider the report of the Director.")) == [(None, site, None)]
+
+
+@pytest.mark.parametrize(
+    ("body", "parts"),
+    [
+        pytest.param(DISTRICT + "Cabinet", [ADDRESS], id="cabinet"),
+        pytest.param(f"{PARISH}\n\nPlanning Committee", [ADDRESS], id="consultee"),
+        pytest.param(PLANNING, [f"Site visit: {ADDRESS}"], id="visit"),
+        pytest.param(PLANNING, [f"Site Visit to {ADDRESS}"], id="visit without a colon"),
+        pytest.param(PLANNING, [f"Next meeting: {ADDRESS}"], id="venue"),
+        pytest.param(PLANNING, [f"{ADDRESS} - appeal decision"], id="appeal"),
+        pytest.param(PLANNING, [f"Footpath Diversion Order - {ADDRESS}"], id="order"),
+        pytest.param(PLANNING, [f"Asset of Community Value: {ADDRESS}"], id="another subject"),
+        pytest.param(PLANNING, [ADDRESS, "To authorise enforcement action."], id="enforcement below"),
+        pytest.param(PLANNING, ["Mill Lane, Overton"], id="whole street"),
+        pytest.param(PLANNING, ["Town Centre Markets, Fairs and Events"], id="list of topics"),
+        pytest.param(PLANNING, ["Questions", f"Address: {ADDRESS}"], id="not the title"),
+        pytest.param(PARISH, ["Planning and Highways", "310412 - Hill Farm, Overton"], id="wider heading"),
+        pytest.param(PARISH, ["Planning applications", "310412 - Village Hall"], id="no property"),
+    ],
+)
+def test_an_address_that_is_no_application(body, parts):
+    assert listed(agenda(body, *parts)) == []
+
+
+@pytest.mark.parametrize("title", ["Planning applications", "Planning consultations"])
+@pytest.mark.parametrize("site", ["Hill Farm, Overton", "Land at Mill Lane", "4 Mill Lane", "Fernlea, Mill Lane"])
+def test_a_plain_number_and_a_site(title, site):
+    assert listed(agenda(PARISH, title, f"310412 - {site}")) == [("310412", site, None)]

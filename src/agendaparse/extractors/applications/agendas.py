@@ -23,6 +23,7 @@ from agendaparse.extractors.applications.minutes import (
     read_topic,
 )
 from agendaparse.extractors.applications.order import SUBJECT, classify
+from agendaparse.extractors.applications.unnumbered import is_property
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import (
     FUNDING,
@@ -34,9 +35,17 @@ from agendaparse.grammar.applications.labels import (
     names_tree_order,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references
-from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
+from agendaparse.grammar.applications.subjects import (
+    address_score,
+    clean,
+    is_address,
+    names_street,
+    starts_proposal,
+)
 from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.tables.payments import is_about_finance
+from agendaparse.grammar.text import POSTCODE
 
 _POLICY_BODY = regex.compile(r"\b(?:cabinet|executive|scrutiny|policy|portfolio|advisory)\b", regex.IGNORECASE)
 _POLICY = regex.compile(
@@ -53,6 +62,9 @@ _OTHER_LIST = regex.compile(  # "To note planning appeals:", but not "Appeals: n
 _OWN_SERVICE = regex.compile(  # what people apply to the council itself for
     r"\b(?:allotment|burial|cemetery|memorial)s? (?:plot )?applications?\b", regex.IGNORECASE
 )
+_OTHER_USE_OF_SITE = regex.compile(  # before an address, with no dash or colon between them
+    r"\b(?:meeting|visit|inspection|training|petition|order|lease|disposal|sale)s?(?:,| (?:at|to|of|for)\b)", regex.I
+)
 _OPEN_QUESTION = regex.compile(r"to (?:consider|decide|discuss|\w+ whether)\b", regex.IGNORECASE)
 _FURTHER_BUSINESS = regex.compile(r"to (?:consider|discuss|note|receive) any\b[^\d:]*", regex.IGNORECASE)
 _NEXT_DETAILS = regex.compile(r"[ :,–—-]{1,4}[\p{Lu}\d][^/]{0,200}")  # after a reference: " - 9 Ash Road - Garage"
@@ -64,6 +76,16 @@ class _Setting(NamedTuple):
     powers: BodyPowers
     is_on_planning: bool  # "Planning and Highways"
     has_only_applications: bool  # "Planning applications"
+
+    @property
+    def expects_applications(self) -> bool:
+        """Whether the body or the headings have to do with applications."""
+        return self.powers.consultee or self.powers.regulatory or self.is_on_planning
+
+    @property
+    def decides_applications(self) -> bool:
+        """Whether the body grants and refuses them, unlike a parish's planning committee."""
+        return self.powers.regulatory and not self.powers.consultee
 
 
 def label_listed_applications(
@@ -102,7 +124,8 @@ def label_listed_applications(
     elif _is_general_title(title, lines):
         title_lines = []
     details = [line for line in lines if not _FURTHER_BUSINESS.fullmatch(line.text)]
-    found = consulted_applications(title_lines, details, (), (), topic, as_consultee, partial(_is_listed, setting))
+    is_listed = partial(_is_listed, setting, title)
+    found = consulted_applications(title_lines, details, (), (), topic, as_consultee, is_listed)
     subheadings = _subheadings(lines)
     return [
         application._replace(outcome=None, outcome_raw=_earlier_outcome(application), conflicts=False, unclear=())
@@ -205,7 +228,7 @@ def _split_run_on(line: FieldLine) -> Iterator[FieldLine]:
 def _starts_list(title_lines: Sequence[FieldLine], lines: Sequence[FieldLine], setting: _Setting) -> bool:
     """Whether a title has run into the first entry of a list. Under a district's title, numbers are its history."""
     entries = sum(bool(heading_references(line)) for line in title_lines)
-    if entries and (setting.powers.consultee or not setting.powers.regulatory):
+    if entries and not setting.decides_applications:
         entries += sum(bool(heading_references(line)) for line in lines)
     return entries > 1
 
@@ -220,38 +243,94 @@ def _is_general_title(title: str, lines: Sequence[FieldLine]) -> bool:
     return bool(references) and classify(lines[0], references).details >= SUBJECT
 
 
-def _is_listed(setting: _Setting, draft: Draft, is_minuted_application: bool) -> bool:
+def _is_listed(setting: _Setting, title: str, draft: Draft, is_minuted_application: bool) -> bool:
     """Whether an entry is an application, given whether it would be one in a consultee's minutes."""
-    if not draft.lines:
+    if not draft.lines or _is_other_business(draft):
         return False
-    site, proposal = draft.subject
-    first_line = draft.lines[draft.lines_above]
-    if names_tree_order(f"{first_line.text} {proposal or ''}"):
-        return False
-    is_expected = setting.powers.consultee or setting.powers.regulatory or setting.is_on_planning
     if not draft.references:
-        is_other = not heads_applications(first_line.text) and _names_other_case(first_line.text)
-        return is_minuted_application and is_expected and not is_other
+        if is_minuted_application:
+            return setting.expects_applications
+        return setting.decides_applications and _is_titled_by_address(draft, title)
+    if not (_starts_with_reference(draft) or any(draft.subject)):
+        return False  # it is only mentioned: "To note the appeal against the refusal of 29/0412/FUL"
+    if draft.references[0].is_planning:
+        return _is_listed_with_code(setting, draft, is_minuted_application)
+    return _is_listed_with_plain_number(setting, draft, is_minuted_application)
+
+
+def _is_other_business(draft: Draft) -> bool:
+    """Whether an entry is an appeal, an order, a policy or the like. The clearer its reference, the more this takes."""
+    text = _first_line(draft).text
+    proposal = draft.subject.proposal or ""
+    if names_tree_order(f"{text} {proposal}"):
+        return True
+    if not draft.references:
+        return _names_other_case(text) and not heads_applications(text)
     reference = draft.references[0]
     if reference.is_other_case:
-        return False
-    leads = reference.certain and leads_line(reference, first_line)
-    if not (leads or site or proposal):
-        return False  # it is only mentioned: "To note the appeal against the refusal of 29/0412/FUL"
+        return True
     if reference.is_planning:
-        if is_expected:
-            return is_minuted_application or leads  # even if its site and its works are in unknown words
-        return is_minuted_application and leads
-    # Without a code such as FUL, the number may be that of a decision or a report.
-    if OTHER_CASE.search(first_line.text, 0, reference.start):
-        return False  # "To accept quote 31/0412 for a new roof"
-    if _names_other_case(first_line.text) and not names_building_works(proposal or ""):
         return False
+    if OTHER_CASE.search(text, 0, reference.start):
+        return True  # "To accept quote 31/0412 for a new roof"
+    return _names_other_case(text) and not names_building_works(proposal)
+
+
+def _is_titled_by_address(draft: Draft, title: str) -> bool:
+    """Whether the title of an item is the full address of its site, and the item names no other business there."""
+    site = draft.subject.site
+    if site is None or site not in title or _OTHER_USE_OF_SITE.search(site):
+        return False
+    rest = clean(without_brackets(title.replace(site, "")))  # "Licensing Act 2003", "Site visit"
+    if rest and not (mentions_permission(rest) or heads_applications(rest) or rest.endswith(" Ward")):
+        return False
+    if any(_names_other_case(line.text) for line in draft.lines):
+        return False
+    return _is_address_of_premises(site)
+
+
+def _is_address_of_premises(site: str) -> bool:
+    """Whether a site has a postcode, or a house and where it is. "Mill Lane, Overton" is a whole street."""
+    if POSTCODE.search(site):
+        return True
+    house, _, place = site.partition(", ")
+    return bool(place) and is_address(site) and (is_property(house) or names_street(place))
+
+
+def _is_listed_with_code(setting: _Setting, draft: Draft, is_minuted_application: bool) -> bool:
+    """Judge an entry whose reference has a code such as FUL. Its site and its works may be in unknown words."""
+    if setting.expects_applications:
+        return is_minuted_application or _starts_with_reference(draft)
+    return is_minuted_application and _starts_with_reference(draft)
+
+
+def _is_listed_with_plain_number(setting: _Setting, draft: Draft, is_minuted_application: bool) -> bool:
+    """Judge an entry whose number has no such code, and so may be that of a decision or a report."""
     if setting.has_only_applications:
-        return is_minuted_application or leads
-    has_site = site is not None and (address_score(site) > 0 or "," in site or proposal is not None)
-    is_described = has_site or names_building_works(proposal or "") or starts_proposal(proposal or "")
-    return is_minuted_application and is_expected and is_described
+        return is_minuted_application or _starts_with_reference(draft) or _is_number_and_property(draft)
+    return is_minuted_application and setting.expects_applications and _has_site_or_works(draft)
+
+
+def _first_line(draft: Draft) -> FieldLine:
+    return draft.lines[draft.lines_above]
+
+
+def _starts_with_reference(draft: Draft) -> bool:
+    """Whether an entry starts with a number that is a reference by its shape."""
+    reference = draft.references[0]
+    return reference.certain and leads_line(reference, _first_line(draft))
+
+
+def _is_number_and_property(draft: Draft) -> bool:
+    """Whether an entry is like "310412 - Hill Farm, Overton"."""
+    return leads_line(draft.references[0], _first_line(draft)) and is_property(draft.subject.site or "")
+
+
+def _has_site_or_works(draft: Draft) -> bool:
+    site, proposal = draft.subject
+    if site is not None:
+        return proposal is not None or address_score(site) > 0 or "," in site
+    return proposal is not None and (names_building_works(proposal) or starts_proposal(proposal))
 
 
 def _describes_case(text: str) -> bool:

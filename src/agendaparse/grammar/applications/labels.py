@@ -95,7 +95,7 @@ REGULATORY_BODY = regex.compile(
 CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meeting|cyngor (?:cymuned|tref))\b", regex.I)
 """In the name of a council that is consulted on applications but does not decide them."""
 _APPLICATIONS_TITLE = regex.compile(
-    r"""  (?: planning(?:\ matters|\ items?)? | plans | development\ control ) \W*$
+    r"""  (?: planning(?:\ matters|\ items?|\ consultations?)? | plans | development\ control ) \W*$
         | .{0,40} \bplanning\ (?:applica|decision|permission)   # To consider planning applications
         | (?:new\ |tree\ )? applications?\b                     # Applications received, but not "for memorials"
           (?!\ for\ (?!comment|consider|consult|decision|discussion|information|noting|planning|tree))
