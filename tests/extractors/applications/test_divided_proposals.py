@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.grammar.applications.subjects import split_subject
 
 TOP = "Overton Parish Council\n\nYou are summoned to a meeting on 9 July 2031.\n\nAGENDA\n\n1. Apologies"
 
@@ -32,3 +33,7 @@ def test_the_whole_proposal(proposal, remark):
     text = f"{TOP}\n\n2. Planning applications\n\n31/0412/FUL - 4 Mill Lane - {proposal}{remark}\n\n3. Finance"
     [found] = agendaparse.extract_agenda(text=text)[1].applications
     assert (found.site, found.proposal) == ("4 Mill Lane", proposal)
+
+
+def test_a_long_list_is_not_one_proposal():
+    assert split_subject(" - ".join(["Rear extension"] * 50)).proposal == "Rear extension"

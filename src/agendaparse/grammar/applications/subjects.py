@@ -172,6 +172,7 @@ _BEFORE_SITE = regex.compile(r" (?:at|on|for) (?:the )?$", regex.IGNORECASE)
 _VAGUE_PROPOSALS = ("proposed", "fell", "consent")  # alone, they do not say what the works are
 _TRIM = " ,;:.–—-"
 MAX_SITE_CHARS = 120  # of an address that follows a proposal with no word between them
+MAX_PROPOSAL_PARTS = 12  # between dashes; more are a list, and would be slow to join
 MAX_NAME_WORDS = 8  # of a site that is only a name, with no word that marks an address
 
 
@@ -281,7 +282,10 @@ def _split_heading(text: str, *, named: bool) -> Subject:
         and all(description.lower() in _VAGUE_PROPOSALS for description in described)
     ):
         described = others[:1]  # works in unusual words, beside their site
-    descriptions = [_with_details(works, text, [*described, *others]) for works in _whole_descriptions(described, text)]
+    descriptions = _whole_descriptions(described, text)
+    parts = [*described, *others]
+    if len(parts) <= MAX_PROPOSAL_PARTS:
+        descriptions = [_with_details(works, text, parts) for works in descriptions]
     return Subject(site, max(descriptions, key=_rank_as_proposal, default=None))
 
 
