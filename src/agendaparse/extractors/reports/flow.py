@@ -21,7 +21,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import split_merged_lines
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
+from agendaparse.layout.number_series import numbered_in_series
 
 _LONE_NUMBER = regex.compile(
     r"""
@@ -53,6 +55,7 @@ def flow_of(items: Sequence[Item]) -> Flow:
         for table in (part for item in run if isinstance(item, Table) for part in split_table(item)):
             builder.add_table(table)
     flow = with_committee_joined(_with_merged_lines_split(builder.flow))
+    _label_numbers_in_series(flow)
     join_trailing_numbers(flow)
     mark_plain_headings(flow)
     mark_label_rows(flow)
@@ -218,6 +221,20 @@ def _with_merged_lines_split(flow: Flow) -> Flow:
         rows = range(-len(top) - len(texts), -len(top))  # the other rows count from 1
         top.extend(replace(item, text=text, position=Position(row=row)) for text, row in zip(texts, rows, strict=True))
     return [*top, *flow[_MAX_MERGED_ITEMS:]]
+
+
+def _label_numbers_in_series(flow: Flow) -> None:
+    """Give a paragraph such as "2 Members will recall ..." the number that layout took for a count."""
+    unlabelled = {
+        at: item
+        for at, item in enumerate(flow)
+        if isinstance(item, Block) and item.label is None and item.text[:1].isdecimal() and ends_clause(item.text)
+    }
+    if not unlabelled:
+        return
+    for at in unlabelled.keys() & numbered_in_series(flow):
+        label, _, text = unlabelled[at].text.partition(" ")
+        flow[at] = replace(unlabelled[at], label=label, text=text, kind="list_item")
 
 
 def _one_row_per_label(row: list[Cell]) -> list[list[Cell]]:
