@@ -212,6 +212,11 @@ class Block:
         """Whether all of it is styled like a heading."""
         return self.kind == "heading" or self.bold or self.underlined or (self.capitals and len(self.text) > 3)
 
+    @property
+    def visibly_emphasised(self) -> bool:
+        """Whether the source itself shows its emphasis. Plain text can show only capitals."""
+        return self.capitals if self.is_plain_text else self.emphasised
+
     def is_left_of(self, other: Block) -> bool:
         """Whether another block starts to the right of its first line."""
         if not (self.lines and other.lines):

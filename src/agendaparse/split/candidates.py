@@ -33,6 +33,7 @@ from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.headers import may_name_columns
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.values import parse_int
+from agendaparse.split.background_papers import is_above_end_of_list, list_heading_above
 from agendaparse.split.pages.first_pages import header_row, is_register
 
 MAX_LINES = 24  # of a title block, or cells of a table that is one
@@ -59,6 +60,7 @@ _OWN_LINES = MAIN_LABELS | {
     Labelled.AGENDA_ITEM,
 }
 _FIRST_LINES = _OWN_LINES | {Feature.DATE, Feature.BODY, Labelled.REFERENCE}
+_CITES_PAPER = frozenset({Feature.DATE, Feature.KIND_OF_PAPER, Feature.FORM})
 # What identifies a paper
 _TITLE = frozenset(
     {
@@ -148,9 +150,18 @@ class Lines:
             if (heading := item.lead or item.text).count(" ") < 2 * TITLE_LINES:
                 yield from line_features(heading) & {Feature.FIRST_SECTION, Feature.END_MATTER, Feature.ATTENDANCE}
         else:
-            yield from _bullet_features(item) if item.bullet else line_features(item.full_text)
+            found = _bullet_features(item) if item.bullet else line_features(item.full_text)
+            is_cited = not found.isdisjoint(_CITES_PAPER) and self._is_background_paper(at)
+            yield from {Feature.PROSE} if is_cited else found
             if item.emphasised or item.centred:
                 yield Feature.EMPHASIS
+
+    def _is_background_paper(self, at: int) -> bool:
+        """Whether a line is an entry under "Background papers", and so is text, whatever paper it names."""
+        heading = list_heading_above(self.items, at)
+        if heading is None or any(map(self.starts_page, range(heading + 1, at + 1))):
+            return False
+        return at == heading + 1 or is_above_end_of_list(self.items, at)
 
     def number(self, at: int) -> int | None:
         """The number of the section that a numbered line is in: 3 for "3.2"."""
