@@ -33,6 +33,7 @@ from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.numbers.time_slots import are_times
+from agendaparse.grammar.sentences import has_finite_verb
 from agendaparse.layout.block_builder import make_block
 
 LABELLED_WEIGHT = 0.1  # for an entry with a label
@@ -40,6 +41,7 @@ UNLABELLED_WEIGHT = -0.4  # for an entry that only starts with digits
 TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
 CERTAIN_SCORE = 4.0  # the score at which a list is the agenda, whatever follows it
 NOTE_WEIGHT = -1.5  # the penalty for a note
+OPENING_ITEMS = 4  # of an agenda, among which are its standing items
 NUMBER_GAP_PT = 8.0  # points between a number and its title that make a column of numbers
 
 _TITLE_START = regex.compile(  # what may follow a number that layout did not take for a label
@@ -214,10 +216,23 @@ def _separate_lists(numbered: Sequence[HeadingCandidate]) -> list[list[HeadingCa
 def _is_notes(
     entries: Sequence[Block], listed: Sequence[HeadingCandidate], breaks: Collection[int], *, is_first: bool
 ) -> bool:
-    """Whether a list is probably notes: it has only sentences, or is a later list that a colon introduces."""
+    """Whether a list is probably notes: it has only sentences, or is a later list that a colon introduces.
+
+    The summons to a second meeting may end in a colon too, but its list opens as an agenda does: "Apologies".
+    """
     above = listed[0].index - 1
     is_introduced = not is_first and above not in breaks and entries[above].text.endswith(":")
-    return is_introduced or all(_has_words_and_full_stop(entries[candidate.index].text) for candidate in listed)
+    texts = [entries[candidate.index].text for candidate in listed]
+    if is_introduced and not _opens_as_agenda(texts):
+        return True
+    return all(map(_has_words_and_full_stop, texts))
+
+
+def _opens_as_agenda(texts: Sequence[str]) -> bool:
+    """Whether a list starts with apologies or different standing items, unlike a list of several "Minutes of ..."."""
+    titles = (text for text in texts[:OPENING_ITEMS] if is_standing_title(text) and not has_finite_verb(text))
+    subjects = {title.lower().removeprefix("to receive ").split()[0] for title in titles}
+    return "apologies" in subjects or len(subjects) > 1
 
 
 def _resumes(last: HeadingCandidate, candidate: HeadingCandidate, previous: HeadingCandidate) -> bool:
