@@ -25,6 +25,7 @@ from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.front_lines import AFTER_ITEMS, BEFORE_ITEMS, is_before_items
 from agendaparse.extractors.common.wrapped_lines import separate_lines_of
 from agendaparse.grammar.meetings.agenda_words import encloses_late_papers, is_supplement_heading
+from agendaparse.grammar.meetings.publishers import split_council_and_title
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line, is_field_label
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.lines import cut_segment
@@ -274,7 +275,7 @@ def lines_of_items(items: Iterable[Item]) -> list[Block]:
 
 
 def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
-    """Each printed line of a block, split at wide gaps, as a block of its own."""
+    """Each printed line of a block, split at wide gaps and after a letterhead, as a block of its own."""
     text = "\n".join(separate_lines_of(block))
     if block.label:
         text = f"{block.label} {text}"
@@ -282,8 +283,8 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     for line in block.lines:
         segments = [part for segment in line.segments for part in cut_segment(segment, _starts_contact_label)]
         parts += [(segment.text, [line if len(segments) == 1 else Line(line.page, [segment])]) for segment in segments]
-    for text, lines in parts:
-        if text:
+    for printed, lines in parts:
+        for text in filter(None, split_council_and_title(printed)):
             copy = block.copy(position)
             copy.text = text
             copy.label = None

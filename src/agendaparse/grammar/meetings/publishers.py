@@ -58,6 +58,7 @@ _GOVERNING_BOARD = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NAME_AND_ADDRESS = regex.compile(r"(?P<name>[^,:]{3,80}?\s(?i:council)),?\s(?P<address>[\p{Lu}\d].{5,150})")
+_BEFORE_MINUTES_TITLE = regex.compile(r" (?=\p{Lu})(?=(?i:(?:draft |(?:un)?(?:approved|confirmed) )?minutes of\b))")
 _PARTS = regex.compile(r"\s+[-–—|]\s+")
 
 
@@ -82,6 +83,14 @@ def organisation_in_heading(text: str) -> str | None:
     if rest.lower().startswith(("council", "borough")) and not is_committee(rest):
         return None
     return match["name"] if _REST.match(rest) or body_in_heading(rest) else None
+
+
+def split_council_and_title(text: str) -> list[str]:
+    """The two lines in "Ambry Council Minutes of the Cabinet"; any other text as one."""
+    title = _BEFORE_MINUTES_TITLE.search(text)
+    if title is None or not is_council_name(text[: title.start()]):
+        return [text]
+    return [text[: title.start()], text[title.end() :]]
 
 
 def council_in_letterhead(text: str) -> str | None:
