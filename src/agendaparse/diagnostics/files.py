@@ -162,6 +162,12 @@ ENTRIES = (
         "Open the file to see what is missing. Saving it again, or as a PDF, usually makes it readable.",
     ),
     CatalogueEntry(
+        "table-in-other-file",
+        "warning",
+        "A converted text has a link to another file in place of a table. Its rows are not in the result.",
+        "Parse the original file, convert it again with its tables inline, or replace each link with its table.",
+    ),
+    CatalogueEntry(
         "page-text-shortened",
         "warning",
         "A saved meeting page has a link in place of all or part of the minutes of some items.",

@@ -38,7 +38,7 @@ _NOTHING_FOUND: Final[dict[MarkedPart, str]] = {
 _UNREAD_TEXT: Final = frozenset(
     """content-not-read document-repaired extractor-failed files-enclosed language-unsupported no-text-layer
     line-breaks-missing not-as-named ocr-failed page-incomplete page-unreadable spaces-missing
-    text-undecodable""".split()
+    table-in-other-file text-undecodable""".split()
 )
 """The codes that mean that some text was not read. It may have held any part."""
 

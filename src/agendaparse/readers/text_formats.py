@@ -10,6 +10,7 @@ from agendaparse import limits
 from agendaparse.diagnostics.files import BETTER_TEXT
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
+from agendaparse.grammar.tables.links import linked_tables
 from agendaparse.readers.html.error_pages import error_title, without_error_pages
 from agendaparse.readers.lost_breaks import find_joined_words, has_lost_line_breaks
 from agendaparse.readers.page_marks import with_form_feeds
@@ -114,6 +115,10 @@ def _read_lines(text: str, kind: str) -> Document:
         from agendaparse.readers.text.reader import read_text
 
         document = read_text(text)
+    if files := linked_tables(text):
+        others = f" and {len(files) - 1} more" if len(files) > 1 else ""
+        message = f"The text has only a link in place of a table, so its rows were not read: “{files[0]}”{others}."
+        document.notes.append(Notice("table-in-other-file", message))
     if has_lost_line_breaks(text):
         message = "The text has lost its line breaks. Parse the original file, or text that keeps them."
         document.notes.append(Notice("line-breaks-missing", message))

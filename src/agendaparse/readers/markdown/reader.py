@@ -20,6 +20,7 @@ from markdown_it.utils import EnvType, OptionsDict
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_wrapped_number
+from agendaparse.grammar.tables.links import with_table_links_apart
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.limits import check_table_size
 from agendaparse.readers.alignment import set_source_lines
@@ -114,6 +115,7 @@ def to_html(text: str) -> str:
         head += f'<meta name="author" content="{escape(properties.get("author", ""))}">'
         text = text[front.end() :]
     text = _RULE_UNDER_TEXT.sub(r"\g<0>\n", _PICTURE_PLACEHOLDER.sub("", text))
+    text = with_table_links_apart(text)
     if has_printed_lines(text):
         text = "\n\n".join(map(_rejoined, printed_paragraphs(text)))
     text = _FALSE_BULLET.sub("", _PICTURE_WORDS.sub(_picture, text))
