@@ -51,6 +51,7 @@ from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, PARENT_BODY
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import is_finished, is_unfinished, last_sentence
+from agendaparse.grammar.tables.links import is_table_link
 from agendaparse.models import ResolutionBasis
 
 _LEAD_IN_ONLY = regex.compile(
@@ -313,6 +314,8 @@ def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
     kept: list[Block] = []
     keeps_reasons = _HAS_OWN_REASONS.search(inline_text) is not None
     for block in blocks:
+        if is_table_link(block.text):
+            continue
         if not _is_aside(block.text) and (keeps_reasons or not is_reason(block.text)):
             kept.append(block)
             keeps_reasons = keeps_reasons or _HAS_OWN_REASONS.search(block.text) is not None
