@@ -29,7 +29,7 @@ from agendaparse.extractors.minutes.headings.business import is_business
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
 from agendaparse.extractors.minutes.headings.lettered import is_whole_title
 from agendaparse.extractors.minutes.headings.minute_numbers import number_items_from_text
-from agendaparse.extractors.minutes.headings.titles import is_long_title, is_subtitle, split_heading
+from agendaparse.extractors.minutes.headings.titles import is_long_title, is_subtitle, may_be_all_title, split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.debates.decision_sentences import ItemContext
@@ -44,6 +44,7 @@ MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at 
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
 MIN_BUSINESS_BLOCKS = 3  # above the first heading; fewer may say who chaired and who arrived
 MAX_CAPTION_CHARS = 160
+MAX_CUT_SHARE = 1 / 3  # of the headings; if fewer seem to run on into text, the style is that they stand alone
 MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
 
 
@@ -199,23 +200,32 @@ def _ends_group(groups: Sequence[Block], above: Block, heading: Block) -> bool:
 
 
 def _split_headings(blocks: Sequence[Block]) -> list[tuple[str, str]]:
-    """The title of each item and the text after it. If no heading runs on into text, a colon does not end a title."""
+    """The title of each item and the text after it. Where headings stand alone, a colon or a verb ends no title."""
     positions = [index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)]
     with_text_below = {index for index, end in pairwise([*positions, len(blocks)]) if end > index + 1}
     split = {
         index: split_heading(blocks[index], is_whole=index in with_text_below and is_whole_title(blocks[index]))
         for index in positions
     }
-    whole: dict[int, tuple[str, str]] = {}
-    for index, (title, rest) in split.items():
-        if not rest:
-            continue
-        block = blocks[index]
-        is_all_title = is_subtitle(title, rest) if title else is_long_title(rest)
-        if not (index in with_text_below and block.number and not block.lead and is_all_title):
-            return list(split.values())
-        whole[index] = block.text, ""
-    return list((split | whole).values())
+    cut = [index for index, (_, rest) in split.items() if rest]
+    most_stand_alone = len(cut) < MAX_CUT_SHARE * len(split)
+    whole = [
+        index
+        for index in cut
+        if index in with_text_below and _is_all_title(blocks[index], *split[index], most_stand_alone=most_stand_alone)
+    ]
+    if most_stand_alone or whole == cut:
+        split.update({index: (blocks[index].text, "") for index in whole})
+    return list(split.values())
+
+
+def _is_all_title(block: Block, title: str, rest: str, *, most_stand_alone: bool) -> bool:
+    """Whether a heading that its words divide into `title` and `rest` is one title after all."""
+    if not block.number or block.lead:
+        return False
+    if most_stand_alone and may_be_all_title(title, rest):
+        return True
+    return is_subtitle(title, rest) if title else is_long_title(rest)
 
 
 def _start_item(block: Block, title: str, rest: str, group: str | None) -> OutlineItem:

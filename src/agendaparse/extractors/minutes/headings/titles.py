@@ -29,6 +29,7 @@ from agendaparse.layout.breaks import next_word_fitted
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
 MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title
 MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
+MAX_LABEL_WORDS = 4  # of a title such as "Date of next meeting", which has its value on the same line
 MAX_PURPOSE_CHARS = 300  # of a plain title such as "To consider ..."
 
 SENTENCE_WORD: regex.Pattern[str] = regex.compile(
@@ -284,6 +285,18 @@ def is_subtitle(title: str, rest: str) -> bool:
         return True
     may_have_subject = not has_standing_words(title) or title.lower() in _NEEDS_SUBJECT
     return may_have_subject and len(rest) <= SHORT_TITLE_CHARS and rest[-1].isalnum() and ". " not in rest
+
+
+def may_be_all_title(title: str, rest: str) -> bool:
+    """Whether a line that was cut in two may be one title: it is no sentence, and no label with its value."""
+    takes_value = _TAKES_VALUE.search(title) or (has_standing_words(title) and not _STANDING_SUBJECT.search(title))
+    is_label = takes_value and len(title.split()) <= MAX_LABEL_WORDS  # "Next meeting: 4 May", "Petitions - see below"
+    if title in HEADINGS or is_label or names_nobody(rest) or starts_with_person(rest):
+        return False
+    if title and has_finite_verb(rest):  # "Slipway: the ramp is shut"
+        return False
+    is_sentence = ends_clause(rest) or ". " in rest or is_narrative(rest) or find_cues(rest)
+    return len(rest) <= MAX_PURPOSE_CHARS and not is_sentence
 
 
 def is_long_title(text: str) -> bool:
