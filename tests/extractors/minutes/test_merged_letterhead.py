@@ -29,3 +29,8 @@ def test_the_council_and_the_committee_are_both_read(mark, title, committee):
 )
 def test_a_mention_of_minutes_is_one_line(line):
     assert split_council_and_title(line) == [line]
+
+
+def test_draft_is_not_part_of_the_councils_name():
+    [minutes] = parse_text(f"# Draft Ambry Town Council Minutes of the meeting held on 7 May 2030{BODY}").minutes
+    assert minutes.council == "Ambry Town Council"

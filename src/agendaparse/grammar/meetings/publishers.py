@@ -86,11 +86,13 @@ def organisation_in_heading(text: str) -> str | None:
 
 
 def split_council_and_title(text: str) -> list[str]:
-    """The two lines in "Ambry Council Minutes of the Cabinet"; any other text as one."""
+    """The lines in "Ambry Council Minutes of the Cabinet", which "Draft" may precede; any other text as one."""
     title = _BEFORE_MINUTES_TITLE.search(text)
     if title is None or not is_council_name(text[: title.start()]):
         return [text]
-    return [text[: title.start()], text[title.end() :]]
+    council, rest = text[: title.start()], text[title.end() :]
+    first_word, _, name = council.partition(" ")
+    return [first_word, name, rest] if first_word.lower() == "draft" else [council, rest]
 
 
 def council_in_letterhead(text: str) -> str | None:
