@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import pytest
+
+from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import read_header
 from agendaparse.grammar.vocabulary import Vocabulary, using
 from tests.extractors.rag_tables.builders import table
@@ -40,3 +43,10 @@ def test_a_plain_header_of_two_levels_ends_at_the_heading_of_the_first_rows():
     grouped = table(["", "East", "<", "West", "<"], *rows, header=False)
     assert read_header(grouped).columns == ("", "East Oil", "East Gas", "West Oil", "West Gas")
     assert read_header(table(["Fuel", "Bought in bulk", "<", "<", "<"], *rows, header=False)).rows == 2
+
+
+@pytest.mark.parametrize(("first", "captions"), [("", ("Locks",)), ("L1", ())], ids=["margin", "column"])
+def test_a_caption_need_not_span_an_empty_column(first, captions):
+    banner = Cell(0, 1, [Block(text="Locks", bold=True)], colspan=2, header=True)
+    row = [Cell(1, column, [Block(text=text)]) for column, text in enumerate((first, "Oil the gates", "Red"))]
+    assert read_header(Table([banner, *row], "tagged")).captions == captions
