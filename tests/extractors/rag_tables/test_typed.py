@@ -278,3 +278,16 @@ def test_rows_that_are_worded_like_labels_stay_out_of_the_recommendation():
 def test_a_caption_ends_a_recommendation_without_a_full_stop(form):
     pack = parse(REPORT.replace("noted.", "noted").format("Tracker:\n" + typed("{} | {} | {}")), form)
     assert [one.text for one in pack.reports[0].recommendations] == ["That the works be noted"]
+
+
+@pytest.mark.parametrize(
+    ("actions", "count"),
+    [
+        pytest.param(("Mend the weir", "Paint the bridge", "Weed the path"), 3, id="tasks"),
+        pytest.param(("Escalate to the board", "Tell the manager", "No action"), 0, id="responses"),
+        pytest.param(("Fix in 7 days", "Fix within a month", "Fix when convenient"), 0, id="time allowed"),
+    ],
+)
+def test_priorities_are_a_key_only_beside_responses(actions, count):
+    source = "Priority | Action | Status\nHigh | {} | Red\nMedium | {} | Amber\nLow | {} | Green"
+    assert len(rated(parse(source.format(*actions)))) == count

@@ -57,6 +57,7 @@ _NO_RESPONSE = regex.compile(
     """,
     regex.IX,
 )
+_TIME_ALLOWED = regex.compile(r"\b(?:within|now|soon|when|(?:day|week|month|year)s?)\b", regex.I)  # "Fix in 7 days"
 _MEMBER = regex.compile(rf"(?:{CLLR}|member|candidate)s?\b\.?(?:$| (?-i:\p{{Lu}}))", regex.I)
 STAGE_OF_RISK = regex.compile(
     r"(?:inherent|gross|initial|current|residual|net|target)(?: risk| score| rating)*", regex.I
@@ -213,6 +214,8 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     if not 1 < len(samples) == len(statuses) <= MAX_KEY_ROWS:
         return False
     texts = [c for c in others if c.is_text]
+    if _ranks_tasks(status, texts) and not _defines_scale(status, others):
+        return False
     if not texts or _holds_levels(texts[0]):
         return _is_ordered(statuses) or len({*statuses}) == len(statuses) or not status.texts
     if len(statuses) < MIN_KEY_ROWS and any(c.header for c in texts):
@@ -227,6 +230,16 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
 
 
+def _ranks_tasks(status: RagColumn, texts: Sequence[RagColumn]) -> bool:
+    """Whether levels are the priorities of real tasks, which have their own status: "High | Fix the roof | Red"."""
+    if not texts or not texts[0].mostly(RANK.fullmatch) or status.role != "status":
+        return False
+    for column in filter(_are_tasks, texts[1:]):
+        if not _are_responses(column) and not column.mostly(_TIME_ALLOWED.search):
+            return True
+    return False
+
+
 def _samples(status: RagColumn) -> set[tuple[str, int | None, str | None]]:
     return {(cell.text, cell.fill, reading.status) for cell in status.cells if (reading := status.read(cell))}
 
@@ -236,12 +249,17 @@ def _are_tasks(column: RagColumn) -> bool:
 
 
 def _is_plan(status: RagColumn, actions: RagColumn, *, has_comments: bool) -> bool:
-    """Whether ratings are beside real tasks, and not what they mean or call for: "Major delay", "No action needed"."""
-    if not is_known_header(actions.header) or any(map(_NO_RESPONSE.search, actions.texts)):
+    """Whether ratings are beside real tasks."""
+    if not is_known_header(actions.header) or _are_responses(actions):
         return False
     names_colours = status.mostly(lambda text: fold(text) in GRADES)  # unlike "High"
+    return names_colours or has_comments
+
+
+def _are_responses(actions: RagColumn) -> bool:
+    """Whether a column says what ratings mean or call for: "Major delay", "No action needed"."""
     definitions = [text for text in actions.texts if _RESPONSE.search(text) or is_verdict(text)]
-    return (names_colours or has_comments) and len(definitions) < 2
+    return len(definitions) > 1 or any(map(_NO_RESPONSE.search, actions.texts))
 
 
 def _reports_on_subjects(status: RagColumn, others: Sequence[RagColumn]) -> bool:
