@@ -33,7 +33,8 @@ def join_second_halves(table: Table, starts: set[int], is_status: Callable[[str]
         return table
     content = _RowContent(table, starts)
     cut = {row for row in starts if content.is_second_half(row) and not content.has_own_status(row, is_status)}
-    return _with_rows_joined(table, cut)
+    lower_halves = {row for row in starts if row - 1 not in cut and content.completes_row_above(row)}
+    return _with_rows_joined(table, cut | lower_halves)
 
 
 def join_wrapped_rows(table: Table) -> Table:
@@ -114,6 +115,22 @@ class _RowContent:
         self._usual = sorted(column for column, count in counts.items() if count >= USUAL_SHARE * len(complete))
         self._has_plain_headings = any(filled.keys() == {0} for filled in complete)
         self._always_fills_first = all(0 in filled for filled in complete)
+        uncut = [row for row in body if page_starts.isdisjoint((row, row + 1)) and not self._is_heading[row]]
+        self._always_filled = {column for column in counts if all(column in self._filled[row] for row in uncut)}
+
+    def completes_row_above(self, row: int) -> bool:
+        """Whether the last row of the page before is only the top of this one, whose cells are aligned at the bottom.
+
+        That row then lacks columns that all others fill, such as the status, and the two share only running text.
+        """
+        above, below = self._filled[row - 1], self._filled[row]
+        shared = above.keys() & below.keys()
+        if self._always_filled <= above.keys() or not shared or self._is_heading[row - 1] or self._heads_group(row):
+            return False
+        if not all(len(above[column].text.split()) >= SENTENCE_WORDS for column in shared):
+            return False
+        is_incomplete = not self._always_filled <= below.keys()
+        return is_incomplete or any(below[column].text[0].islower() for column in shared)
 
     def has_own_status(self, row: int, is_status: Callable[[str], bool]) -> bool:
         """Whether a row has a status under that of the record before, which may take several rows.

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import takewhile
 
-from agendaparse.document import Cell, Table
+from agendaparse.document import Block, Cell, Table
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
@@ -72,6 +73,40 @@ def count_repeated_rows(above: Table, below: Table) -> int:
         if repeat is not None and any(_repeats(repeat, header) for header in headers):
             return count
     return 0
+
+
+def without_merged_header(above: Table, below: Table) -> Table:
+    """`below` without the header of `above` at the top of its first cells, as when no rule is drawn under it."""
+    if not above.rows or not below.rows:
+        return below
+    header = above.rows[0]
+    first = below.rows[0]
+    if len(header) != len(first) or sum(bool(cell.text) for cell in header) < 2:
+        return below
+    cells = []
+    for name, cell in zip(header, first, strict=True):
+        blocks = _blocks_after(name, cell)
+        if blocks is None:
+            return below
+        cells.append(replace(cell, blocks=blocks, fill=None if cell.fill == name.fill else cell.fill))
+    return replace(below, cells=[*cells, *(cell for cell in below.cells if cell.row)])
+
+
+def _blocks_after(header: Cell, cell: Cell) -> list[Block] | None:
+    """The rest of a cell that starts with the printed lines of a header; None if it does not."""
+    repeated = [line.text for block in header.blocks for line in block.lines]
+    printed = [line.text for block in cell.blocks for line in block.lines]
+    if not cell.text.startswith(header.text) or printed[: len(repeated)] != repeated:
+        return None
+    blocks = []
+    to_drop = len(repeated)
+    for block in cell.blocks:
+        if to_drop <= 0:
+            blocks.append(block)
+        elif to_drop < len(block.lines):
+            blocks.append(make_block(block.lines[to_drop:]))
+        to_drop -= len(block.lines)
+    return blocks
 
 
 def _repeats(repeat: Sequence[str], header: Sequence[str]) -> bool:
