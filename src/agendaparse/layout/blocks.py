@@ -12,6 +12,7 @@ from itertools import repeat
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.grammar.text_widths import margin_windows
 from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.bottom_aligned import with_numbers_at_top
 from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.lines import lines_of
@@ -42,6 +43,8 @@ def blocks_from_lines(
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
+    if is_page and lines and not is_on_grid(lines[0].segments[0]):
+        lines = with_numbers_at_top(lines)
     paragraphs: list[OpenParagraph] = []
     still_open: list[OpenParagraph] = []
     for line, margins in _with_margins(lines, column, is_page):

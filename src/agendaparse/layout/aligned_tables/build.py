@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import TableColumns, repeated_groups, spanned_headers
 from agendaparse.layout.aligned_tables.header_lines import is_date
-from agendaparse.layout.aligned_tables.rows import LineRange, TextLine, breaks_off, group_into_rows
+from agendaparse.layout.aligned_tables.rows import LineRange, TextLine, bottom_aligned_rows, breaks_off, group_into_rows
 from agendaparse.layout.aligned_tables.tolerances import LINE_HEIGHT_POINTS, NARROW_COLUMN_CHARS
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
@@ -49,10 +49,7 @@ def build_table(
     has_dated_columns = bool(header) and all(is_date(chunk.text) for chunk in header[0].chunks)
     for start, end in zip([0, *(n + 1 for n in groups)], [*groups, len(body)], strict=True):
         known = rows or ([(0, end - start)] if has_dated_columns else ())
-        # In plain text, a first line in lower case is more often a raised "th" or the rest of the header.
-        may_be_cut = start == 0 and not body[0].is_plain_text
-        ranges = known or group_into_rows(builder.text_lines(start, end), wording.is_status, may_be_cut=may_be_cut)
-        for low, high in ranges:
+        for low, high in known or builder.find_rows(start, end, wording):
             builder.add_row(start + low, start + high)
         if end < len(body):
             builder.add_group_heading(body[end])
@@ -101,7 +98,15 @@ class _CellBuilder:
             for lines in self._column_lines
         ]
 
-    def text_lines(self, start: int, end: int) -> list[TextLine]:
+    def find_rows(self, start: int, end: int, wording: Wording) -> list[LineRange]:
+        """The rows that some lines of the body make, counted from the first of them."""
+        lines = self._text_lines(start, end)
+        if self._body[0].is_plain_text:
+            # It has no padding, and a first line in lower case is more often a raised "th" than the end of a cut row.
+            return group_into_rows(lines, wording.is_status)
+        return bottom_aligned_rows(lines) or group_into_rows(lines, wording.is_status, may_be_cut=start == 0)
+
+    def _text_lines(self, start: int, end: int) -> list[TextLine]:
         """The text in each column of some lines of the body."""
         checkpoint()
         columns = range(self._columns.count)

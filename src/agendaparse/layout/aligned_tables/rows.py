@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import product
+from itertools import pairwise, product
 from math import inf
 
 from agendaparse.grammar import lazy_regex as regex
@@ -17,6 +17,7 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
+from agendaparse.layout.bottom_aligned import padded_rows
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.runtime.deadline import checkpoint
 
@@ -167,6 +168,20 @@ def group_into_rows(
             best_score = score
             best = rows
     return best
+
+
+def bottom_aligned_rows(lines: Sequence[TextLine]) -> list[LineRange]:
+    """The rows that padding separates, if every cell ends on the last line of its row; else none."""
+    rows = padded_rows([line.y for line in lines])
+    return rows if all(_is_bottom_aligned(lines[start:end]) for start, end in rows) else []
+
+
+def _is_bottom_aligned(row: Sequence[TextLine]) -> bool:
+    """Whether each cell runs on to the last line, and some cell has only that line."""
+    filled = [{column for column, text in enumerate(line.cells) if text} for line in row]
+    if len(filled[-1]) < 2:
+        return False
+    return len(row) == 1 or (all(above <= below for above, below in pairwise(filled)) and filled[-2] < filled[-1])
 
 
 def _trace_back(row_start: Sequence[int]) -> list[LineRange]:
