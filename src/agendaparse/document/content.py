@@ -62,6 +62,7 @@ class Run:
         hidden: Whether it is drawn in invisible mode or clipped away, like the OCR layer of a scan.
         starts_column: Whether it is known to start a column, however narrow the gap before it.
         source_lines: The lines of a text file that it was read from.
+        typed_spaces: How many spaces were typed before it to reach a column, if the PDF reader counted them.
     """
 
     text: str
@@ -79,6 +80,7 @@ class Run:
     link: str | None = None
     starts_column: bool = False
     source_lines: tuple[SourceLine, ...] = ()
+    typed_spaces: int = 0
 
 
 @dataclass(slots=True)

@@ -47,7 +47,7 @@ from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.marks import loose_marks, with_marks
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
-from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables
+from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables, without_spaced_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
@@ -199,7 +199,9 @@ def _items_by_geometry(
         return []
     unruled = without(runs, [table for table in ruled if table.has_column_rules])
     lines = lines_of(unruled, page.number)
-    ruled = with_rated_tables(ruled, rated_tables.find(lines, page.number), wording)
+    is_spaced = any(run.typed_spaces for run in unruled) and all(table.has_column_rules for table in ruled)
+    aligned = without_spaced_tables(lines, wording) if is_spaced else lines
+    ruled = with_rated_tables(ruled, rated_tables.find(aligned, page.number), wording)
     rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
     if rest != unruled:
         lines = lines_of(rest, page.number)

@@ -6,18 +6,19 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import groupby, pairwise
+from itertools import chain, groupby, pairwise
 from math import floor
 
 from agendaparse.document import Block, Box, Cell, Item, Line, Run, Segment, Table
 from agendaparse.document.source_lines import source_lines_of
-from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable, is_group_heading
+from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable, align_characters, is_group_heading
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.lines import TAB_GAP, WORD_GAP, lines_of, text_of
+from agendaparse.layout.lines import TAB_GAP, WORD_GAP, cut_segment, lines_of, text_of
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.cells import FoundTable
+from agendaparse.layout.tolerances import SAME_SIZE_PT
 from agendaparse.layout.wording import Wording
 
 ALIGNED_PT = 3.0  # how far a cell may start from the left edge of its header
@@ -50,6 +51,17 @@ class TypedTableFinder:
             own = [lines[index] for index in typed.lines if lines[index] is not header]
             found.append(FoundTable(_table_of_lines(typed, lines), [run for line in own for run in line.runs]))
         return found
+
+
+def without_spaced_tables(lines: Sequence[Line], wording: Wording) -> list[Line]:
+    """The lines outside tables that were typed with spaces, whose cells need not be under their headers."""
+    tables = (typed for typed in _find(lines, wording) if _has_typed_spaces(lines[min(typed.rows[0])]))
+    taken = {index for typed in tables for index in typed.lines}
+    return [line for index, line in enumerate(lines) if index not in taken]
+
+
+def _has_typed_spaces(line: Line) -> bool:
+    return any(run.typed_spaces for segment in line.segments for run in segment.runs)
 
 
 def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
@@ -90,7 +102,19 @@ def _tables_in_printed_lines(blocks: Sequence[Block], wording: Wording) -> Itera
 
 
 def _find(lines: Sequence[Line], wording: Wording) -> list[TypedTable]:
-    return wording.find_typed_tables([_typed_text(line) for line in lines], partial(_align, lines))
+    texts = [_typed_text(line) for line in lines]
+    is_spaced = list(map(_has_typed_spaces, lines))
+    for above, below in pairwise(range(len(lines))):
+        if is_spaced[above] != is_spaced[below] and _are_apart(lines[above], lines[below]):
+            outer = below if is_spaced[above] else above
+            texts[outer] = texts[outer].lstrip()  # with its indent, a centred title would look like a wrapped cell
+    return wording.find_typed_tables(texts, partial(_align, lines))
+
+
+def _are_apart(above: Line, below: Line) -> bool:
+    """Whether a gap or a change of size shows that two lines are not of one row."""
+    has_gap = below.box.top - above.box.bottom > MAX_WRAP_GAP * below.box.height
+    return has_gap or abs(above.box.height - below.box.height) > SAME_SIZE_PT
 
 
 def _typed_text(line: Line) -> str:
@@ -106,7 +130,7 @@ def _with_gaps(segment: Segment) -> str:
     text = segment.runs[0].text
     for last, run in pairwise(segment.runs):
         gap = (run.box.x0 - last.box.x1) / (run.style.size or 1)
-        if gap > TAB_GAP:
+        if gap > TAB_GAP or run.typed_spaces:
             text += "  "
         elif gap > WORD_GAP and not (text.endswith(" ") or run.text.startswith(" ")):
             text += " "
@@ -115,11 +139,32 @@ def _with_gaps(segment: Segment) -> str:
 
 
 def _align(lines: Sequence[Line], header: int, index: int) -> list[str]:
-    """An `Aligner` for lines whose cells start at the left edges of their headers."""
-    edges = [segment.box.x0 - ALIGNED_PT for segment in lines[header].segments]
+    """An `Aligner` for printed lines. Cells that were padded with spaces are in line only in a fixed-width font."""
     line = lines[index]
     if len(line.segments) == 1 and line.box.top - lines[index - 1].box.bottom > MAX_WRAP_GAP * line.box.height:
         return []
+    if _has_typed_spaces(lines[header]) and _has_typed_spaces(line):
+        cells = align_characters([_as_typed(lines[header]), _as_typed(line)], 0, 1)
+        if cells:
+            return cells
+    return _align_edges(lines[header], line)
+
+
+def _as_typed(line: Line) -> str:
+    """A line with the spaces that were typed in it, and two for any other gap."""
+    first, *others = _cut_at_typed_spaces(line).segments
+    indent = " " * first.runs[0].typed_spaces
+    return indent + first.text + "".join(" " * (cell.runs[0].typed_spaces or 2) + cell.text for cell in others)
+
+
+def _cut_at_typed_spaces(line: Line) -> Line:
+    cells = (cut_segment(segment, lambda _, run: run.typed_spaces > 0) for segment in line.segments)
+    return Line(line.page, list(chain.from_iterable(cells)))
+
+
+def _align_edges(header: Line, line: Line) -> list[str]:
+    """The text under each header, if every cell starts at the left edge of one; else empty."""
+    edges = [segment.box.x0 - ALIGNED_PT for segment in header.segments]
     columns: list[list[Run]] = [[] for _ in edges]
     for run in line.runs:
         column = bisect_right(edges, run.box.x0) - 1
@@ -140,7 +185,7 @@ def _table_of_lines(typed: TypedTable, lines: Sequence[Line]) -> Table:
     width = typed.width
     cells = []
     for number, row in enumerate(rows):
-        split = [_split_line(lines[index], texts) for index, texts in row.items()]
+        split = [_split_line(_cut_at_typed_spaces(lines[index]), texts) for index, texts in row.items()]
         colspan = width if is_group_heading(row) else 1
         for column in range(0, width, colspan):
             own = [parts[column] for parts in split if column in parts]

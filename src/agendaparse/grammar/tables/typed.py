@@ -17,6 +17,7 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import REFERENCE, find_rated_lists
+from agendaparse.grammar.tables.single_spaced import find_single_spaced_tables
 from agendaparse.grammar.tables.status import (
     DISCS,
     RAG_NAMES,
@@ -26,7 +27,7 @@ from agendaparse.grammar.tables.status import (
     read_status,
 )
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
-from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
+from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, align_characters, join_cells
 from agendaparse.grammar.text import contains_any
 from agendaparse.limits import check_table_size
 from agendaparse.runtime.deadline import checkpoint
@@ -45,7 +46,6 @@ _BARS = "|│"
 _COMMA = regex.compile(r"(?<!\d),|,(?!\d{3})")  # not that of "1,200"
 _DELIMITERS = (*map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";")), _COMMA)
 _GAP = regex.compile(r"\s{2,}|\t")
-_SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 _NOT_A_HEADER = regex.compile(r": |\p{L}{4}\.$|^\d{1,3}[.)]?$")
 
 _Splitter = Callable[[int], list[str]]
@@ -70,9 +70,10 @@ def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> lis
     if not mentions_status("\n".join(lines)):
         return []
     cues = [index for index, line in enumerate(lines) if mentions_status(line)]
-    tables = list(_headed_tables(lines, cues, align or partial(_align_characters, lines)))
-    taken = {index for table in tables for index in table.lines}
-    tables += (table for table in find_rated_lists(lines, cues) if taken.isdisjoint(table.lines))
+    tables = list(_headed_tables(lines, cues, align or partial(align_characters, lines)))
+    for find in (find_rated_lists, find_single_spaced_tables):
+        taken = {index for table in tables for index in table.lines}
+        tables += (table for table in find(lines, cues) if taken.isdisjoint(table.lines))
     return sorted(tables, key=lambda table: table.lines.start)
 
 
@@ -83,13 +84,14 @@ def _headed_tables(lines: Sequence[str], cues: Sequence[int], align: Aligner) ->
     for start in sorted({*cues, *above}):
         if start < end:
             continue
+        found = []
         for reading in _readings(lines, start, align):
-            rows = reading.read()
+            found.append(reading.read())
             end = max(end, reading.end)  # the rows of any other table are not tried as headers either
-            if rows:
-                table = TypedTable(_with_borders(lines, start, max(rows[-1])), rows, has_header=True)
-                yield from _split_at_pages(table, lines)
-                break
+        # The first rows may be under their headers only by chance, so the reading that gets furthest is taken.
+        if rows := max(filter(None, found), key=lambda rows: max(rows[-1]), default=None):
+            table = TypedTable(_with_borders(lines, start, max(rows[-1])), rows, has_header=True)
+            yield from _split_at_pages(table, lines)
 
 
 def _split_at_pages(table: TypedTable, lines: Sequence[str]) -> Iterator[TypedTable]:
@@ -152,18 +154,6 @@ def _csv_cells(line: str) -> list[str]:
         return [cell.strip() for cell in next(csv.reader([line], skipinitialspace=True))]
     except csv.Error:  # an overlong field
         return []
-
-
-def _align_characters(lines: Sequence[str], header: int, index: int) -> list[str]:
-    """An `Aligner` for text in which every character is equally wide."""
-    columns = list(_SINGLE_SPACED.finditer(lines[header].expandtabs()))
-    cells = [""] * len(columns)
-    for chunk in _SINGLE_SPACED.finditer(lines[index].expandtabs()):
-        under = [at for at, name in enumerate(columns) if name.start() < chunk.end() and chunk.start() < name.end()]
-        if len(under) != 1 or cells[under[0]]:
-            return []
-        cells[under[0]] = chunk.group()
-    return cells
 
 
 def _is_header(cells: Sequence[str]) -> bool:

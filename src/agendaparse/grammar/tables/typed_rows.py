@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import join_lines
 
 LISTED = "listed"
@@ -15,6 +16,8 @@ TypedRow = dict[int, list[str]]
 
 Aligner = Callable[[int, int], list[str]]
 """Given the indices of a header and a line, returns the line's text under each header; empty if it does not fit."""
+
+_SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 
 
 class TypedTable(NamedTuple):
@@ -34,6 +37,18 @@ class TypedTable(NamedTuple):
         """The text of each cell, row by row. The heading of a group has one cell, which spans the table."""
         width = self.width
         return [join_cells(row, 1 if is_group_heading(row) else width) for row in self.rows]
+
+
+def align_characters(lines: Sequence[str], header: int, index: int) -> list[str]:
+    """An `Aligner` for text in which every character is equally wide."""
+    columns = list(_SINGLE_SPACED.finditer(lines[header].expandtabs()))
+    cells = [""] * len(columns)
+    for chunk in _SINGLE_SPACED.finditer(lines[index].expandtabs()):
+        under = [at for at, name in enumerate(columns) if name.start() < chunk.end() and chunk.start() < name.end()]
+        if len(under) != 1 or cells[under[0]]:
+            return []
+        cells[under[0]] = chunk.group()
+    return cells
 
 
 def is_group_heading(row: TypedRow) -> bool:

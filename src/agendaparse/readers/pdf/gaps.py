@@ -30,6 +30,9 @@ MIN_EXCESS_WIDTH = 0.3  # a run with such a gap is at least this much wider than
 Part = tuple[Run, str, int]
 """All or part of a text object: its run, its characters as PDFium lists them, and the index of the first."""
 
+TypedSpaces = dict[int, int]
+"""How many spaces are in each gap of a line that has several, by the index of the next character."""
+
 _NUMBER = re.compile(r"[-+£(]*\s?\d[\d,.]*[%)]?(?!\S)")
 _INNER_SPACE = re.compile(r"(?<=\S)\s+(?=\S)")
 
@@ -102,8 +105,18 @@ def split_at_reversals(part: Part, characters: TextPage, to_page: Matrix) -> lis
 
 def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequence[VerticalEdge] = ()) -> list[Part]:
     """Split a run at a column, a tab, the gap after a label, or one of the page's vertical `edges`."""
+    run, raw, _ = part
+    return _split(part, _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges), {})
+
+
+def split_at_typed_spaces(part: Part, spaces: TypedSpaces, characters: TextPage, to_page: Matrix) -> list[Part]:
+    """Split a run where several spaces were typed, and record their number in the run after them."""
+    _, _, start = part
+    return _split(part, [gap for gap in _gaps_in(part, characters, to_page) if start + gap.offset in spaces], spaces)
+
+
+def _split(part: Part, cuts: Sequence[_Gap], spaces: TypedSpaces) -> list[Part]:
     run, raw, start = part
-    cuts = _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges)
     parts: list[Part] = []
     x0 = run.box.x0
     begin = 0
@@ -112,6 +125,7 @@ def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequ
         if text.strip():
             box = Box(x0, run.box.top, gap.x0, run.box.bottom)
             split = replace(run, text=text if gap.offset == len(raw) else text.rstrip(), box=box)
+            split.typed_spaces = spaces.get(start + begin + len(text) - len(text.lstrip()), 0)
             parts.append((split, raw[begin : gap.offset], start + begin))
         x0 = gap.x1
         begin = gap.offset

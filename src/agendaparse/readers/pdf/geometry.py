@@ -102,6 +102,6 @@ def merge(last: Run, run: Run, edges: Sequence[VerticalEdge] = ()) -> bool:
 
 
 def _are_alike(last: Run, run: Run) -> bool:
-    if last.style is not run.style or last.rotation or run.rotation or run.starts_column:
+    if last.style is not run.style or last.rotation or run.rotation or run.starts_column or run.typed_spaces:
         return False
     return last.in_xobject == run.in_xobject and last.hidden == run.hidden and last.superscript == run.superscript

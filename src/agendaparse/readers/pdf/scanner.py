@@ -25,7 +25,14 @@ from agendaparse.readers.pdf.accents import join_accents
 from agendaparse.readers.pdf.annotations import add_annotations, covering_boxes
 from agendaparse.readers.pdf.blackouts import find_barred, split_at_blackouts
 from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
-from agendaparse.readers.pdf.gaps import Part, is_loose, split_at_gaps, split_at_reversals, trimmed_box
+from agendaparse.readers.pdf.gaps import (
+    Part,
+    is_loose,
+    split_at_gaps,
+    split_at_reversals,
+    split_at_typed_spaces,
+    trimmed_box,
+)
 from agendaparse.readers.pdf.geometry import (
     VerticalEdge,
     is_askew,
@@ -47,6 +54,7 @@ from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.superscripts import split_superscripts
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
+from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 from agendaparse.readers.pdf.visibility import Stretches, find_suspects, split_by_visibility
 
 MAX_FORM_DEPTH = 8
@@ -155,8 +163,12 @@ class PageScanner:
         texts = _without_invisible(self._read_objects(page), page)
         edges = page.vertical_edges
         parts: list[Part] = []
+        widths = {font.name: Widths(address) for address, font in page.fonts.items()}
+        typed = SpaceCounter(characters, to_page, widths).typed_rows([part for part, _ in texts])
         for part, loose in texts:
-            if loose:
+            if typed and (spaces := typed.get(part[2])):
+                parts += split_at_typed_spaces(part, spaces, characters, to_page)
+            elif loose:
                 for forwards in split_at_reversals(part, characters, to_page):
                     parts += split_at_gaps(forwards, characters, to_page, edges)
             else:
