@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from itertools import groupby, pairwise
 
 from agendaparse.grammar.tables.typed import mentions_status
+from agendaparse.grammar.text import contains_any
 from agendaparse.readers.pdf.fonts import Widths
 from agendaparse.readers.pdf.gaps import Part, TypedSpaces
 from agendaparse.readers.pdf.matrix import Matrix, apply
@@ -22,6 +23,7 @@ MAX_ERROR_SPACES = 0.01  # by which a gap may differ from a whole number of spac
 MAX_SPACES = 200  # in one gap
 MAX_STATUS_WORDS = 3  # "Current RAG status"
 
+_HINTS = ("status", " rag", " rating", " red", " amber", "green", " track")  # a page of such a table has one
 _WORD = re.compile(r"\S+")
 
 
@@ -35,20 +37,23 @@ class SpaceCounter:
 
     def typed_rows(self, parts: Sequence[Part]) -> dict[int, TypedSpaces]:
         """The typed spaces of each line that may be a row, under the start of each of its parts. Usually none."""
-        if not mentions_status(self.characters.chars):
+        page = self.characters.chars.lower()
+        hints = [hint for hint in _HINTS if hint in page]
+        if not hints:
             return {}
         lines = [list(line) for _, line in groupby(parts, lambda part: part[0].baseline)]
-        if not any(map(self._has_status_cell, lines)):
+        if not any(self._has_status_cell(line, hints) for line in lines):
             return {}
         return {start: spaces for line in lines if (spaces := self._typed_spaces(line)) for _, _, start in line}
 
-    def _has_status_cell(self, line: Sequence[Part]) -> bool:
+    def _has_status_cell(self, line: Sequence[Part], hints: Sequence[str]) -> bool:
         chars = self.characters.chars
         _, _, start = line[0]
         _, last, last_start = line[-1]
-        if not mentions_status("".join([raw for _, raw, _ in line])):
+        end = last_start + len(last)
+        if not contains_any(chars[start:end].lower(), hints):
             return False
-        edges = sorted({start, *self._typed_spaces(line), last_start + len(last)})
+        edges = sorted({start, *self._typed_spaces(line), end})
         cells = [chars[left:right] for left, right in pairwise(edges) if chars[left:right].strip()]
         return len(cells) > 1 and any(len(cell.split()) <= MAX_STATUS_WORDS and mentions_status(cell) for cell in cells)
 
