@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from enum import Enum, auto
-from typing import NamedTuple
+from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.own_posts import LOWER_CASE_POST
@@ -25,33 +25,39 @@ _AFTER_NAME = rf"(?<= \b (?: \p{{Lu}}[\p{{L}}.'’-]* | {POST} ) | \) | {LOWER_C
 _CONSULTING = r"""(?: ,?\s
     (?: (?:in|following) \s (?:consultation|conjunction|liaison) \s with | on \s behalf \s of )
     (?: ,?\s (?: \(? \p{Lu}[\w'’-]* \)? | the | and | & | of | for | relevant ) (?!\w) ){1,20} )?"""
-_UNDERTOOK = "(?:agreed|offered|undertook|volunteered|promised)"
-_AUXILIARY = re.compile(r" (?:to|will|would|should)(?= [a-z]|:)")
+_UNDERTOOK = "(?P<verb>agreed|offered|undertook|volunteered|promised)"
+_AUXILIARY = re.compile(r" (to|will|would|should)(?= [a-z]|:)")
 # `(?r)` makes `match` start at the end of a text.
 _AFTER_OWNER = regex.compile(
     rf"""(?r) {_AFTER_NAME} {_CONSULTING} ,? \s {ADVERB}
     (?: {_UNDERTOOK} \s to
       | (?: was | were | is | are | (?:(?:to|will|would)\s)?be ) \s {ADVERB}
-        (?: asked | requested | instructed ) \s to
-      | (?: {SAID} | agreed ) \s (?:that\s)? (?: s?he | they ) \s (?: will | would )
+        (?P<verb> asked | requested | instructed ) \s to
+      | (?P<verb> {SAID} | agreed ) \s (?:that\s)? (?P<pronoun> s?he | they ) \s (?: will | would )
       | will | would | (?:is|are) \s to | (?P<bare>to) | should )""",
     regex.VERBOSE,
 )
 _SECOND_CLAUSE = regex.compile(
     rf"""(?r) \s
-    (?: (?: and | but | however,? ) \s {ADVERB} (?:s?he\s {ADVERB})?
-        (?: {_UNDERTOOK} \s to | (?: {SAID} \s (?:that\s)? (?:s?he|they) \s )? (?: will | would ) )
-      | that \s s?he \s (?: will | would ) )                       # "assured Members that she would"
+    (?: (?: and | but | however,? ) \s {ADVERB} (?: (?P<pronoun>s?he) \s {ADVERB} )?
+        (?: {_UNDERTOOK} \s to | (?: (?P<verb>{SAID}) \s (?:that\s)? (?P<pronoun>s?he|they) \s )? (?: will | would ) )
+      | that \s (?P<pronoun>s?he) \s (?: will | would ) )           # "assured Members that she would"
     """,
     regex.VERBOSE,
 )
 _FIRST_VERB = regex.compile(
-    rf"(?=,?\s\p{{Ll}}) {_AFTER_NAME} (?:,\sin\s(?:reply|response))? ,? \s {ADVERB} {PAST_VERB}", regex.VERBOSE
+    rf"(?=,?\s\p{{Ll}}) {_AFTER_NAME} (?:,\sin\s(?:reply|response))? ,? \s {ADVERB} (?P<verb>{PAST_VERB})",
+    regex.VERBOSE,
 )
 _THAT = re.compile("hat|HAT")
 _MANDATE = regex.compile(r"(?ri)(?:agree|resolve|decide|ask|request)(?:e?d|s)?(?:\sunanimously)?\W{1,5}that")
 _IMPERATIVE_REQUEST = regex.compile(r"(?i)(?:[^:]{1,60}: )?(?:to )?(?:ask|instruct|request) ")
 _BEFORE_VERB = regex.compile(rf"(?=,?\s\p{{Ll}}) {_AFTER_NAME} {_CONSULTING} ,? (?=\s\p{{Ll}})", regex.VERBOSE)
+_ASIDE = regex.compile(r", (?:in|following|on) ")  # ", in consultation with the Leader,"
+_REPORTING_VERB = regex.compile(SAID)
+
+Auxiliary = Literal["to", "will", "would", "should"]
+Pronoun = Literal["he", "she", "they"]
 
 
 class FormKind(Enum):
@@ -64,16 +70,53 @@ class FormKind(Enum):
 
 
 class Form(NamedTuple):
-    """The words before a task's verb, such as " was asked to". Unless they start a second clause, a name ends there."""
+    """The words before a task's verb. Unless they start a second clause, a name ends where they start.
+
+    Attributes:
+        kind: How they join the verb to its owner.
+        start: Their offset.
+        words: All of them, such as " said that she would".
+        lead_verb: Their own verb, such as "said", "agreed" or "asked". It is empty in " will".
+        pronoun: The word that repeats the subject.
+        auxiliary: Their last word. A subjunctive has none.
+    """
 
     kind: FormKind
     start: int
     words: str
+    lead_verb: str = ""
+    pronoun: Pronoun | None = None
+    auxiliary: Auxiliary | None = None
 
     @property
     def verb_start(self) -> int:
         """The offset of the task's verb."""
         return self.start + len(self.words) + 1
+
+    @property
+    def is_auxiliary_alone(self) -> bool:
+        """Whether the auxiliary comes straight after the name: "officers would"."""
+        return self.words == f" {self.auxiliary}"
+
+    @property
+    def is_reported(self) -> bool:
+        """Whether it reports a statement: "said she would"."""
+        return _REPORTING_VERB.fullmatch(self.lead_verb) is not None
+
+    @property
+    def has_that(self) -> bool:
+        """Whether "that" introduces the pronoun: "that she would"."""
+        return " that " in self.words
+
+    @property
+    def may_be_mandated(self) -> bool:
+        """Whether it can complete "Resolved that the Clerk", as "write" and "be asked to write" do."""
+        return self.kind is FormKind.SUBJUNCTIVE or " be " in self.words
+
+    @property
+    def closes_aside(self) -> bool:
+        """Whether it starts with a comma that needs an earlier one: "The Clerk, Jo Fir|, will"."""
+        return self.words.startswith(",") and not _ASIDE.match(self.words)
 
 
 def forms_in(text: str, *, is_resolved: bool = False) -> Iterator[Form]:
@@ -81,9 +124,13 @@ def forms_in(text: str, *, is_resolved: bool = False) -> Iterator[Form]:
     for auxiliary in _AUXILIARY.finditer(text):
         context = (max(0, auxiliary.end() - MAX_CONTEXT_CHARS), auxiliary.end())
         if form := _AFTER_OWNER.match(text, *context):
-            yield Form(FormKind.INFINITIVE if form["bare"] else FormKind.FINITE, form.start(), form.group())
+            kind = FormKind.INFINITIVE if form["bare"] else FormKind.FINITE
         elif form := _SECOND_CLAUSE.match(text, *context):
-            yield Form(FormKind.SECOND_CLAUSE, form.start(), form.group())
+            kind = FormKind.SECOND_CLAUSE
+        else:
+            continue
+        pronoun = cast("Pronoun | None", form["pronoun"])
+        yield Form(kind, form.start(), form.group(), form["verb"] or "", pronoun, cast("Auxiliary", auxiliary[1]))
     start = 0 if is_resolved else _end_of_mandate(text)
     if start is not None:
         for gap in _BEFORE_VERB.finditer(text, start):
@@ -111,4 +158,4 @@ def is_imperative_request(sentence: str) -> bool:
 def first_verbs(sentence: str, second_clause: Form) -> list[Form]:
     """Return the verbs that follow a name before a second clause, from the nearest to the furthest."""
     verbs = _FIRST_VERB.finditer(sentence, max(0, second_clause.start - MAX_FIRST_CLAUSE_CHARS), second_clause.start)
-    return [Form(FormKind.FINITE, verb.start(), verb.group()) for verb in verbs][::-1]
+    return [Form(FormKind.FINITE, verb.start(), verb.group(), verb["verb"]) for verb in verbs][::-1]

@@ -17,7 +17,7 @@ from agendaparse.grammar.debates.actions import ActionText
 from agendaparse.grammar.debates.participants import Participants
 from agendaparse.grammar.debates.task_forms import Form, FormKind, forms_in
 from agendaparse.grammar.debates.task_subjects import Origin, Owner, is_plea, owner_of
-from agendaparse.grammar.debates.task_verbs import MAX_TASK_CHARS, is_accepted, is_request_over, is_task_at
+from agendaparse.grammar.debates.task_verbs import MAX_TASK_CHARS, is_accepted, is_request_over, is_task_after
 from agendaparse.grammar.sentences import sentences
 
 _NEXT_POINT = regex.compile(
@@ -126,7 +126,7 @@ def _find_tasks(sentence: str, next_sentence: str, participants: Participants, *
     tasks: list[_Task] = []
     last_name = None
     for form in sorted(forms_in(sentence, is_resolved=is_resolved), key=lambda form: form.start):
-        if not is_task_at(sentence, form.verb_start, form.words):
+        if not is_task_after(form, sentence):
             continue
         owner = owner_of(form, sentence, participants, is_resolved=is_resolved)
         if owner is None or (tasks and _belongs_to(tasks[-1], owner, sentence)):

@@ -36,7 +36,6 @@ _NAMES_LAST = regex.compile(  # as many words as may be names and posts
           (?! The | {ANY_CLLR} | {POST} ) )? ){{1,22}}""",
     regex.VERBOSE,
 )
-_ASIDE = regex.compile(r", (?:in|following|on) ")  # ", in consultation with the Leader,"
 _WORD_START = regex.compile(r"(?<![\w'’])(?<!\w-)\p{L}")
 _AFTER_DECISION = regex.compile(
     r"""(?r) \b (?: agreed | ^to\sagree(?=\sthat) | resolved | decided | all\sin\sfavour )
@@ -80,7 +79,6 @@ _AFTER_REPORT = regex.compile(
     regex.VERBOSE,
 )
 _AFTER_REPORTING_VERB = regex.compile(rf"(?r)\b(?:that|{SAID})\s")
-_REPORTING_VERB = regex.compile(SAID)
 _HYPOTHESIS = regex.compile(  # before "would": "If the wall fell, | officers would prosecute"
     r"""(?: ^ | \bthat,?\s )
     (?: if | should | where | in\sthe\sevent | under\sth(?:e|is) | generally | normally | typically | usually ) \b""",
@@ -213,16 +211,16 @@ def _first_subject(form: Form, sentence: str, participants: Participants) -> Own
         if names is None:
             continue
         if _AFTER_REPORTING_VERB.match(sentence, first, names.start()):
-            if verb.words.endswith("ed") and "undertook" not in form.words:
+            if verb.lead_verb.endswith("ed") and form.lead_verb != "undertook":
                 return None  # "said that | Highways visited and agreed to"
             continue  # "said that | Highways were busy, and agreed to"
         owner = _owner_before(verb, sentence, participants)
         if owner is not None:
-            if " they " in form.words and not _are_several(sentence[owner.start : owner.end]):
+            if form.pronoun == "they" and not _are_several(sentence[owner.start : owner.end]):
                 return None
             return owner if _shares_subject(sentence, verb, form) else None
         starts_clause = names.group().startswith("and ") or _AFTER_JOIN.match(sentence, first, names.start())
-        if starts_clause and verb.words.endswith(("ed", "said")):
+        if starts_clause and verb.lead_verb.endswith(("ed", "said")):
             return None  # "Cllr Ash rang, and | Highways replied and agreed to"
     return None
 
@@ -232,22 +230,22 @@ def _shares_subject(sentence: str, verb: Form, form: Form) -> bool:
     between = sentence[verb.start : form.start]
     if _OTHER_PERSON.search(between) or _EARLIER_OR_QUOTED.search(between):
         return False
-    if not form.words.endswith(" to") and _STANDING_OFFER.search(between):
+    if form.auxiliary != "to" and _STANDING_OFFER.search(between):
         return False
-    if verb.words.endswith("declared"):
+    if verb.lead_verb == "declared":
         return False  # "declared an interest, and would speak" is about this meeting
-    if "he " in form.words and "that" not in form.words and _NAMES_MEMBER.search(between):
+    if form.pronoun in ("he", "she") and not form.has_that and _NAMES_MEMBER.search(between):
         return False  # "Cllr Ash reminded Cllr Elm, and he agreed to"
-    if "he " in form.words and not _REPORTING_VERB.search(form.words) and _contacts_person(between):
+    if form.pronoun in ("he", "she") and not form.is_reported and _contacts_person(between):
         return False  # "Cllr Ash rang the farmer, and he agreed to"
-    if form.words.endswith(" to"):  # only people agree, but "had met them and agreed to" is over
-        if "undertook" in form.words:
+    if form.auxiliary == "to":  # only people agree, but "had met them and agreed to" is over
+        if form.lead_verb == "undertook":
             return True
-        if not verb.words.endswith("had") and _FOLLOW_UP.match(sentence, form.verb_start):
+        if verb.lead_verb != "had" and _FOLLOW_UP.match(sentence, form.verb_start):
             return True
         return _EARLIER_DEED.search(between) is None
-    if "he " in form.words or " they " in form.words:
-        if _REPORTING_VERB.search(form.words):
+    if form.pronoun is not None:
+        if form.is_reported:
             return True  # a new statement: "felt it was fair, and said he would"
         return _SUPPOSED.search(between) is None
     return _OTHER_SUBJECT.search(sentence, verb.verb_start - 1, form.start) is None
@@ -265,8 +263,8 @@ def _owner_before(form: Form, sentence: str, participants: Participants, *, is_r
         return None
     for word in _WORD_START.finditer(sentence, *words.span()):
         names = sentence[word.start() : form.start]
-        if form.words.startswith(",") and not _ASIDE.match(form.words) and "," not in names:
-            return None  # a comma must close an aside: "The Clerk, Jo Fir, will write"
+        if form.closes_aside and "," not in names:
+            return None
         before = sentence[first : word.start()]
         owner = Owner(word.start(), form.start, _origin(before, form, is_resolved=is_resolved))
         if form.kind is FormKind.SUBJUNCTIVE and (not owner.is_told or _is_note(names, before, sentence, form)):
@@ -275,7 +273,7 @@ def _owner_before(form: Form, sentence: str, participants: Participants, *, is_r
             continue
         if not (participants.are_named_by(names) or _is_shared_task(names, before, form, participants)):
             continue
-        if " they " in form.words and not _are_several(names):
+        if form.pronoun == "they" and not _are_several(names):
             return None  # "Cllr Ash said they would mend it" is about others
         if owner.is_told or _is_subject(names, before, form):
             return owner if _is_stated(before, form) else None
@@ -323,7 +321,7 @@ def _origin(before: str, form: Form, *, is_resolved: bool) -> Origin:
     telling = None
     if form.kind is FormKind.INFINITIVE:
         telling = _AFTER_REQUEST.match(before)
-    elif form.kind is FormKind.SUBJUNCTIVE or " be " in form.words:
+    elif form.may_be_mandated:
         telling = _AFTER_MANDATE.match(before)
         if telling is None and is_resolved and _STARTS_RESOLVED_CLAUSE.match(before):
             return Origin.DECISION
@@ -338,7 +336,7 @@ def _is_subject(names: str, before: str, form: Form) -> bool:
     """Whether names start a clause. "Clerk to write" has no finite verb, so it needs the plainest start."""
     if _AFTER_DECISION.match(before):
         return True
-    if form.words.endswith("should"):  # an opinion
+    if form.auxiliary == "should":  # an opinion
         return False
     if _AFTER_BREAK.match(before):
         return True
@@ -368,6 +366,6 @@ def _is_stated(before: str, form: Form) -> bool:
     if form.kind is FormKind.INFINITIVE and before.endswith(", "):
         return True  # a note of its own: "Cllr Ash felt it was unsafe, Clerk to report it"
     suppositions = list(_SUPPOSED.finditer(before))
-    if form.words == " would":
+    if form.auxiliary == "would" and form.is_auxiliary_alone:
         suppositions += _HYPOTHESIS.finditer(before)
     return all(_ENDS_SUPPOSITION.search(before, supposed.end()) for supposed in suppositions)

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import STAFF_POST
+
+if TYPE_CHECKING:
+    from agendaparse.grammar.debates.task_forms import Form
 
 MAX_TASK_CHARS = 120  # that are read on each side of a verb
 MAX_REPLY_CHARS = 1000  # that are read of the sentence after a request, so that many requests take linear time
@@ -157,27 +162,25 @@ _NOW = regex.compile(
 )
 
 
-def is_task_at(sentence: str, start: int, form: str) -> bool:
-    """Whether the words at an offset are a task, and not a wish, a refusal, a state or a step of the meeting.
+def is_task_after(form: Form, sentence: str) -> bool:
+    """Whether the words after a form are a task, and not a wish, a refusal, a state or a step of the meeting.
 
-    Args:
-        sentence: The text.
-        start: The offset after the form.
-        form: Words such as "will". In a debate, "would" also introduces an opinion, and "was asked to" a question.
+    In a debate, "would" also introduces an opinion, and "was asked to" a question.
     """
+    start = form.verb_start
     task = sentence[start : start + MAX_TASK_CHARS]
     if sentence[start - 1] == ":":  # "be asked to:", before a list
-        return form.endswith("ed to")
-    if not form.endswith((" to", " will", " would", " should")):
+        return form.auxiliary == "to" and form.lead_verb.endswith("ed")
+    if form.auxiliary is None:
         task = _THIRD_PERSON.sub("", task)
     verb = _VERB.match(task)
     if verb is None or _IN_MEETING.match(task, verb.end()):
         return False
     task = task[verb.end() :]
     is_agreed = _AGREED.search(sentence, max(0, start - MAX_TASK_CHARS), start) is not None
-    if form.endswith("would") and not is_agreed and _OPINION.match(task):
+    if form.auxiliary == "would" and not is_agreed and _OPINION.match(task):
         return False
-    is_request = form.endswith(("asked to", "requested to", "instructed to"))
+    is_request = form.lead_verb in ("asked", "requested", "instructed")
     if is_request and _EARLIER.search(task):
         return False
     if is_request and _ANSWERS.match(task):
