@@ -491,6 +491,7 @@ def test_an_accepted_request_is_still_one_task(marked):
         "Other options considered and rejected:\nTo ask the Director to find another site.",
         "Alternative options:\n(a) Do nothing.\n(b) Instruct officers to sell it.",
         "Options considered: repair or replace.\nRequest for a bench - [Engineer] to obtain quotes.",
+        "Other options:\nTo ask officers to sell it and to ask the Director to find another site.",
         "Options considered: To request that officers sell it.",
         "Other options:\nNone.\nThe Leader asked [the Director] to write to the traders.",
         "Other options:\nNone.\nCabinet agreed to ask [the Director] to write to the traders.",

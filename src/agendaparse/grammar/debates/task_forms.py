@@ -51,7 +51,6 @@ _FIRST_VERB = regex.compile(
 )
 _THAT = re.compile("hat|HAT")
 _MANDATE = regex.compile(r"(?ri)(?:agree|resolve|decide|ask|request)(?:e?d|s)?(?:\sunanimously)?\W{1,5}that")
-_IMPERATIVE_REQUEST = regex.compile(r"(?i)(?:[^:]{1,60}: )?(?:to )?(?:ask|instruct|request) ")
 _BEFORE_VERB = regex.compile(rf"(?=,?\s\p{{Ll}}) {_AFTER_NAME} {_CONSULTING} ,? (?=\s\p{{Ll}})", regex.VERBOSE)
 _ASIDE = regex.compile(r", (?:in|following|on) ")  # ", in consultation with the Leader,"
 _REPORTING_VERB = regex.compile(SAID)
@@ -148,11 +147,6 @@ def _end_of_mandate(text: str) -> int | None:
 def introduces_instructions(text: str) -> bool:
     """Whether a paragraph leads into a list of things to be done: "Members requested that:"."""
     return _MANDATE.match(text.rstrip(" :–-")) is not None
-
-
-def is_imperative_request(sentence: str) -> bool:
-    """Whether a request has no subject, so that only its heading says if it was made: "To ask officers to write"."""
-    return _IMPERATIVE_REQUEST.match(sentence) is not None
 
 
 def first_verbs(sentence: str, second_clause: Form) -> list[Form]:

@@ -109,7 +109,9 @@ _ASKED = rf"""(?:
       (?<! \b (?: ha[ds] | have | having | not | previously | who | which | been | petition | motion | report )
            \s {ADVERB} (?:already\s)? )
       \b (?: (?P<request> asked | requested ) | instructed | asks | requests | instructs )
-    | (?: ^ | (?<!\bs?he\s) \b(?:agree|resolve)[ds] \W{{1,4}} to\s | (?:^|[,;:)]\s|\band\s) to\s )
+    | (?: (?<!\bs?he\s) \b(?:agree|resolve)[ds] \W{{1,4}} to\s
+        | (?P<imperative> ^ | (?: ^ | [:)]\s | ^to\s.*\band\s ) to\s )   # "To ask", "To shut it and to ask"
+        | (?: [,;]\s | \band\s ) to\s )
       (?: ask | request | instruct ) )"""
 _AFTER_REQUEST = regex.compile(rf"(?r) {_ASKED} \s (?:for\s)?", regex.IX)  # "Members asked | officers to write"
 _AFTER_MANDATE = regex.compile(  # "Resolved that, if it is safe, | officers write"
@@ -181,6 +183,12 @@ class Origin(Enum):
     STATEMENT = auto()  # "The Clerk will write", "The Clerk agreed to write"
     REQUEST = auto()  # "Cllr Ash asked the Clerk to write"
     DECISION = auto()  # "Resolved that the Clerk write", "Resolved to ask the Clerk to write"
+    IMPERATIVE = auto()  # "To ask the Clerk to write", which is a decision unless its heading says otherwise
+
+    @property
+    def is_decided(self) -> bool:
+        """Whether the meeting itself gives the task."""
+        return self in (Origin.DECISION, Origin.IMPERATIVE)
 
 
 class Owner(NamedTuple):
@@ -329,6 +337,8 @@ def _origin(before: str, form: Form, *, is_resolved: bool) -> Origin:
         return Origin.STATEMENT
     if is_resolved and telling.start() == 0:  # "RESOLVED that the Committee: (a) | asked officers to"
         return Origin.DECISION
+    if telling["imperative"] is not None:
+        return Origin.IMPERATIVE
     return Origin.REQUEST if telling["request"] else Origin.DECISION
 
 

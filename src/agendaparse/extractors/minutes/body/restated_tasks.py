@@ -94,7 +94,7 @@ def _only_confirms(later: _Mention, earlier: _Mention, topic: TaskWording) -> bo
 
 def _may_decide(later: _Mention, earlier: _Mention) -> bool:
     """Whether a decision follows a discussed task of its owner. Two decisions on one subject are two tasks."""
-    if later.task.origin is not Origin.DECISION or earlier.task.origin is Origin.DECISION:
+    if not later.task.origin.is_decided or earlier.task.origin.is_decided:
         return False
     return _have_one_owner(later, earlier)
 
