@@ -21,7 +21,7 @@ _END = rf"""
       | (?<=(?:\p{{Ll}}|£[\d,]{{1,11}}\.\d\d)["”’)]?[.!?])\s+\d   # "... was lost. 4 voted for it"
     )"""
 _STOP = re.compile("[.!?]")
-_BRACKETS = regex.compile(r"\s?\([^()]*\)")
+BRACKETS = regex.compile(r"\s?\([^()]*\)")
 _SENTENCE_END = regex.compile(_END, regex.VERBOSE)
 _SENTENCE_END_BACKWARDS = regex.compile(f"(?r){_END}", regex.VERBOSE)
 
@@ -60,7 +60,7 @@ def has_open_bracket(text: str) -> bool:
 
 def without_brackets(text: str) -> str:
     """Return a text without its remarks in round brackets."""
-    return _BRACKETS.sub("", text) if "(" in text else text
+    return BRACKETS.sub("", text) if "(" in text else text
 
 
 def starts_in_brackets(text: str) -> bool:

@@ -14,7 +14,7 @@ from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.sentences import first_sentence, has_finite_verb, sentences
+from agendaparse.grammar.sentences import BRACKETS, first_sentence, has_finite_verb, sentences, without_brackets
 from agendaparse.grammar.text import contains_any
 from agendaparse.utils.grouping import group_consecutive
 
@@ -236,7 +236,6 @@ _MONEY = regex.compile(
     (?! [\d%] | [.,/]\d | \ ? (?i: k | m | bn | million )\b )
     (?: \ ? (?: CR | Cr | cr )\b )?"""
 )
-_BRACKETS = regex.compile(r"\([^()]{0,200}\)")
 _WITHIN_ROW = regex.compile(  # between the amounts of one payment: "£50.00 plus VAT £10.00 = £60.00"
     r"(?i)(?:[^\p{L};]|\b(?:vat|nett?|gross|total|plus|less|inc|incl|includ\w+|of|which|nil|n/a|x|each)\b)*+"
 )
@@ -580,7 +579,7 @@ def read_entries(line: str) -> Sequence[MoneyEntry]:
     if not has_money(line):
         return []
     listed = _blanked(_REMARK, line)
-    groups = _groups(line, list(_MONEY.finditer(_blanked(_BRACKETS, listed))) or list(_MONEY.finditer(listed))[:1])
+    groups = _groups(line, list(_MONEY.finditer(_blanked(BRACKETS, listed))) or list(_MONEY.finditer(listed))[:1])
     in_cells = [group for group in groups if "\t" in line and any(_is_cell(line, amount) for amount in group)]
     if not groups:
         return []
@@ -629,7 +628,7 @@ def _is_in_sentence(line: str, group: _Group, start: int, end: int) -> bool:
         return False  # columns of net, VAT and gross
     clause = _END_OF_CLAUSE.search(line, group[-1].end(), end)
     text = line[start : clause.start() if clause else end]
-    return has_finite_verb(text) or _BRACKETS.sub("", text).count(" ") >= MAX_ROW_WORDS
+    return has_finite_verb(text) or without_brackets(text).count(" ") >= MAX_ROW_WORDS
 
 
 _Group = list["regex.Match[str]"]
