@@ -505,3 +505,28 @@ def test_an_option_that_was_not_chosen_is_no_task(marked):
 
 def test_a_noun_after_a_post_in_a_terse_resolution_is_no_verb():
     assert_owners("RESOLVED: the Chair allowance remain at £200.")
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        pytest.param("The Chair believes the winch is old. It was agreed to replace it.", id="sentence before"),
+        pytest.param("The Chair believes the winch is old, and it was RESOLVED to replace it.", id="clause before"),
+        pytest.param("It was agreed to dredge it. Cllr Elm estimates that it will take a week.", id="sentence after"),
+        pytest.param("RESOLVED to dredge berth 12. Cllr Elm owns a boat there.", id="after a number"),
+        pytest.param("RESOLVED that:\n(a) it be shut. Cllr Elm holds a key.\n(b) it be sold.", id="after a clause"),
+        pytest.param(
+            "Cllr Elm holds a key. Members requested that:\n- [officers] lock the gate.", id="before a lead-in"
+        ),
+        pytest.param("Members agreed that Cllr Elm’s tact and humour deserved thanks.", id="possessive"),
+        pytest.param("Members agreed that Cllr Rivers’ tact and humour deserved thanks.", id="plural possessive"),
+        pytest.param("Cllr Elm holds a key. RESOLVED: [The Engineer] lock the gate.", id="own sentence"),
+        pytest.param("RESOLVED: To shut it. It is unsafe. RESOLVED: [The Engineer] lock the gate.", id="second cue"),
+        pytest.param("RESOLVED that it be shut. That [officers] lock the gate.", id="further that"),
+        pytest.param("RESOLVED that (a) It be shut. (b) [Officers] lock the gate.", id="further letter"),
+        pytest.param("RESOLVED that 1. It be shut. 2. [Officers] lock the gate.", id="further number"),
+        pytest.param("RESOLVED that • it be shut • [officers] lock the gate.", id="further bullet"),
+    ],
+)
+def test_only_the_words_of_a_resolution_instruct(marked):
+    assert_owners(marked)

@@ -51,7 +51,11 @@ _FIRST_VERB = regex.compile(
 )
 _THAT = re.compile("hat|HAT")
 _MANDATE = regex.compile(r"(?ri)(?:agree|resolve|decide|ask|request)(?:e?d|s)?(?:\sunanimously)?\W{1,5}that")
-_BEFORE_VERB = regex.compile(rf"(?=,?\s\p{{Ll}}) {_AFTER_NAME} {_CONSULTING} ,? (?=\s\p{{Ll}})", regex.VERBOSE)
+_BEFORE_VERB = regex.compile(
+    rf"""(?=,?\s\p{{Ll}}) (?<! ['’]s | s['’] )                     # a noun follows "Cllr Ash's"
+    {_AFTER_NAME} {_CONSULTING} ,? (?=\s\p{{Ll}})""",
+    regex.VERBOSE,
+)
 _ASIDE = regex.compile(r", (?:in|following|on) ")  # ", in consultation with the Leader,"
 _REPORTING_VERB = regex.compile(SAID)
 

@@ -7,7 +7,7 @@ is something to be done after the meeting. This module joins them, and cuts out 
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -30,6 +30,11 @@ _NEXT_POINT = regex.compile(
 )
 _LABEL = r"\((?:[a-z]|[ivx]{2,4}|Q?\d\d?)\)\s"
 _OUTER_LABEL = regex.compile(rf"^{_LABEL}|(?<=;\s|\band\s){_LABEL}$")
+_POINT_MARK = r"(?: [-–•·▪o] | \(? (?: [a-z] | [ivx]{2,4} | \d\d? ) [.)] )"
+_FURTHER_CLAUSE = regex.compile(  # "That officers write", "(b) Officers write"
+    rf"(?: (?:and|also) \s )? (?:that|to) \b | {_POINT_MARK} \s | (?<= (?:^|[.;:]\s) {_POINT_MARK} \s | [•·▪]\s? )",
+    regex.IX,
+)
 _DONE = regex.compile(
     r"""(?: \.\s[-–•] | [-–—:.(\[] ) \s? (?: (?:this\s)? (?:has\sbeen|had\sbeen|was|is|now|action) \s )?
     (?: completed? | done | closed | actioned ) \s? (?: [-–—.,;:)\]\d] | on\s | $ )""",
@@ -66,23 +71,24 @@ class _Task(NamedTuple):
 
 
 def tasks_in(
-    paragraph: str, participants: Participants, *, is_resolved: bool = False, next_paragraph: str = ""
+    paragraph: str, participants: Participants, *, resolutions: Sequence[int] = (), next_paragraph: str = ""
 ) -> Iterator[SentenceTask]:
     """Yield the tasks of a paragraph. Each is a whole sentence, which is cut only where another owner's task starts.
 
     Args:
         paragraph: The text.
         participants: Who can be given a task.
-        is_resolved: Whether it is part of a resolution, where "Officers write to the owner" is an instruction.
+        resolutions: The offsets at which a resolution or one of its clauses starts, in ascending order.
         next_paragraph: The text below it, which may answer a request.
     """
-    form_starts = sorted(form.start for form in forms_in(paragraph, is_resolved=is_resolved))
+    form_starts = sorted(form.start for form in forms_in(paragraph, is_resolved=bool(resolutions)))
     if not form_starts:
         return
     for (offset, sentence), (_, next_sentence) in pairwise([*_statements(paragraph), (0, next_paragraph)]):
         if bisect_left(form_starts, offset) == bisect_left(form_starts, offset + len(sentence)):
             continue  # it has no form
-        tasks = _find_tasks(sentence, next_sentence, participants, is_resolved=is_resolved)
+        resolved_from = _resolution_start(paragraph, offset, offset + len(sentence), resolutions)
+        tasks = _find_tasks(sentence, next_sentence, participants, resolved_from)
         if not tasks or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
             continue
         cuts = [_cut_between(sentence, *pair) for pair in pairwise(tasks)]
@@ -121,13 +127,29 @@ def _statements(paragraph: str) -> Iterator[tuple[int, str]]:
         yield offset + start, sentence[start:]
 
 
-def _find_tasks(sentence: str, next_sentence: str, participants: Participants, *, is_resolved: bool) -> list[_Task]:
+def _resolution_start(paragraph: str, start: int, end: int, resolutions: Sequence[int]) -> int | None:
+    """Return the offset within a sentence from which it is a resolution, so that "Officers write" is an instruction.
+
+    A remark beside one gives None: "It was agreed to dredge it. | Cllr Elm estimates that it will cost £900."
+    """
+    earlier = bisect_left(resolutions, start)
+    if earlier and _FURTHER_CLAUSE.match(paragraph, start):
+        return 0
+    if earlier < len(resolutions) and resolutions[earlier] < end:
+        return resolutions[earlier] - start
+    return None
+
+
+def _find_tasks(
+    sentence: str, next_sentence: str, participants: Participants, resolved_from: int | None
+) -> list[_Task]:
     """Return the tasks in a sentence. An owner who is named again for a second task is listed once."""
     tasks: list[_Task] = []
     last_name = None
-    for form in sorted(forms_in(sentence, is_resolved=is_resolved), key=lambda form: form.start):
+    for form in sorted(forms_in(sentence, is_resolved=resolved_from is not None), key=lambda form: form.start):
         if not is_task_after(form, sentence):
             continue
+        is_resolved = resolved_from is not None and resolved_from <= form.start
         owner = owner_of(form, sentence, participants, is_resolved=is_resolved)
         if owner is None or (tasks and _belongs_to(tasks[-1], owner, sentence)):
             continue
