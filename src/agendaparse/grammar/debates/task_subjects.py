@@ -6,10 +6,12 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import is_organisation, is_owner, split_owners
+from agendaparse.grammar.debates.action_owners import is_owner, split_owners
 from agendaparse.grammar.debates.own_posts import LOWER_CASE_POST
 from agendaparse.grammar.debates.participants import Participants
+from agendaparse.grammar.debates.task_clauses import shares_subject
 from agendaparse.grammar.debates.task_forms import MAX_CONTEXT_CHARS, POST, Form, FormKind, first_verbs
+from agendaparse.grammar.debates.task_suppositions import is_stated
 from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.titles import (
@@ -18,7 +20,6 @@ from agendaparse.grammar.names.titles import (
     CHAIR,
     CIVIC_HEAD,
     CLLRS,
-    COMMON_HONORIFIC,
     SHORT_TITLE,
 )
 from agendaparse.grammar.names.words import PARTICLES, SENIOR_POST
@@ -79,32 +80,6 @@ _AFTER_REPORT = regex.compile(
     regex.VERBOSE,
 )
 _AFTER_REPORTING_VERB = regex.compile(rf"(?r)\b(?:that|{SAID})\s")
-_HYPOTHESIS = regex.compile(  # before "would": "If the wall fell, | officers would prosecute"
-    r"""(?: ^ | \bthat,?\s )
-    (?: if | should | where | in\sthe\sevent | under\sth(?:e|is) | generally | normally | typically | usually ) \b""",
-    regex.IX,
-)
-_SUPPOSED = regex.compile(
-    r"""\b (?: whether | (?:asked|enquired|wondered)\s(?:if|when|how) | suggest(?:ed|ion) | hoped? | hopeful | felt
-             | asked \s what (?![^,]*,) | thought | assumed | expected | if \s (?:\w+\s){1,4} were
-             | (?:propos(?:ed|al)|moved|recommend(?:ed|ation)) (?=:|\s(?:that|by)|,?\s(?:and\s)?seconded) )
-    \b""",
-    regex.IX,
-)
-_ENDS_SUPPOSITION = regex.compile(
-    r"""\b (?: agreed | resolved | decided | carried | all\sin\sfavour | and(?!\s(?:seconded|that))
-             | so | but | therefore ) \b
-    | [;–—] | \s-\s""",
-    regex.IX,
-)
-_EARLIER_OR_QUOTED = regex.compile(
-    r"""\b (?: had (?:,[^,]++,)? \s (?:been\s)? | previously\s ) (?:agreed|resolved|decided|said|stated) (?!\sto\s)
-    | (?: ^ | \b(?:that|agreed|resolved)\s ) at \s (?:the|its|a) \s (?:last|previous) \s (?:\w+\s){0,2} meeting
-    | \b at \s (?:its|their) \s meeting \s (?:on|in|of|held) \b [^;]* \b (?:asked|requested|agreed|resolved) \b
-    | \b actions? \s from \s [^:]{1,40} :                        # "Outstanding action from May:"
-    | “[^“”]*+$ | (?:^|\s)(?: "[^"]*+ | ‘[^‘’]*+ )$""",
-    regex.IX,
-)
 _ASKED = rf"""(?:
       (?<! \b (?: ha[ds] | have | having | not | previously | who | which | been | petition | motion | report )
            \s {ADVERB} (?:already\s)? )
@@ -138,43 +113,11 @@ _STARTS_RESOLVED_CLAUSE = regex.compile(  # "(b) that | officers write", "that i
     (?: that (?: \s | ,?\s [^,;]+ ,\s ) )?""",
     regex.IX,
 )
-_EARLIER_DEED = regex.compile(
-    rf"(?<!\b(?:it|this)\s) \b (?:ha[ds]|have) \s {ADVERB} (?: {PAST_VERB} | (?!been)\w+en\b )", regex.VERBOSE
-)
-_FOLLOW_UP = regex.compile(  # what a speaker promises to the meeting, whatever the reply was about
-    r"""circulate | find\sout | (?:come|report) \s back
-    | (?: bring | provide | send | share ) \s (?:\w+\s){0,3}
-      (?: breakdown | briefing | data | details | figures | information | note | response | update ) \b""",
-    regex.VERBOSE,
-)
-_OTHER_PERSON = regex.compile(  # who may be the subject of the second clause, or its "he"
-    rf"""\b (?: who | (?<!thanked\s) {COMMON_HONORIFIC} | (?:asked|enquired|queried) \s [^,]* \b(?:if|whether) ) \b
-    | (?: \b(?:and|but|that) | {SAID} | [,;] ) \s (?:the|an?) \s (?:\w+\s)? \p{{Ll}}+(?:ee|er|or|[ae]nt) \s
-      (?: \p{{Ll}}+ed | came | said | had\s\w+ed ) \b                 # "that the owner apologised"
-    """,
-    regex.VERBOSE,
-)
-_NAMES_MEMBER = regex.compile(
-    rf"\b(?:{ANY_CLLR}\.?\s\p{{Lu}}|(?:asked|reminded|told|to|with)\sthe\s(?:\w+\s){{0,3}}{POST})"
-)
-_CONTACTS_SOMEBODY = regex.compile(
-    r"""\b (?: contacted | met | rang | (?:tele)?phoned | e-?mailed | (?:spoken?|wrote|written) \s (?:to|with) ) \s
-    (?: (?:the|an?) \s (?:\w+\s)? \p{Ll}+ (?:ee|er|or|(?<!m)[ae]nt|man|en) \b
-      | (?P<name> \p{Lu}\p{Ll}+ \s \p{Lu}\p{Ll}+ ) )""",
-    regex.VERBOSE,
-)
-_STANDING_OFFER = regex.compile(r"\basked\sthat\s.*\bany\b")  # "asked that any faults be sent to her, and she will"
 _ENTRY_IN_LIST = regex.compile(  # after a name, "wages £450" or "report noted", but not "pay the club £45"
     r"(?! \p{Ll}+ \s (?:the|an?) \s ) (?: (?:\S+\s){1,5} £ | (?:\S+\s){1,2} (?:accepted|approved|noted) \W*$ )",
     regex.VERBOSE,
 )
 _BARE_POST = regex.compile(rf"{POST}(?<!s)")
-_OTHER_SUBJECT = regex.compile(  # "explained that the scheme was | new and would help"
-    rf"""(?<! \b (?: s?he | and | but | not ) ) \s
-    (?: was | were | is | are | ha[ds] | have | [wc]ould | will | should | that (?!\ss?he\b) | which ) \b
-    | (?<={SAID}) \s (?! (?:that\s)? s?he\b )""",
-    regex.VERBOSE,
-)
 
 
 class Origin(Enum):
@@ -226,41 +169,11 @@ def _first_subject(form: Form, sentence: str, participants: Participants) -> Own
         if owner is not None:
             if form.pronoun == "they" and not _are_several(sentence[owner.start : owner.end]):
                 return None
-            return owner if _shares_subject(sentence, verb, form) else None
+            return owner if shares_subject(sentence, verb, form) else None
         starts_clause = names.group().startswith("and ") or _AFTER_JOIN.match(sentence, first, names.start())
         if starts_clause and verb.lead_verb.endswith(("ed", "said")):
             return None  # "Cllr Ash rang, and | Highways replied and agreed to"
     return None
-
-
-def _shares_subject(sentence: str, verb: Form, form: Form) -> bool:
-    """Whether nothing between the first verb and a second clause can be the subject of that clause."""
-    between = sentence[verb.start : form.start]
-    if _OTHER_PERSON.search(between) or _EARLIER_OR_QUOTED.search(between):
-        return False
-    if form.auxiliary != "to" and _STANDING_OFFER.search(between):
-        return False
-    if verb.lead_verb == "declared":
-        return False  # "declared an interest, and would speak" is about this meeting
-    if form.pronoun in ("he", "she") and not form.has_that and _NAMES_MEMBER.search(between):
-        return False  # "Cllr Ash reminded Cllr Elm, and he agreed to"
-    if form.pronoun in ("he", "she") and not form.is_reported and _contacts_person(between):
-        return False  # "Cllr Ash rang the farmer, and he agreed to"
-    if form.auxiliary == "to":  # only people agree, but "had met them and agreed to" is over
-        if form.lead_verb == "undertook":
-            return True
-        if verb.lead_verb != "had" and _FOLLOW_UP.match(sentence, form.verb_start):
-            return True
-        return _EARLIER_DEED.search(between) is None
-    if form.pronoun is not None:
-        if form.is_reported:
-            return True  # a new statement: "felt it was fair, and said he would"
-        return _SUPPOSED.search(between) is None
-    return _OTHER_SUBJECT.search(sentence, verb.verb_start - 1, form.start) is None
-
-
-def _contacts_person(clause: str) -> bool:
-    return any(not is_organisation(contact["name"] or "") for contact in _CONTACTS_SOMEBODY.finditer(clause))
 
 
 def _owner_before(form: Form, sentence: str, participants: Participants, *, is_resolved: bool = False) -> Owner | None:
@@ -284,7 +197,7 @@ def _owner_before(form: Form, sentence: str, participants: Participants, *, is_r
         if form.pronoun == "they" and not _are_several(names):
             return None  # "Cllr Ash said they would mend it" is about others
         if owner.is_told or _is_subject(names, before, form):
-            return owner if _is_stated(before, form) else None
+            return owner if is_stated(before, form) else None
         if _AFTER_CONDITION.match(before):  # it covers the whole list, unlike the "to" of "sent to Cllr Ash and"
             return None
     return None
@@ -367,15 +280,3 @@ def _continues_object(names: str, before: str) -> bool:
     if start is None:
         return False
     return not start["preposition"] or before.endswith(" and ") or len(split_owners(names)) > 1
-
-
-def _is_stated(before: str, form: Form) -> bool:
-    """Whether the words before an owner leave the task a fact of this meeting, and not an idea or a quotation."""
-    if _EARLIER_OR_QUOTED.search(before):
-        return False
-    if form.kind is FormKind.INFINITIVE and before.endswith(", "):
-        return True  # a note of its own: "Cllr Ash felt it was unsafe, Clerk to report it"
-    suppositions = list(_SUPPOSED.finditer(before))
-    if form.auxiliary == "would" and form.is_auxiliary_alone:
-        suppositions += _HYPOTHESIS.finditer(before)
-    return all(_ENDS_SUPPOSITION.search(before, supposed.end()) for supposed in suppositions)
