@@ -530,3 +530,35 @@ def test_a_noun_after_a_post_in_a_terse_resolution_is_no_verb():
 )
 def test_only_the_words_of_a_resolution_instruct(marked):
     assert_owners(marked)
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        pytest.param("The Clerk had a letter from the owner stating that he would cut the hedge.", id="letter"),
+        pytest.param(
+            "The Clerk read an email from the owner saying sorry, and that he would cut it.", id="two statements"
+        ),
+        pytest.param("The Clerk read the owner’s reply, which said that he would cut it.", id="possessive"),
+        pytest.param("The Clerk received confirmation from Tom Birch that he would cut it.", id="confirmation"),
+        pytest.param("Cllr Elm had heard from the farmer that he would cut it.", id="heard"),
+        pytest.param("Cllr Elm was assured by the farmer that he would cut it.", id="passive"),
+        pytest.param("Cllr Elm reported that the vicar had written to say that she would cut it.", id="second speaker"),
+        pytest.param("Cllr Elm reported that Tom Birch had seen it and that he would cut it.", id="name"),
+        pytest.param("[Cllr Elm] reported that Mill Lane had flooded and that he would ring the county.", id="street"),
+        pytest.param("[Cllr Elm] reported that County Highways had written and that he would reply.", id="body"),
+        pytest.param("[Cllr Elm] reported that Birch Wood was untidy and that he would clear it.", id="place"),
+        pytest.param("[The Clerk] had a letter from the owner, and said that she would reply.", id="own reply"),
+        pytest.param(
+            "[The Clerk] read a letter from the owner and assured Members that she would reply.", id="speaks again"
+        ),
+        pytest.param(
+            "[The Clerk] said that she had a letter from the bank and that she would reply.", id="own second statement"
+        ),
+        pytest.param(
+            "[The Clerk] said that a date had been agreed and that she would book the hall.", id="after a passive"
+        ),
+    ],
+)
+def test_a_promise_stays_with_whoever_made_it(marked):
+    assert_owners(marked)

@@ -7,10 +7,12 @@ from agendaparse.grammar.debates.action_owners import is_organisation
 from agendaparse.grammar.debates.task_forms import POST, Form
 from agendaparse.grammar.debates.task_suppositions import EARLIER_OR_QUOTED, SUPPOSED
 from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID
+from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.names.titles import (
     ANY_CLLR,
     COMMON_HONORIFIC,
 )
+from agendaparse.grammar.streets import STREET_WORDS
 
 _EARLIER_DEED = regex.compile(
     rf"(?<!\b(?:it|this)\s) \b (?:ha[ds]|have) \s {ADVERB} (?: {PAST_VERB} | (?!been)\w+en\b )", regex.VERBOSE
@@ -37,6 +39,24 @@ _CONTACTS_SOMEBODY = regex.compile(
       | (?P<name> \p{Lu}\p{Ll}+ \s \p{Lu}\p{Ll}+ ) )""",
     regex.VERBOSE,
 )
+_NAMED_SUBJECT = regex.compile(  # "reported that | Tom Birch had seen it"
+    rf"""\b (?: that | {SAID} ) \s (?P<name> \p{{Lu}}\p{{Ll}}++ \s (?P<surname> \p{{Lu}}[\p{{L}}'’-]++ ) ) \s
+    (?! was | were | ha[ds]\sbeen ) (?: has\b | {PAST_VERB} )""",
+    regex.VERBOSE,
+)
+_SPOKE = rf"(?: {SAID} | agreed | assured | promised | told )"
+_MESSAGE = "(?:assurance|call|confirmation|correspondence|e-?mail|letter|message|note|reply|response|word)"
+_SPEAKS_AGAIN = regex.compile(rf"\b (?:and|but) \s (?={ADVERB}{_SPOKE})", regex.VERBOSE)
+_RELAYS = regex.compile(  # before "that he would"
+    rf"""\b (?: (?: heard | learn(?:ed|t) | understood ) \s (?:back\s)? from
+      | (?<=^\s) (?: was | had\sbeen ) \s {_SPOKE}                     # "had been told"
+      | (?: {_MESSAGE} \s (?:\w+\s){{0,3}} from | ['’]s \s {_MESSAGE} )  # "a letter from", "the owner's letter"
+        (?= .* \b (?: advising | confirming | saying | stating | to\ssay ) \b
+          | (?! .* \b (?:and|but) $ ) )                                # not "said he had a letter from them, and"
+      | (?: that | {SAID} ) \s (?! that | s?he\b ) (?:\S+\s){{1,8}}      # "said that the farmer had told her"
+        (?: {_SPOKE} | to \s (?:confirm|say) ) (?: \s (?!and|but) \S+ ){{0,3}} $ ) \b""",
+    regex.VERBOSE,
+)
 _STANDING_OFFER = regex.compile(r"\basked\sthat\s.*\bany\b")  # "asked that any faults be sent to her, and she will"
 _OTHER_SUBJECT = regex.compile(  # "explained that the scheme was | new and would help"
     rf"""(?<! \b (?: s?he | and | but | not ) ) \s
@@ -55,10 +75,8 @@ def shares_subject(sentence: str, verb: Form, form: Form) -> bool:
         return False
     if verb.lead_verb == "declared":
         return False  # "declared an interest, and would speak" is about this meeting
-    if form.pronoun in ("he", "she") and not form.has_that and _NAMES_MEMBER.search(between):
-        return False  # "Cllr Ash reminded Cllr Elm, and he agreed to"
-    if form.pronoun in ("he", "she") and not form.is_reported and _contacts_person(between):
-        return False  # "Cllr Ash rang the farmer, and he agreed to"
+    if form.pronoun in ("he", "she") and _may_mean_another(between, form):
+        return False
     if form.auxiliary == "to":  # only people agree, but "had met them and agreed to" is over
         if form.lead_verb == "undertook":
             return True
@@ -70,6 +88,23 @@ def shares_subject(sentence: str, verb: Form, form: Form) -> bool:
             return True  # a new statement: "felt it was fair, and said he would"
         return SUPPOSED.search(between) is None
     return _OTHER_SUBJECT.search(sentence, verb.verb_start - 1, form.start) is None
+
+
+def _may_mean_another(clause: str, form: Form) -> bool:
+    """Whether the "he" or "she" of a form may be somebody other than the subject of the clause before it."""
+    if not form.has_that and _NAMES_MEMBER.search(clause):
+        return True  # "Cllr Ash reminded Cllr Elm, and he agreed to"
+    if any(map(_is_person, _NAMED_SUBJECT.finditer(clause))):
+        return True
+    if form.is_reported:
+        return False  # "had a letter from the farmer, and said that he would"
+    if form.has_that and _RELAYS.search(_SPEAKS_AGAIN.split(clause)[-1]):
+        return True
+    return _contacts_person(clause)  # "Cllr Ash rang the farmer, and he agreed to"
+
+
+def _is_person(subject: regex.Match[str]) -> bool:
+    return subject["surname"].lower() not in STREET_WORDS and is_name(subject["name"])
 
 
 def _contacts_person(clause: str) -> bool:
