@@ -504,3 +504,31 @@ def test_a_task_in_similar_words_is_kept(text, owner):
 
 def test_a_resident_can_give_a_parish_clerk_a_task():
     assert owners("A resident asked the Clerk to report the blocked ditch.") == ["the Clerk"]
+
+
+SLIPWAY = "The Clerk will contact the Harbour Board about the slipway."
+CONTACT = "Clerk to contact the Harbour Board."
+BUOY = "A buoy has come adrift."
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "count"),
+    [
+        pytest.param(SLIPWAY, f"{BUOY} {CONTACT}", 2, id="short task last"),
+        pytest.param(f"{BUOY} {CONTACT}", SLIPWAY, 2, id="short task first"),
+        pytest.param(f"{BUOY} {CONTACT}", f"A lamp has failed. {CONTACT}", 2, id="both short"),
+        pytest.param(
+            "Clerk to write to the owner about rent.", f"{BUOY} Clerk to write to the owner.", 2, id="no name"
+        ),
+        pytest.param(SLIPWAY, f"The slipway is cracked. {CONTACT}", 1, id="same matter"),
+        pytest.param(SLIPWAY, f"It is cracked. {CONTACT}", 1, id="pronoun"),
+        pytest.param(SLIPWAY, f"All were in favour. {CONTACT}", 1, id="vote"),
+        pytest.param(f"{BUOY} {CONTACT}", CONTACT, 1, id="no second matter"),
+        pytest.param(SLIPWAY, "Cllr Elm spoke. RESOLVED that the Clerk contact the Harbour Board.", 1, id="resolution"),
+        pytest.param(
+            "Clerk to order a chain for the gate.", "Prices are rising. Clerk to order a chain.", 1, id="object"
+        ),
+    ],
+)
+def test_one_body_can_be_contacted_about_two_matters(first, second, count):
+    assert len(actions(first, second)) == count

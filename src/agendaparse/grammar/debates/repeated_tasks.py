@@ -26,6 +26,8 @@ _FORMAL_WORDS = frozenset(
 ).union(MEMBER_TITLE_WORDS, COMMON_HONORIFICS)
 _IN_ANY_TASK = """back before committee council following further future information it meeting member next parish
     report their them""".split()
+_IN_ANY_REMARK = frozenset("all been carried favour had has have no not noted there unanimously".split())
+_PRONOUNS = ("it", "this", "they", "these")
 
 
 class TaskWording(NamedTuple):
@@ -37,6 +39,7 @@ class TaskWording(NamedTuple):
         sequence: The same in printed order. The first is usually the verb.
         owner: The words of the owner's name.
         has_initials: Whether the owner is given by initials, which may stand for any name or post.
+        matter: The terms of the sentence that says what it is about, if it does not say so itself.
     """
 
     words: str
@@ -44,6 +47,7 @@ class TaskWording(NamedTuple):
     sequence: tuple[str, ...]
     owner: frozenset[str]
     has_initials: bool
+    matter: frozenset[str] = frozenset()
 
     @classmethod
     def of(cls, text: str, owner: str | None) -> TaskWording:
@@ -64,6 +68,22 @@ class TaskWording(NamedTuple):
         words = set(lower_case_words(text)).difference(lower_case_words(owner or ""))
         terms = frozenset(word[:STEM_CHARS] for word in words if len(word) >= MIN_ROW_WORD_CHARS)
         return cls.of(text, owner)._replace(terms=terms)
+
+    def about(self, sentence: str) -> TaskWording:
+        """Add the sentence that raises its matter. "It is urgent" and "All agreed" raise none."""
+        words = words_in(sentence.lower())
+        if not words or words[0] in _PRONOUNS:
+            return self
+        terms = {_stem(word) for word in words if word not in _FORMAL_WORDS and word not in _IN_ANY_REMARK}
+        return self._replace(matter=frozenset(terms - _general_terms() - self.terms - self.owner))
+
+    def is_on_other_matter(self, other: TaskWording) -> bool:
+        """Whether one of two tasks follows a sentence that has nothing in common with the subject of the other."""
+        if not (self.matter or other.matter):
+            return False
+        subject = self.matter or self.terms - other.terms
+        other_subject = other.matter or other.terms - self.terms
+        return bool(subject and other_subject) and subject.isdisjoint(other_subject)
 
     def is_part_of(self, other: TaskWording) -> bool:
         """Whether its words are consecutive words of another action."""

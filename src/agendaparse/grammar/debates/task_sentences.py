@@ -54,6 +54,7 @@ class SentenceTask(NamedTuple):
         form: How its verb is joined to its owner.
         from_verb: What is to be done, without who asked for it or why.
         next_sentence: What follows it, which may be an answer.
+        previous_sentence: What precedes it in its paragraph, which may say what it is about.
     """
 
     action: ActionText
@@ -61,6 +62,7 @@ class SentenceTask(NamedTuple):
     form: FormKind
     from_verb: str
     next_sentence: str
+    previous_sentence: str
 
 
 class _Task(NamedTuple):
@@ -84,7 +86,9 @@ def tasks_in(
     form_starts = sorted(form.start for form in forms_in(paragraph, is_resolved=bool(resolutions)))
     if not form_starts:
         return
-    for (offset, sentence), (_, next_sentence) in pairwise([*_statements(paragraph), (0, next_paragraph)]):
+    statements = list(_statements(paragraph))
+    texts = ["", *(sentence for _, sentence in statements), next_paragraph]
+    for previous_sentence, (offset, sentence), next_sentence in zip(texts, statements, texts[2:], strict=False):
         if bisect_left(form_starts, offset) == bisect_left(form_starts, offset + len(sentence)):
             continue  # it has no form
         resolved_from = _resolution_start(paragraph, offset, offset + len(sentence), resolutions)
@@ -100,7 +104,7 @@ def tasks_in(
             text = _trim(sentence[start:end])
             due = deadline_in(_OTHER_CLAUSE.split(task)[0])
             action = ActionText(text, name, due, text, "narrative")
-            yield SentenceTask(action, owner.origin, form.kind, task, next_sentence)
+            yield SentenceTask(action, owner.origin, form.kind, task, next_sentence, previous_sentence)
 
 
 def gives_task(paragraph: str) -> bool:

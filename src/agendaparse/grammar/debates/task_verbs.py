@@ -152,6 +152,13 @@ _WITHOUT_OBJECT = regex.compile(
     (?: \W*$ | ,? \s and \s (?: the \s | (?:come|report) \s back ) )""",
     regex.VERBOSE,
 )
+_ONLY_ADDRESSEE = regex.compile(
+    r"""(?: approach | ask | chase (?:\sup)? | contact | e-?mail | inform | notify | (?:tele)?phone | ring | tell
+          | \w+ (?: \s (?: it | this | the\smatter ) )? (?:\sup)? \s (?: to | with ) )   # "raise this with"
+    (?:\sthe)? (?: (?: \s \p{Lu}[\w'’&-]*+ )++ | (?: \s \p{Ll}++ ){1,2} )
+    (?: \s again | \s about \s (?:it|this) )? \W*""",
+    regex.VERBOSE,
+)
 _NOW = regex.compile(
     r"""\b (?: later \s (?:in|on) \s the \s (?:meeting|agenda) | under \s (?:agenda\s)? item | this\sevening | tonight
              | at \s this \s point (?=\W*$) | as \s (?:an?\s)? (?:urgent|late) \s (?:business|item) | open \s mind
@@ -191,6 +198,11 @@ def is_task_after(form: Form, sentence: str) -> bool:
 def refers_back(task: str) -> bool:
     """Whether a task leaves its object to another sentence: "do so", "look into this", "investigate"."""
     return _WITHOUT_OBJECT.match(task) is not None
+
+
+def names_only_addressee(task: str) -> bool:
+    """Whether a task says whom to approach, but not about what: "write to the Harbour Board"."""
+    return _ONLY_ADDRESSEE.fullmatch(task) is not None
 
 
 def is_subjunctive_at(sentence: str, start: int) -> bool:
