@@ -173,3 +173,26 @@ def test_the_next_meeting_is_the_bodys_own(body, title, text, date):
     heading = f"{PARISH}\nMinutes of the meeting of {body} held on 7 May 2031\nPresent: Cllrs Ash and Elm"
     minutes = minutes_of(f"{heading}\n**1. Pier**\nNoted.\n**2. {title}**\n" + text.replace(" / ", "\n"))
     assert minutes.next_meeting == (date and dt.date.fromisoformat(f"2031-{date}"))
+
+
+FAIR = "The fair will be held on 20 May."
+
+
+@pytest.mark.parametrize(
+    ("title", "text"),
+    [
+        pytest.param("Next Council Meetings", "Wednesday 4 June / Wednesday 2 July", id="plural"),
+        pytest.param("Dates of the Next Two Parish Council Meetings", "4 June and 2 July", id="long plural"),
+        pytest.param("Date of Next Meeting", f"{FAIR} / The next meeting will be held on 4 June.", id="event above"),
+        pytest.param("Date of Next Meeting", f"{FAIR} The next meeting is on 4 June.", id="event in the paragraph"),
+        pytest.param("Date of Next Meeting", f"{FAIR} / The Council will meet on 4 June.", id="will meet"),
+        pytest.param("Date of Next Meeting", "20 May: Fair / The next meeting is on 4 June.", id="diary above"),
+        pytest.param("Date of Next Meeting", "Members chose 4 June. / 2 July is the fair.", id="diary below"),
+        pytest.param("Date of Next Meeting", "Members chose 4 June. / Later dates: / 2 July", id="later dates"),
+        pytest.param("Date of Next Meeting", "4 June / The next meeting after that is on 2 July.", id="the one after"),
+    ],
+)
+def test_the_date_under_a_heading_for_the_next_meeting(title, text):
+    heading = f"{PARISH}\nMinutes of the meeting held on 7 May 2031\nPresent: Cllrs Ash and Elm"
+    minutes = minutes_of(f"{heading}\n**1. Pier**\nNoted.\n**2. {title}**\n" + text.replace(" / ", "\n"))
+    assert minutes.next_meeting == dt.date(2031, 6, 4)

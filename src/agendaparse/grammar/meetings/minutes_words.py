@@ -96,6 +96,7 @@ MAY_CONCLUDE = re.compile(r"clos|conclu|end(?<![mt]end)|finish|terminat|rose|adj
 NEXT_MEETING: regex.Pattern[str] = regex.compile(
     r"""
       \bnext\b.{0,90}?\bmeeting\b | next\s+meeting | cyfarfod\s+nesaf                       # the next ordinary meeting
+    | \bnext\s+(?:\S+\s+){1,4}meetings\b                                                    # Next Council Meetings
     | \bdate\s+of\s+(?:the\s+)?next\b                                                       # Date of next Cabinet
     | ^(?:dates?\s+(?:of|for)\s+)?(?:future|forthcoming)\s+meeting(?:s|\s+dates?)\b         # Future meetings
     """,

@@ -27,13 +27,15 @@ _DATE_FOLLOWS = regex.compile(
     regex.IX,
 )
 _WILL_MEET = regex.compile(r"(?i)(?:it|the meeting) will be held\b|the (?:council|committee) will (?:next )?meet\b")
+_DIARY_ENTRY = regex.compile(r"[-–:] \p{Lu}")  # "20 May: Fair"
 _ENDS_LABEL = regex.compile(r"(?: was (?:agreed|confirmed))?\.?")  # the date is before these words or below them
 
 
 class _Source(IntEnum):
     """Where a date is printed, from the most reliable to the least."""
 
-    OWN_ITEM = auto()  # under the heading "Date of next meeting"
+    OWN_STATEMENT = auto()  # "The next meeting is on 4 June", under the heading "Date of next meeting"
+    OWN_ITEM = auto()  # any other words under that heading, which may be about another event
     LABEL = auto()  # "Next meeting: 4 June"
     SENTENCE = auto()  # "The Chair said that the next meeting would be on 4 June."
     UNKNOWN_NAME = auto()  # "The next F&GP meeting is on 4 June", under the heading "Date of next meeting"
@@ -72,13 +74,20 @@ def _in_item(item: OutlineItem, outline: Outline) -> Iterator[tuple[_Source, str
     blocks = [*item.sources, *item.body, *(outline.closing if item is outline.items[-1] else ())]
     for block in blocks:
         for source, text in _in_block(block, (), outline):
-            yield _Source.OWN_ITEM if source is _Source.LABEL else source, text
+            is_statement = source is _Source.LABEL or (source is _Source.SENTENCE and own and is_about_date)
+            yield _Source.OWN_STATEMENT if is_statement else source, text
         if is_about_date:
-            yield _Source.OWN_ITEM if own else _Source.DIARY, _without_other_bodies(block.text, outline)
+            yield _rank_under_heading(block, item) if own else _Source.DIARY, _without_other_bodies(block.text, outline)
             if mentions and _may_be_own(block.text, outline):
                 yield _Source.UNKNOWN_NAME, block.text
         elif _DATE_FOLLOWS.match(block.text) or _WILL_MEET.match(block.text):
             yield _Source.DIARY, block.text  # the rest of "Items for the next meeting" may list other events
+
+
+def _rank_under_heading(block: Block, item: OutlineItem) -> _Source:
+    """Rank a block of "Date of next meeting". A date straight below the heading completes it."""
+    is_opening_date = block in item.body[:1] and _DATE_FOLLOWS.match(block.text) and not _DIARY_ENTRY.search(block.text)
+    return _Source.OWN_STATEMENT if is_opening_date or _WILL_MEET.match(block.text) else _Source.OWN_ITEM
 
 
 def _in_block(block: Block, below: Sequence[Block], outline: Outline) -> Iterator[tuple[_Source, str]]:
