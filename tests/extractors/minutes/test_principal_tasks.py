@@ -537,9 +537,9 @@ def test_only_the_words_of_a_resolution_instruct(marked):
     [
         pytest.param("The Clerk had a letter from the owner stating that he would cut the hedge.", id="letter"),
         pytest.param(
-            "The Clerk read an email from the owner saying sorry, and that he would cut it.", id="two statements"
+            "The Clerk had an email from the owner saying sorry, and that he would cut it.", id="two statements"
         ),
-        pytest.param("The Clerk read the owner’s reply, which said that he would cut it.", id="possessive"),
+        pytest.param("The Clerk circulated the owner’s reply, which said that he would cut it.", id="possessive"),
         pytest.param("The Clerk received confirmation from Tom Birch that he would cut it.", id="confirmation"),
         pytest.param("Cllr Elm had heard from the farmer that he would cut it.", id="heard"),
         pytest.param("Cllr Elm was assured by the farmer that he would cut it.", id="passive"),
@@ -550,13 +550,13 @@ def test_only_the_words_of_a_resolution_instruct(marked):
         pytest.param("[Cllr Elm] reported that Birch Wood was untidy and that he would clear it.", id="place"),
         pytest.param("[The Clerk] had a letter from the owner, and said that she would reply.", id="own reply"),
         pytest.param(
-            "[The Clerk] read a letter from the owner and assured Members that she would reply.", id="speaks again"
+            "[The Clerk] had a letter from the owner and assured Members that she would reply.", id="speaks again"
         ),
         pytest.param(
             "[The Clerk] said that she had a letter from the bank and that she would reply.", id="own second statement"
         ),
         pytest.param(
-            "[The Clerk] said that a date had been agreed and that she would book the hall.", id="after a passive"
+            "[The Clerk] said that a date was confirmed and that she would book the hall.", id="after a passive"
         ),
     ],
 )
