@@ -131,3 +131,46 @@ def test_an_office_ends_a_typed_line_above_another_entry(names, offices):
     lines = ["Minutes of the meeting held on 7 May 2030", PRESENT, f"In attendance: {names}", "1. Pier", "Noted."]
     attendance = agendaparse.parse_text("\n\n".join(lines)).minutes[0].attendance
     assert [entry.person.office for entry in attendance[3:]] == offices
+
+
+def last_status(council, names):
+    lines = [council, "Minutes of the meeting held on 7 May 2030", PRESENT, names, "1. Pier", "RESOLVED to let it."]
+    attendance = agendaparse.parse_text("\n\n".join(lines)).minutes[0].attendance
+    assert attendance[-1].person.name == "Tom Reed"
+    return attendance[-1].status
+
+
+@pytest.mark.parametrize(
+    ("kind", "post", "status"),
+    [
+        ("Parish", "Headteacher", "also_present"),
+        ("Parish", "Architect", "also_present"),
+        ("Parish", "Site Manager, Brightwater Homes", "also_present"),
+        ("Parish", "Project Manager, Brightwater", "also_present"),
+        ("Parish", "Area Manager", "also_present"),
+        ("Parish", "Assistant Sales Manager", "also_present"),
+        ("Parish", "School Secretary", "also_present"),
+        ("Parish", "HDC Community Officer", "also_present"),
+        ("Parish", "Bookkeeper", "officer"),
+        ("Parish", "Book-keeper", "officer"),
+        ("Parish", "Locum Clerk", "officer"),
+        ("Parish", "Tree Warden", "officer"),
+        ("Parish", "Amenities Officer", "officer"),
+        ("Parish", "Head of Facilities", "officer"),
+        ("Parish", "Ambry Web Manager", "officer"),
+        ("Parish", "Engineer, Ambry Parish Council", "officer"),
+        ("Parish", "Caretaker, Tree Warden", "officer"),
+        ("Parish", "Lengthsman", "officer"),
+        ("Town", "Market Manager", "officer"),
+        ("Town", "Headteacher", "also_present"),
+        ("Town", "Director of Brightwater Homes", "also_present"),
+        ("District", "Architect", "officer"),
+    ],
+)
+def test_only_a_small_councils_own_posts_make_officers(kind, post, status):
+    assert last_status(f"Ambry {kind} Council", f"In attendance: Eve Fir (Clerk) and Tom Reed ({post})") == status
+
+
+@pytest.mark.parametrize(("label", "status"), [("Officers", "officer"), ("Also present", "also_present")])
+def test_only_the_label_for_officers_outranks_a_visitors_post(label, status):
+    assert last_status("", f"{label}: Eve Fir (Parish Clerk) and Tom Reed (Engineer)") == status

@@ -1,0 +1,48 @@
+"""Whether a job title is that of a parish, town or community council's own staff, or a visitor's."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
+from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
+from agendaparse.grammar.names.words import ORGANISATIONS
+from agendaparse.grammar.text import lower_case_words
+
+_OWN_POSTS = frozenset(  # whatever words come before them
+    """accountant administrator apprentice assistant attendant bookkeeper caretaker groundsman keeper secretary swyddog
+    taker treasurer warden""".split()
+)
+_OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
+    """accounts admin administration administrative allotment allotments amenities assets bookings burial cemetery
+    centre ceo chief committee communications community council democratic deputy estates events executive facilities
+    finance grounds hall maintenance office operations parish parks project projects proper recreation services spaces
+    support village youth""".split()
+)
+_OUTSIDE_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
+_OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
+_PRINCIPAL_COUNCIL = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # "HDC"
+_BEFORE_EMPLOYER = regex.compile(r"(?:,|\s(?:[-–]|at|from|of|with))\s(?:the\s)?(?=\p{Lu})")
+
+
+def is_visitors_post(post: str, council: str) -> bool:
+    """Whether somebody with this paid post works for another employer than the small council that met.
+
+    A parish has few kinds of staff, so an unknown post is a visitor's. A town may have an officer for anything.
+    """
+    if is_clerk(post) or POSTS.find_added(post) or (council and council.lower() in post.lower()):
+        return False
+    title, *further_parts = _BEFORE_EMPLOYER.split(post)
+    words = set(lower_case_words(post))
+    if words & (_OUTSIDE_WORK | _OTHER_EMPLOYERS) or _PRINCIPAL_COUNCIL.search(post):
+        return True
+    if any(map(_names_employer, further_parts)):
+        return True
+    council_words = set(lower_case_words(council))
+    if "town" in council_words or _OWN_POSTS.intersection(lower_case_words(title)[-1:]):
+        return False
+    return words.isdisjoint(_OWN_WORK | council_words)
+
+
+def _names_employer(part: str) -> bool:
+    """Whether the words after a title are a name ("Brightwater Homes"), and not a service or a second post."""
+    return post_kind(part) is None and (_OWN_WORK | SERVICE_WORDS).isdisjoint(lower_case_words(part))
