@@ -12,6 +12,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, CHAIR, C
 from agendaparse.grammar.names.words import FIRMS, ORGANISATIONS, SERVICE_POST
 from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import contains_any, lower_case_words
+from agendaparse.grammar.vocabulary import cached
 
 _SERVICE = f"(?:{regex.any_of(sorted(SERVICE_WORDS - {'and'}))})"
 _DETERMINER = r"(?:[Tt]he\s)? (?: (?: relevant | appropriate | acting | interim | [Cc]ouncil['’]s ) \s )?"
@@ -64,6 +65,7 @@ _OUTSIDER = regex.compile(
 )
 
 
+@cached(maxsize=256)  # each way to divide a subject tries the same words
 def is_own_post(text: str) -> bool:
     """Whether a text is one post in a council: "The Chief Internal Auditor", but not "The Hospital Director"."""
     post = without_brackets(text)

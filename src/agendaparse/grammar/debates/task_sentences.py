@@ -83,14 +83,11 @@ def tasks_in(
         resolutions: The offsets at which a resolution or one of its clauses starts, in ascending order.
         next_paragraph: The text below it, which may answer a request.
     """
-    form_starts = sorted(form.start for form in forms_in(paragraph, is_resolved=bool(resolutions)))
-    if not form_starts:
+    if not resolutions and not any(forms_in(paragraph)):
         return
     statements = list(_statements(paragraph))
     texts = ["", *(sentence for _, sentence in statements), next_paragraph]
     for previous_sentence, (offset, sentence), next_sentence in zip(texts, statements, texts[2:], strict=False):
-        if bisect_left(form_starts, offset) == bisect_left(form_starts, offset + len(sentence)):
-            continue  # it has no form
         resolved_from = _resolution_start(paragraph, offset, offset + len(sentence), resolutions)
         tasks = _find_tasks(sentence, next_sentence, participants, resolved_from)
         if not tasks or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
