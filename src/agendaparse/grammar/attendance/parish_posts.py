@@ -8,9 +8,9 @@ from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
 from agendaparse.grammar.names.words import ORGANISATIONS
 from agendaparse.grammar.text import lower_case_words
 
-_OWN_POSTS = frozenset(  # whatever words come before them
-    """accountant administrator apprentice assistant attendant bookkeeper caretaker groundsman keeper secretary swyddog
-    taker treasurer warden""".split()
+_OWN_POSTS = frozenset(  # whatever work they name: "Tree Warden"
+    """accountant administrator apprentice attendant bookkeeper caretaker groundsman keeper recorder secretary
+    swyddog taker treasurer warden""".split()
 )
 _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
     """accounts admin administration administrative allotment allotments amenities assets bookings burial cemetery
@@ -20,7 +20,7 @@ _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
 )
 _OUTSIDE_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
-_PRINCIPAL_COUNCIL = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # "HDC"
+PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
 _BEFORE_EMPLOYER = regex.compile(r"(?:,|\s(?:[-–]|at|from|of|with))\s(?:the\s)?(?=\p{Lu})")
 
 
@@ -33,14 +33,14 @@ def is_visitors_post(post: str, council: str) -> bool:
         return False
     title, *further_parts = _BEFORE_EMPLOYER.split(post)
     words = set(lower_case_words(post))
-    if words & (_OUTSIDE_WORK | _OTHER_EMPLOYERS) or _PRINCIPAL_COUNCIL.search(post):
+    if words & (_OUTSIDE_WORK | _OTHER_EMPLOYERS) or PRINCIPAL_INITIALS.search(post):
         return True
     if any(map(_names_employer, further_parts)):
         return True
     council_words = set(lower_case_words(council))
-    if "town" in council_words or _OWN_POSTS.intersection(lower_case_words(title)[-1:]):
+    if "town" in council_words or title.lower().endswith("assistant"):  # but not "Assistant Sales Manager"
         return False
-    return words.isdisjoint(_OWN_WORK | council_words)
+    return words.isdisjoint(_OWN_POSTS | _OWN_WORK | council_words)
 
 
 def _names_employer(part: str) -> bool:

@@ -135,7 +135,7 @@ _POSTS: dict[PostKind, str] = {
         council, mayor, member, portfolio, president, provost, representative, sheriff, speaker, spokesman,
         spokesperson, spokeswoman, trustee, vice-president, whip""",
     "paid": """accountant, administrator, adviser, advisor, analyst, apprentice, architect, archivist, assessor,
-        assistant, attendant, attorney, auditor, barrister, book-keeper, bookkeeper, bursar, business partner, cao,
+        assistant, attendant, attorney, auditor, barrister, book keeper, bookkeeper, bursar, business partner, cao,
         caretaker, ceo, cfo, clerc, clerk, co-ordinator, commissioner, comptroller, consultant, controller, coordinator,
         counsel, cyfarwyddwr, cyfreithiwr, director, ecologist, engineer, executive, groundsman, harbour master,
         harbourmaster, head, headteacher, inspector, instructor, lawyer, lead, librarian, mace-bearer, manager,

@@ -154,6 +154,8 @@ def last_status(council, names):
         ("Parish", "Bookkeeper", "officer"),
         ("Parish", "Book-keeper", "officer"),
         ("Parish", "Locum Clerk", "officer"),
+        ("Parish", "Warden for Footpaths", "officer"),
+        ("Parish", "Clerical Assistant", "officer"),
         ("Parish", "Tree Warden", "officer"),
         ("Parish", "Amenities Officer", "officer"),
         ("Parish", "Head of Facilities", "officer"),
