@@ -133,9 +133,9 @@ def test_an_office_ends_a_typed_line_above_another_entry(names, offices):
     assert [entry.person.office for entry in attendance[3:]] == offices
 
 
-def last_status(council, names):
+def last_status(council, names, profile=None):
     lines = [council, "Minutes of the meeting held on 7 May 2030", PRESENT, names, "1. Pier", "RESOLVED to let it."]
-    attendance = agendaparse.parse_text("\n\n".join(lines)).minutes[0].attendance
+    attendance = agendaparse.parse_text("\n\n".join(lines), profile=profile).minutes[0].attendance
     assert attendance[-1].person.name == "Tom Reed"
     return attendance[-1].status
 
@@ -176,3 +176,10 @@ def test_only_a_small_councils_own_posts_make_officers(kind, post, status):
 @pytest.mark.parametrize(("label", "status"), [("Officers", "officer"), ("Also present", "also_present")])
 def test_only_the_label_for_officers_outranks_a_visitors_post(label, status):
     assert last_status("", f"{label}: Eve Fir (Parish Clerk) and Tom Reed (Engineer)") == status
+
+
+def test_a_profiles_paid_post_is_the_parishs_own(tmp_path):
+    profile = tmp_path / "ambry.toml"
+    profile.write_text('[posts]\npaid = ["Pier Engineer"]', "utf8")
+    names = "In attendance: Eve Fir (Clerk) and Tom Reed (Pier Engineer)"
+    assert last_status("Ambry Parish Council", names, profile) == "officer"
