@@ -5,7 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
-from agendaparse.grammar.names.words import ORGANISATIONS
+from agendaparse.grammar.names.words import ORGANISATIONS, SERVICE_POST
 from agendaparse.grammar.text import lower_case_words
 
 _OWN_POSTS = frozenset(  # whatever work they name: "Tree Warden"
@@ -21,6 +21,7 @@ _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
 _OUTSIDE_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
 PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
+_RANK_ALONE = regex.compile(SERVICE_POST)  # "Officer" or "Director" suggests no other employer
 _BEFORE_EMPLOYER = regex.compile(r"(?:,|\s(?:[-–]|at|from|of|with))\s(?:the\s)?(?=\p{Lu})")
 
 
@@ -30,6 +31,8 @@ def is_visitors_post(post: str, council: str) -> bool:
     A parish has few kinds of staff, so an unknown post is a visitor's. A town may have an officer for anything.
     """
     if is_clerk(post) or POSTS.find_added(post) or (council and council.lower() in post.lower()):
+        return False
+    if _RANK_ALONE.fullmatch(post):
         return False
     title, *further_parts = _BEFORE_EMPLOYER.split(post)
     words = set(lower_case_words(post))

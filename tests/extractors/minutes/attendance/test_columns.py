@@ -41,7 +41,7 @@ def test_posts_beside_names_of_every_origin() -> None:
         ("Tariq Shah", "apologies", None),
         ("Ida Moss", "also_present", None),
         ("Constable Bo Reed", "also_present", None),
-        ("Kit Lowe", "officer", None),
+        ("Kit Lowe", "also_present", None),
     ]
     assert found[2].position == "Treasurer"
 
