@@ -24,8 +24,8 @@ from agendaparse.cli.reading import ParseOptions, reporting_unmatched
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
+from agendaparse.outputs.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
-from agendaparse.utils.outputs import check_output
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack

@@ -35,8 +35,8 @@ from agendaparse.cli.output import (
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
+from agendaparse.outputs.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
-from agendaparse.utils.outputs import check_output
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName

@@ -20,13 +20,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, ItemPapers, Section
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.navigation import file_of, parsed_file
+from agendaparse.outputs.paths import check_output
+from agendaparse.outputs.writing import is_stream, writing_output
 from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.opening import open_structure, reason_of
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.outputs import check_output, is_stream, writing_output
 from agendaparse.utils.paths import expand_home
 
 MAX_NAME_CHARS: Final = 60  # at four bytes each, they still fit in a file name

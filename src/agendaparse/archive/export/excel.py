@@ -14,8 +14,8 @@ from lxml.etree import SerialisationError
 
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.errors import MissingExtraError, SourceError
+from agendaparse.outputs.writing import writing_output
 from agendaparse.utils.extras import how_to_install
-from agendaparse.utils.outputs import writing_output
 
 MAX_ROWS: Final = 1_048_576
 """Excel's limit for a sheet, including the header row."""

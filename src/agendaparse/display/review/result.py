@@ -6,8 +6,9 @@ import os
 from html import escape
 from pathlib import Path
 
+from agendaparse.outputs.paths import check_output
+from agendaparse.outputs.writing import save_output
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.outputs import check_output, save_output
 from agendaparse.utils.paths import expand_home
 
 MAX_EMBEDDED_CHARS = 5_000_000  # a notebook stores what it shows, and a larger output makes it slow to save

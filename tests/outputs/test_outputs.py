@@ -9,11 +9,16 @@ from unittest.mock import Mock
 
 import pytest
 
-from agendaparse import SourceError, UsageError
-from agendaparse.utils.outputs import check_output, save_output, writing_output
+from agendaparse import AgendaParseWarning, SourceError, UsageError
+from agendaparse.outputs.paths import check_output
+from agendaparse.outputs.writing import save_output, writing_output
 from tests.systems import not_on_windows, symlink
 
 OLD_OFFICE = b"\xd0\xcf\x11\xe0"
+SAVED_PAGE = (
+    b'From: <Saved by Blink>\nMIME-Version: 1.0\nContent-Type: multipart/related; type="text/html"; boundary="x"\n\n'
+    b"--x\nContent-Type: text/html\n\n<html><p>Minutes\n--x--\n"
+)
 
 
 def zipped(name, content=""):
@@ -38,6 +43,16 @@ PAPERS = {
     "a.rtf": b"{\\rtf1",
     "a.html": b"\n<!doctype html>",
     "a.eml": b"Subject: Minutes",
+    "message": b"To: clerk@example.org\nMIME-Version: 1.0\n\nMinutes",
+    "a.aspx": b"<html><p>Minutes",
+    "a.mhtml": SAVED_PAGE,
+    "wide.html": "<html><p>Minutes".encode("utf-16"),
+    "scan.xml": b'<?xml version="1.0"?><alto>',
+    "papers.zip": zipped("minutes.pdf"),
+    "corrections.json": b'{"sha256": "0a", "changes": [{"action": "correct"}]}',
+    "mistyped-corrections": '{"changes": [{"action": "correct",}], "sha256": "0a"}'.encode("utf-16"),
+    "profile.txt": b'# Our words\ncouncil = "Orle Parish Council"',
+    "mistyped.toml": b"council = Orle Parish Council",
 }
 EARLIER_OUTPUTS = {
     "misnamed.pdf": (b"{}", "json"),
@@ -46,13 +61,17 @@ EARLIER_OUTPUTS = {
     "quotation.json": (b'{"text": "%PDF-1.4"}', "json"),
     "book.xlsx": (zipped("xl/workbook.xml"), "excel"),
     "encrypted.xlsx": (OLD_OFFICE, "excel"),
+    "rows.jsonl": (b'{"sha256": "0a", "changes": 3}', "jsonl"),
+    "result.toml": (b'{"source": {}}', "json"),
+    "headings.md": (b"# Minutes", "markdown"),
+    "table.md": (b"<table><tr><td>Fees", "markdown"),
     "report.pdf": (b"%PDF-1.7", "pdf"),
     "review.html": (b"<!doctype html>", "html"),
 }
 
 
 @pytest.mark.parametrize("name", PAPERS)
-def test_a_paper_is_not_replaced(name, tmp_path):
+def test_a_paper_or_the_users_own_work_is_not_replaced(name, tmp_path):
     (tmp_path / name).write_bytes(PAPERS[name])
     with pytest.raises(UsageError, match=name):
         write(tmp_path / name)
@@ -148,6 +167,7 @@ def test_nothing_is_saved_over_a_read_only_file(tmp_path, monkeypatch):
     [
         ("May.md", "Minutes", "june.md", True),
         ("june.html", "<p>Minutes", "May.html", True),
+        ("april.text", "Minutes", "may.text", True),
         ("out.txt", "Minutes", "may.txt", False),
         ("a.txt", "Minutes", "b.pdf", False),
         ("a.txt", "Minutes", "papers/b.txt", False),
@@ -169,3 +189,34 @@ def test_an_empty_answer_replaces_earlier_text_without_a_backup(tmp_path):
     (tmp_path / "hits.txt").write_text("One hit")
     save_output(tmp_path / "hits.txt", b"")
     assert not (tmp_path / "hits.txt.bak").exists()
+
+
+def test_rewritten_output_is_backed_up_once_but_a_new_paper_again(tmp_path, recwarn):
+    path = tmp_path / "a.txt"
+    for paper in ("Minutes", "Revised minutes"):
+        path.write_text(paper)
+        for day in range(3):
+            with writing_output(path, first_input=tmp_path / "b.txt") as draft:
+                draft.write_text(f"Summary {day}")
+    assert [backup.read_text() for backup in sorted(tmp_path.glob("*.bak*"))] == ["Minutes", "Revised minutes"]
+    assert len(recwarn) == 2
+
+
+def test_a_review_page_keeps_a_saved_page_of_any_name(tmp_path):
+    (tmp_path / "a.mht").write_bytes(SAVED_PAGE)
+    with pytest.warns(AgendaParseWarning, match="may be a paper"):
+        save_output(tmp_path / "a.mht", b'<!doctype html><meta name="generator" content="agendaparse">')
+    assert (tmp_path / "a.mht.bak").read_bytes() == SAVED_PAGE
+
+
+@pytest.mark.parametrize(
+    ("name", "output"),
+    [("answer", b'[{"title": "Pier"}]'), ("rows.txt", b"a,b,c\n" * 5)],
+    ids=["JSON beside a folder of papers", "a longer CSV file"],
+)
+def test_a_short_answer_is_no_paper(name, output, tmp_path):
+    (tmp_path / "papers").mkdir()
+    (tmp_path / name).write_text("a,b,c")
+    with writing_output(tmp_path / name, first_input=tmp_path / "papers") as draft:
+        draft.write_bytes(output)
+    assert {path.name for path in tmp_path.iterdir()} == {name, "papers"}
