@@ -155,3 +155,10 @@ def test_no_repeat_count_is_swallowed_by_an_f_string() -> None:
         if ast.unparse(node.value).strip("()").replace(", ", "").isdecimal()
     ]
     assert not literals
+
+
+@pytest.mark.timing
+@pytest.mark.parametrize("unit", [".", ". ", "…"], ids=["dots", "spaced dots", "ellipses"])
+def test_a_row_of_dots_in_an_agenda_takes_linear_time(unit: str) -> None:
+    leader = dict(patterns("agendaparse.extractors.agenda.entries"))["_LEADER"]
+    assert not is_slow(leader.search, unit)

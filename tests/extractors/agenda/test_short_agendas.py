@@ -136,3 +136,8 @@ def test_every_item_may_be_rated():
 def test_a_word_under_each_item_does_not_make_an_agenda_minutes(top):
     pack = parse_text(f"{top}Agenda\n1. Fees\nNoted.\n2. Buoys\nAgreed.")
     assert [item.title for item in pack.agenda] == ["Fees", "Buoys"]
+
+
+def test_only_the_last_row_of_dots_leads_to_the_pages():
+    item = parse_text("Agenda\n1. Welcome\n2. Fees ...... and Dues ...... 3 - 8\n3. Buoys").agenda[1]
+    assert item.title == "Fees ...... and Dues"

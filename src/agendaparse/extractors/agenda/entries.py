@@ -50,7 +50,8 @@ from agendaparse.utils.grouping import join_consecutive
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
 )
-_LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
+# (*SKIP): if words follow the dots, the search does not start again at each dot.
+_LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(*SKIP)(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
 _FILE_EXTENSION = regex.compile(r"\S\.(?:pdf|docx?|xlsx?|pptx?|rtf|odt)$", regex.IGNORECASE)
 _RANGE_ONLY = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
 SAME_TOP_PT = 2.0  # tops that differ by less are on one line
