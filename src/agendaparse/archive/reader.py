@@ -30,7 +30,8 @@ from agendaparse.archive.query.timeline import Timeline, check_linked, find_time
 from agendaparse.archive.query.unknown_names import how_to_name_pack, warn_of_unknown_body
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
-from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
+from agendaparse.archive.storage.manifest import Catalogue, last_run
+from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
@@ -66,7 +67,7 @@ class Archive(ArchiveResult):
             store = open_store(store)
         self.store = store
         note_reader(store)
-        self._catalogue = load_catalogue(store)
+        self._catalogue = load_without_repeats(store)
         self.tables = Tables(self._catalogue)
 
     def __reduce__(self) -> tuple[type[Archive], tuple[Store]]:
@@ -111,7 +112,7 @@ class Archive(ArchiveResult):
         """
         self.close()
         note_reader(self.store)
-        self._catalogue = load_catalogue(self.store)
+        self._catalogue = load_without_repeats(self.store)
         self.tables = Tables(self._catalogue)
         return self
 

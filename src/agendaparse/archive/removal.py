@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import replace
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.linking.state import LinkState
+from agendaparse.archive.linking.state import mark_unlinked
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import load_catalogue, new_chunk, sweep, vacuum
+from agendaparse.archive.storage.manifest import load_catalogue, sweep, vacuum
+from agendaparse.archive.syncing import delete_repeats
 from agendaparse.archive.writing.writer import remove_files, rewrite_chunks
 
 
@@ -22,21 +22,14 @@ def remove_rows(store: Store, packs: Collection[str], files: Collection[str], ru
         files: The ids of their rows in `files`.
         run: The run's token, from `lock.locked`.
     """
-    _mark_unlinked(store)
+    delete_repeats(store, run)
+    mark_unlinked(store)  # any meeting may have a title or a person's name from the papers
     _remove_links(store, packs, run)  # first, so that no copy stays hidden behind a record that is gone
     remove_files(store, files, run, packs=packs)
     update_links(store, run)
     catalogue = load_catalogue(store)
     vacuum(store, catalogue)
     sweep(store, catalogue)
-
-
-def _mark_unlinked(store: Store) -> None:
-    """Have every meeting linked again, because any may have a title or a person's name from the papers.
-
-    The state names a chunk that does not exist, so that it is out of date even for an archive that ends up empty.
-    """
-    replace(LinkState.load(store), chunks=[new_chunk()], meetings={}).save(store)
 
 
 def _remove_links(store: Store, packs: Collection[str], run: str) -> None:

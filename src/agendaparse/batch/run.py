@@ -30,6 +30,7 @@ from agendaparse.archive.storage.manifest import (
     new_chunk,
     sweep,
 )
+from agendaparse.archive.syncing import delete_repeats
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
@@ -217,7 +218,7 @@ class BatchRun:
         store = self._setup.store
         with locked(store) as token, _handle_interrupts(self):
             self._setup = replace(self._setup, run=token)
-            catalogue = load_catalogue(store)
+            catalogue = delete_repeats(store, token)
             begin_run(store)
             if store.local is not None:  # without a lock, another run could still be writing
                 sweep(store, catalogue)

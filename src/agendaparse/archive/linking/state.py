@@ -58,3 +58,11 @@ class LinkState:
         store.write(
             f"{LINK_STATES}/{new_chunk('')}.json", json.dumps(asdict(self), sort_keys=True).encode(), flush=True
         )
+
+
+def mark_unlinked(store: Store) -> None:
+    """Have every meeting linked again.
+
+    The state names a chunk that does not exist, so that it is out of date even for an archive that ends up empty.
+    """
+    replace(LinkState.load(store), chunks=[new_chunk()], meetings={}).save(store)

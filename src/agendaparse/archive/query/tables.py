@@ -73,7 +73,7 @@ class TableReader(ArchiveResult):
 
     def __len__(self) -> int:
         """Number of rows."""
-        if self.condition is None and self.compute is None:
+        if self.condition is None and self.compute is None and self.catalogue.repeats is None:
             return self.catalogue.rows(self.name)
         with self.catalogue.store.expecting_files():
             return int(self.dataset.count_rows(filter=self.condition))
@@ -103,7 +103,8 @@ class TableReader(ArchiveResult):
             return ds.dataset(schema.empty_table())
         with store.expecting_files():
             stored = store.dataset(parts, schema)
-            if outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ())):
+            is_old = outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ()))
+            if is_old or self.catalogue.repeats is not None:
                 return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
         return stored
 

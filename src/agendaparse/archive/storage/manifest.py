@@ -13,12 +13,15 @@ import secrets
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass, field, fields
 from functools import cached_property
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.storage.folder import CHUNK_STAMP, StaleArchiveError, Store, check_version, part_name
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
+
+if TYPE_CHECKING:
+    from agendaparse.archive.storage.repeats import Repeats
 
 LINK_STATES: Final = "linked"
 _RUNS: Final = "runs"
@@ -57,11 +60,13 @@ class Catalogue:
         store: The archive's folder.
         chunks: Name → manifest of each current chunk, sorted by name.
         replaced: Chunks that were replaced and can be deleted.
+        repeats: The rows that a reader leaves out, because a sync has put them in two chunks.
     """
 
     store: Store
     chunks: Mapping[str, Manifest]
     replaced: frozenset[str]
+    repeats: Repeats | None = None
 
     @cached_property
     def lookup_tables(self) -> dict[tuple[str, ...], Any]:
@@ -86,7 +91,7 @@ class Catalogue:
             raise StaleArchiveError.of(self.store)
 
     def rows(self, table: str) -> int:
-        """Number of rows of a table."""
+        """Number of stored rows of a table, including any `repeats`."""
         return sum(manifest.tables.get(table, 0) for manifest in self.chunks.values())
 
 

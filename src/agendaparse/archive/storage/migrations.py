@@ -78,6 +78,10 @@ def read_part(store: Store, table: str, chunk: str, columns: Collection[str] | N
 
 
 def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None = None) -> Iterator[pa.Table]:
-    """Read a table part by part, as `read_part` does."""
+    """Read a table part by part, as `read_part` does, but without the catalogue's `repeats`."""
     for chunk in catalogue.chunks_with(table):
-        yield read_part(catalogue.store, table, chunk, columns)
+        if catalogue.repeats is None:
+            yield read_part(catalogue.store, table, chunk, columns)
+        else:
+            part = catalogue.repeats.remove_from(read_part(catalogue.store, table, chunk), table, chunk)
+            yield _conform(table, part, columns)

@@ -86,14 +86,25 @@ class _ArchiveScope:
             return in_period and all(regex.compile(pattern, regex.IGNORECASE).search(name) for pattern, name in pairs)
 
         reprints = _reprints(index.tables, self._files.where(status="duplicate").rows(*_REPRINT_COLUMNS))
+        repeated = self._repeated_packs()
         self.parts: dict[int, list[SearchedItem]] = {}
         for number, *values, is_minutes in index.db.execute("select * from parts"):
             own = SearchedItem(*values)
+            if own.pack in repeated.get(number >> ROW_BITS, ()):
+                continue
             items = [own] if added is None or own.pack in added else []
             if own.pack in reprints and not is_minutes:  # minutes belong only to the meeting that they record
                 items += [reprint for reprint in reprints[own.pack] if reprint.meeting != own.meeting]
             if items := [item for item in items if passes(*item.meeting)]:
                 self.parts[number] = items
+
+    def _repeated_packs(self) -> dict[int, set[str]]:
+        """The packs that are searched in another chunk since a sync, by the number of the chunk that repeats them."""
+        repeats = self._tables.catalogue.repeats
+        if repeats is None:
+            return {}
+        chunks = self.db.execute("select number, name from chunks")
+        return {number: repeats.packs[name] for number, name in chunks if name in repeats.packs}
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
         """Read some rows of `paragraphs` from Parquet, one chunk at a time."""
