@@ -148,7 +148,9 @@ def unfinished_removals(store: Store) -> list[ArchivedFile]:
     """Return the files whose removal was interrupted."""
     if not store.exists(_JOURNAL):
         return []
-    return [ArchivedFile(**file) for file in json.loads(store.read(_JOURNAL))]
+    data = store.read(_JOURNAL)
+    with store.decoding(_JOURNAL):
+        return [ArchivedFile(**file) for file in json.loads(data)]
 
 
 def _write_journal(store: Store, files: Sequence[ArchivedFile]) -> None:

@@ -54,7 +54,10 @@ class SqlConnection:
         misspelt = not named <= self._names  # DuckDB suggests a name only from the tables that it knows
         needs_all = not named or misspelt or any(word in query.lower() for word in _CATALOGUE_WORDS)
         for name in sorted(self._unregistered if needs_all else self._unregistered & named):
-            self._connection.register(name, self._tables[name].scanned())
+            table = self._tables[name]
+            with table.catalogue.scanning(table.name):
+                table.dataset.count_rows()  # reads the footers; DuckDB would report a damaged one without a remedy
+            self._connection.register(name, table.scanned())
             self._unregistered.remove(name)
 
     def run(self, query: str, params: Mapping[str, object] | None = None) -> duckdb.DuckDBPyRelation:

@@ -75,7 +75,7 @@ class TableReader(ArchiveResult):
         """Number of rows."""
         if self.condition is None and self.compute is None and self.catalogue.repeats is None:
             return self.catalogue.rows(self.name)
-        with self.catalogue.store.expecting_files():
+        with self.catalogue.scanning(self.name):
             return int(self.dataset.count_rows(filter=self.condition))
 
     def __repr__(self) -> str:
@@ -101,7 +101,7 @@ class TableReader(ArchiveResult):
         parts = self.catalogue.parts(self.name)
         if not parts:
             return ds.dataset(schema.empty_table())
-        with store.expecting_files():
+        with self.catalogue.scanning(self.name):
             stored = store.dataset(parts, schema)
             is_old = outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ()))
             if is_old or self.catalogue.repeats is not None:
@@ -198,7 +198,7 @@ class TableReader(ArchiveResult):
         """Read the given columns, or all of them, as an Arrow table."""
         if self.name == "agenda_applications":  # `rows` and the frames are read through here
             warn_about_table(self.name, self.catalogue, stacklevel=3)
-        with self.catalogue.store.expecting_files():
+        with self.catalogue.scanning(self.name):
             try:
                 return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
             except pa.ArrowInvalid:
@@ -248,7 +248,7 @@ class TableReader(ArchiveResult):
         """Read the rows batch by batch, for tables that do not fit in memory."""
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
-            with self.catalogue.store.expecting_files():
+            with self.catalogue.scanning(self.name):
                 yield from fragment.to_batches(
                     schema=self.about.schema, columns=list(columns) or None, filter=self.condition, batch_size=10_000
                 )

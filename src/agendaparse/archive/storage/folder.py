@@ -32,6 +32,7 @@ import pyarrow.parquet as pq
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
 from agendaparse.errors import MissingExtraError, SourceError, UsageError
+from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.utils.atomic import TEMPORARY_PREFIX, is_temporary_name, temporary_name, write_bytes
 from agendaparse.utils.extras import install_command
 from agendaparse.utils.paths import expand_home
@@ -43,6 +44,8 @@ if TYPE_CHECKING:
 
 FORMAT: Final = "agendaparse-archive"
 ENCLOSED_FOLDER: Final = "enclosed"
+_DESCRIPTOR: Final = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
+_REBUILD: Final = "run batch with a new --out, and give any `corrections` folder of this archive with --corrections"
 _PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
@@ -67,6 +70,18 @@ class StaleArchiveError(SourceError, FileNotFoundError):
         return cls(
             f"A file of {store.url!r} is missing. Papers may have been removed since the archive was opened.",
             remedy="Call archive.refresh(), or open it again. If that fails too, restore or rebuild the archive.",
+        )
+
+
+class DamagedArchiveError(SourceError, ValueError):
+    """A file of an archive is empty or cannot be decoded, as after an unfinished sync or copy."""
+
+    @classmethod
+    def of(cls, store: Store, name: str, repair: str = _REBUILD) -> DamagedArchiveError:
+        """Create the error for a file. `repair` says what to do without a backup."""
+        return cls(
+            f"The file {name!r} of the archive {store.url!r} is empty or damaged.",
+            remedy=f"Let any sync of the folder finish, or restore that file from a backup. Otherwise, {repair}.",
         )
 
 
@@ -159,13 +174,28 @@ class Store:
         except FileNotFoundError as error:
             raise StaleArchiveError.of(self) from error
 
+    @contextmanager
+    def decoding(self, name: str, repair: str = _REBUILD) -> Iterator[None]:
+        """Report content that cannot be decoded as a `DamagedArchiveError`.
+
+        Read the file before the block, because Arrow raises `OSError` for damaged data too.
+        """
+        try:
+            yield
+        except (KeyError, OSError, TypeError, ValueError) as error:
+            if is_from_signal_handler(error):
+                raise
+            raise DamagedArchiveError.of(self, name, repair) from error
+
     def read_table(self, name: str, columns: Collection[str] | None = None) -> pa.Table:
         """Read at least some columns of a part. One in an older format has all, since its migration may need them."""
         with self.expecting_files():
-            file = pq.ParquetFile(pa.BufferReader(self.read(name)))
-        if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
-            return file.read(use_threads=False)  # parts are small
-        return file.read([column for column in file.schema_arrow.names if column in columns], use_threads=False)
+            data = self.read(name)
+        with self.decoding(name):
+            file = pq.ParquetFile(pa.BufferReader(data))
+            if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
+                return file.read(use_threads=False)  # parts are small
+            return file.read([column for column in file.schema_arrow.names if column in columns], use_threads=False)
 
     def write_table(self, name: str, table: pa.Table) -> None:
         """Write a part."""
@@ -185,7 +215,9 @@ class Store:
         from agendaparse.models import AgendaPack  # slow to import
 
         with self.expecting_files():
-            return AgendaPack.model_validate_json(decompress(self.read(name)))
+            data = self.read(name)
+        with self.decoding(name, "run batch on its paper with --redo"):
+            return AgendaPack.model_validate_json(decompress(data))
 
     def names(self, folder: str) -> Iterator[str]:
         """Yield the sorted names of the archive's own files in a folder and its subfolders, except temporary ones."""
@@ -254,7 +286,7 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
         options: Storage options for fsspec.
 
     Raises:
-        SourceError: There is no archive, or it has a later format.
+        SourceError: There is no archive, or it is damaged or has a later format.
         UsageError: The folder is not empty and is not an archive.
     """
     text = expand_home(url)
@@ -262,6 +294,8 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
     if descriptor := _read_descriptor(store):
         check_version(store, descriptor.get("schema_version"))
         return store
+    if store.exists("archive.json") and any(re.search(CHUNK_STAMP, name) for name in store.names("manifests")):
+        raise DamagedArchiveError.of(store, "archive.json", f"make its content {json.dumps(_DESCRIPTOR)}")
     if not create:
         raise SourceError(
             f"There is no archive at {text!r}.", remedy="Create one: agendaparse batch FOLDER --out ARCHIVE"
@@ -304,8 +338,7 @@ def _read_descriptor(store: Store) -> dict[str, Any]:
 
 
 def _write_descriptor(store: Store) -> None:
-    descriptor = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
-    store.write("archive.json", json.dumps(descriptor, indent=2).encode(), flush=True)
+    store.write("archive.json", json.dumps(_DESCRIPTOR, indent=2).encode(), flush=True)
 
 
 def part_name(table: str, chunk: str) -> str:

@@ -10,15 +10,19 @@ import datetime as dt
 import json
 import re
 import secrets
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field, fields
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Final
+
+import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.storage.folder import CHUNK_STAMP, StaleArchiveError, Store, check_version, part_name
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
+from agendaparse.runtime.interruptions import is_from_signal_handler
 
 if TYPE_CHECKING:
     from agendaparse.archive.storage.repeats import Repeats
@@ -90,6 +94,18 @@ class Catalogue:
         if not {f"manifests/{chunk}.json" for chunk in self.chunks}.issubset(self.store.names("manifests")):
             raise StaleArchiveError.of(self.store)
 
+    @contextmanager
+    def scanning(self, table: str) -> Iterator[None]:
+        """Report a missing or damaged part if a scan of a table fails. Arrow raises the same for a wrong filter."""
+        try:
+            with self.store.expecting_files():
+                yield
+        except (OSError, pa.ArrowInvalid) as error:
+            if not isinstance(error, StaleArchiveError) and not is_from_signal_handler(error):
+                for name in self.parts(table):
+                    self.store.read_table(name)  # raises for a damaged one
+            raise
+
     def rows(self, table: str) -> int:
         """Number of stored rows of a table, including any `repeats`."""
         return sum(manifest.tables.get(table, 0) for manifest in self.chunks.values())
@@ -99,10 +115,10 @@ def load_catalogue(store: Store) -> Catalogue:
     """Read the manifests of an archive. Chunks that are committed later are not included.
 
     Raises:
-        SourceError: A later version wrote one of the chunks.
+        SourceError: A manifest is damaged, or a later version wrote one of the chunks.
     """
     names = list(store.names("manifests"))
-    manifests = [_read(data) for data in store.read_many(names)]
+    manifests = [_decode(store, name, data) for name, data in zip(names, store.read_many(names), strict=True)]
     check_version(store, max((manifest.schema_version for manifest in manifests), default=0))
     written = {manifest.chunk for manifest in manifests}
     replaced = frozenset(chunk for manifest in manifests for chunk in manifest.replaces if chunk in written)
@@ -192,7 +208,7 @@ def ancestors(store: Store, chunks: Iterable[str]) -> tuple[str, ...]:
 def read_manifest(store: Store, chunk: str) -> Manifest | None:
     """Read the manifest of one chunk, whether or not it has been replaced; None if there is none."""
     name = f"manifests/{chunk}.json"
-    return _read(store.read(name)) if store.exists(name) else None
+    return _decode(store, name, store.read(name)) if store.exists(name) else None
 
 
 def _delete(store: Store, names: Iterable[str]) -> int:
@@ -203,7 +219,8 @@ def _delete(store: Store, names: Iterable[str]) -> int:
     return count
 
 
-def _read(data: bytes) -> Manifest:
-    stored = json.loads(data)
-    known = {field.name: stored[field.name] for field in fields(Manifest)}
-    return Manifest(**{**known, "replaces": tuple(stored["replaces"])})
+def _decode(store: Store, name: str, data: bytes) -> Manifest:
+    with store.decoding(name):
+        stored = json.loads(data)
+        known = {field.name: stored[field.name] for field in fields(Manifest)}
+        return Manifest(**{**known, "replaces": tuple(stored["replaces"])})
