@@ -271,9 +271,12 @@ def _two_decimals(figure: float) -> str:
     return f"{figure:.2f}" if figure > 0.001 else "-"
 
 
+FigureRow = tuple[str, str, Callable[[Costs], float]]  # its title, the name of its runs, and the figure of one run
+
+
 def command_table(trees: Sequence[Tree], short: Workload) -> str:
     unit = "billion instructions" if trees[0].instructions else "s"
-    rows: list[tuple[str, str, Callable[[Costs], float]]] = [
+    rows: list[FigureRow] = [
         (f"`agendaparse parse` on one short paper, with start-up ({unit})", "start-up", lambda c: c["cost"]),
         (
             f"the same on a folder of {len(short.files)} papers, {short.pages} pages ({unit})",
@@ -283,15 +286,25 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
         (f"first parse of a {LONG_PACK_PAGES}-page pack ({unit})", "first", lambda c: c["parse"]),
         ("peak memory for each page of that pack (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
         (f'only its agenda, with `parts=["agenda"]` ({unit})', ASSEMBLED, lambda c: c["agenda"]),
-        ("its display, as a share of its parse (should be under 0.25)", "explore", lambda c: c["display"] / c["parse"]),
         (f"its first search, with imports and display ({unit})", "explore", lambda c: c["first search"]),
         (f"a later search ({unit})", "explore", lambda c: c["next search"]),
         (f"{len(measure.FRAMES)} data frames of a pack ({unit})", "frames", lambda c: c["cost"]),
         (f"`batch` with nothing new among {len(short.files)} papers ({unit})", "idle batch", lambda c: c["cost"]),
     ]
+    return _figure_table(trees, rows)
+
+
+def ratio_table(trees: Sequence[Tree]) -> str:
+    """Ratios that show a contributor whether a cost has grown out of proportion."""
+    title = f"display of a {LONG_PACK_PAGES}-page pack ÷ its parse (should be under 0.25)"
+    rows: list[FigureRow] = [(title, "explore", lambda c: c["display"] / c["parse"])]
     for kind in ("words", "strokes"):
         title = f"reading {CROWDED_PAGE_OBJECTS:,} {kind} on one page ÷ on {SPREAD_PAGES} pages (should be under 4)"
         rows.append((title, kind, lambda c: c["cost"]))
+    return _figure_table(trees, rows)
+
+
+def _figure_table(trees: Sequence[Tree], rows: Sequence[FigureRow]) -> str:
     figures = (
         [title, *(_two_decimals(tree.median(name, figure)) for tree in trees)]
         for title, name, figure in rows
@@ -379,11 +392,12 @@ def main() -> None:
             measure_archives(trees, short, Path(folder), runs)
         commands = command_table(trees, short)
         if not workloads:
-            print(commands)
+            print(commands, ratio_table(trees), sep="\n")
             return
         summary, stages = parsing_tables(trees, workloads)
     report(f"{summary}\n{commands}", DOC, "bench", write=options.write)
     report(stages, STAGES_DOC, "stages", write=options.write)
+    report(ratio_table(trees), STAGES_DOC, "ratios", write=options.write)
 
 
 if __name__ == "__main__":

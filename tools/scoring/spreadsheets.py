@@ -16,7 +16,7 @@ header, and the whole text of their cell. Case and spaces are ignored. Each prob
     lost       no row has the words and the value in separate cells
 
 Other readers name no columns, so their score is "in column", which is right plus unnamed.
-`spreadsheet-sources.tsv` lists the papers behind docs/performance.md.
+`spreadsheet-sources.tsv` lists the papers behind docs/contributing/accuracy-studies.md.
 """
 
 from __future__ import annotations
