@@ -3,6 +3,7 @@
 A generated part starts with one of these comments, and ends with `<!-- end -->`:
 
     <!-- generated: fields Member Person -->    the fields, properties and methods of some models
+    <!-- generated: tree -->                    how the models nest, with links to their fields
     <!-- generated: options -->                 the keyword arguments of `parse`
     <!-- generated: commands -->                every command, with its examples and options
 """
@@ -86,6 +87,42 @@ def fields(*names: str) -> str:
     return "\n\n".join(parts)
 
 
+def model_in(annotation: Any) -> type[BaseModel] | None:
+    """The model that a field holds, if any: `Person` for `tuple[Person, ...]`."""
+    if isinstance(annotation, type) and issubclass(annotation, BaseModel):
+        return annotation
+    return next(filter(None, map(model_in, get_args(annotation))), None)
+
+
+def model_links() -> dict[str, str]:
+    """A link to the table of fields of each model, by name."""
+    links = {}
+    for page in Path(__file__).parent.glob("*.md"):
+        for _, kind, names, _ in GENERATED.findall(page.read_text("utf8")):
+            if kind == "fields":
+                links |= {name: f"[{name}]({page.name}#{name.lower()})" for name in names.split()}
+    return links
+
+
+def branches(model: type[BaseModel], links: Mapping[str, str]) -> Iterator[str]:
+    """The lines of a nested list of the models inside a model. Fields that hold the same model share a line."""
+    fields_by_model: dict[type[BaseModel], list[str]] = {}
+    for name, field in model.model_fields.items():
+        inner = model_in(field.annotation)
+        if inner not in (None, model, models.Where):
+            brackets = "[]" if type_name(field.annotation).startswith("tuple") else ""
+            fields_by_model.setdefault(inner, []).append(f"`{name}{brackets}`")
+    for inner, names in fields_by_model.items():
+        yield f"- {', '.join(names)}: {links[inner.__name__]}"
+        yield from (f"    {line}" for line in branches(inner, links))
+
+
+def tree() -> str:
+    """All the models of a pack, as a nested list."""
+    links = model_links()
+    return "\n".join([f"An {links['AgendaPack']} has:", "", *branches(models.AgendaPack, links)])
+
+
 def options() -> str:
     """A table of the keyword arguments of `parse`, with the texts of its docstring."""
     arguments = (inspect.getdoc(agendaparse.parse) or "").partition("Args:\n")[2].partition("\n\n")[0]
@@ -143,7 +180,7 @@ def commands() -> str:
 
 def regenerated(page: str) -> str:
     """The text of a page, with each generated part written again."""
-    writers = {"fields": fields, "options": options, "commands": commands}
+    writers = {"fields": fields, "tree": tree, "options": options, "commands": commands}
 
     def write(part: re.Match[str]) -> str:
         start, kind, names, end = part.groups()
