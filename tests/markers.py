@@ -51,7 +51,7 @@ SLOW_PATHS = (
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
     "archive/linking/test_whole_sites.py", "archive/query/test_counts.py", "archive/query/test_queries.py",
-    "archive/test_agenda_applications.py",
+    "archive/linking/test_rival_agendas.py", "archive/storage/test_damage.py", "archive/test_agenda_applications.py",
     "archive/query/test_repeated_payments.py", "batch/test_run.py", "display/test_dashboards.py",
     "display/test_for_colleagues.py", "display/test_pyplot.py", "gate/test_floors.py", "gate/test_sources.py",
     "model_reader/test_pointers.py", "model_reader/test_reading.py", "pipeline/test_kinds.py",

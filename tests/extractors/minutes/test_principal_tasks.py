@@ -28,6 +28,12 @@ def assert_owners(marked):
     assert [action.owner for action in found] == re.findall(r"\[(.*?)\]", marked)
 
 
+def test_a_sentence_beside_a_narrated_decision_is_no_instruction():
+    item = minutes_of(OPENING, "The Chair asked the Director to give an update. Members approved the plan.").items[-1]
+    assert [decision.basis for decision in item.resolutions] == ["narrative"]
+    assert not item.actions
+
+
 @pytest.mark.parametrize(
     "subject",
     [

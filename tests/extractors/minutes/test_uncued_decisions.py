@@ -7,6 +7,12 @@ from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.decision_samples import MOVED, OPENING, decisions, parsed
 
 
+def test_a_resolution_does_not_settle_a_grant_below_it():
+    grant = "Members agreed to give £200 to the rowing club."
+    text = f"The lease was discussed. | RESOLVED to proceed. | {grant} | RESOLVED to buy a new mower."
+    assert f"narrative: {grant}" in decisions(text, council="Parish")
+
+
 @pytest.mark.parametrize(
     "sentence",
     [

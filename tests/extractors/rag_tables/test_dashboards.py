@@ -22,6 +22,20 @@ def warnings(pack):
     return [found for found in pack.diagnostics if found.part == "rag_tables"]
 
 
+def test_a_bold_header_may_have_two_words_of_status():
+    header = ["Harbour action", "Lead", "Status", "On track", "Completed"]
+    rows = [
+        ["Harbour plan", "May 2030", "", "", ""],
+        [f"<b>{text}</b>" for text in header],
+        ["Dredging", "Ann Ash", "Red", "No", "No"],
+        ["Buoys", "Ann Ash", "Green", "Yes", "No"],
+        ["Lamps", "Ann Ash", "Amber", "Yes", "No"],
+    ]
+    cells = "".join("<tr><td>" + "<td>".join(row) for row in rows)
+    table = agendaparse.parse_text(f"<html><body><table>{cells}</table></body></html>").rag_tables[0]
+    assert [row.title for row in table.rows] == ["Dredging", "Buoys", "Lamps"]
+
+
 @pytest.mark.parametrize("delimiter", [" | ", "\t", "    "])
 @pytest.mark.parametrize("grades", ["Red,Amber,Green", "R,A,G", "🔴,🟠,🟢", "Off track,At risk,On track"])
 def test_typed_lines_give_ratings_and_one_warning(grades, delimiter):

@@ -126,6 +126,11 @@ def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:
     return [(motion.kind, motion.text, motion.outcome) for motion in items[0].motions]
 
 
+def test_an_unseconded_amendment_is_not_carried():
+    motions = motions_of(MOTION + "Councillor Fir moved an amendment that it be sold. There was no seconder.\nCarried.")
+    assert [(motion.kind, motion.outcome) for motion in motions] == [("original", "carried"), ("amendment", None)]
+
+
 @pytest.mark.parametrize(("text", "expected"), DEBATES)
 def test_votes_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(summary, motions_of(text))) == expected
