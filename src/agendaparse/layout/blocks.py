@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import repeat
 
 from agendaparse.document import Block, Line, Run, Segment
+from agendaparse.grammar.running_text import CONTEXT_LINES
 from agendaparse.grammar.text_widths import margin_windows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.bottom_aligned import with_numbers_at_top
@@ -31,7 +32,7 @@ def blocks_of(runs: Iterable[Run], page: int) -> list[Block]:
 
 
 def blocks_from_lines(
-    lines: Sequence[Line], page: int, column: Sequence[Line] = (), *, is_page: bool = False
+    lines: Sequence[Line], page: int, column: Sequence[Line] = (), *, is_page: bool = False, may_be_typed: bool = False
 ) -> list[Block]:
     """Group lines into paragraphs, from top to bottom and from left to right.
 
@@ -40,6 +41,7 @@ def blocks_from_lines(
         page: The PDF page they are on.
         column: Other lines between the same margins, which show where the right margin is.
         is_page: Whether the lines had the width of the page, and not only of a column or cell.
+        may_be_typed: Whether the lines of that page may have been broken by hand.
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
@@ -47,9 +49,9 @@ def blocks_from_lines(
         lines = with_numbers_at_top(lines)
     paragraphs: list[OpenParagraph] = []
     still_open: list[OpenParagraph] = []
-    for line, margins in _with_margins(lines, column, is_page):
+    for row, (line, margins) in enumerate(_with_margins(lines, column, is_page, may_be_typed)):
         started: list[OpenParagraph] = []  # on this line
-        for candidate in _candidates(line, still_open, margins):
+        for candidate in _candidates(line, lines[row + 1 : row + CONTEXT_LINES], still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)
             if paragraph is None:
                 started.append(_start(candidate, started, still_open))
@@ -61,28 +63,32 @@ def blocks_from_lines(
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
 
 
-def _with_margins(lines: Sequence[Line], column: Sequence[Line], is_page: bool) -> Iterator[tuple[Line, Margins]]:
+def _with_margins(
+    lines: Sequence[Line], column: Sequence[Line], is_page: bool, may_be_typed: bool
+) -> Iterator[tuple[Line, Margins]]:
     """Each line with its margins. Plain text without form feeds is one long page, whose margins change."""
     is_text = bool(lines) and is_on_grid(lines[0].segments[0])
     for own, nearby in margin_windows([line.text for line in lines]) if is_text else [(slice(None), slice(None))]:
         if is_text:
             checkpoint()
-        margins = Margins([*lines[nearby], *column], is_page=is_page)
+        margins = Margins([*lines[nearby], *column], is_page=is_page, may_be_typed=may_be_typed)
         yield from zip(join_tabbed_prose(lines[own], margins), repeat(margins))
 
 
 def _stays_open(paragraph: OpenParagraph, baseline: float, margins: Margins) -> bool:
     """Whether a baseline is at most a little more than one empty line below the end of a paragraph."""
     drop = baseline - paragraph.baseline
-    return drop <= 2 * paragraph.size + 4 or drop <= margins.max_leading * paragraph.size
+    return drop <= max(2 * paragraph.size + 4, margins.max_leading * paragraph.size, margins.line_step or 0.0)
 
 
-def _candidates(line: Line, paragraphs: Sequence[OpenParagraph], margins: Margins) -> list[NextSegment]:
+def _candidates(
+    line: Line, below: Sequence[Line], paragraphs: Sequence[OpenParagraph], margins: Margins
+) -> list[NextSegment]:
     candidates: list[NextSegment] = []
     for segment, label in _with_labels(line.segments, paragraphs, margins):
         if candidates:
             candidates[-1].next_left = (label or segment).box.x0
-        candidates.append(NextSegment(segment, label, None, baseline_of(segment), size_of(segment)))
+        candidates.append(NextSegment(segment, label, None, baseline_of(segment), size_of(segment), below))
     if candidates:
         candidates[-1].next_left = _offset_neighbour(candidates[-1].segment, paragraphs)
     return candidates

@@ -65,11 +65,13 @@ def find_columns(lines: Sequence[Line]) -> list[Band]:
     return [Band(list(lines), [])]
 
 
-def blocks_in_columns(columns: Sequence[Band], page: int, *, is_page: bool = True) -> list[Block]:
+def blocks_in_columns(
+    columns: Sequence[Band], page: int, *, is_page: bool = True, may_be_typed: bool = False
+) -> list[Block]:
     """The blocks of the bands of a page, or else of its right column, in reading order."""
     blocks: list[Block] = []
     for band in columns:
-        blocks.extend(blocks_from_lines(band.left, page, is_page=is_page and not band.right))
+        blocks.extend(blocks_from_lines(band.left, page, is_page=is_page and not band.right, may_be_typed=may_be_typed))
         if band.right:
             blocks.extend(blocks_in_columns(find_columns(band.right), page, is_page=False))
     return blocks

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
-from agendaparse.document import Segment
+from agendaparse.document import Line, Segment
 from agendaparse.layout.labels import split_label
 
 
@@ -18,6 +19,7 @@ class NextSegment:
         next_left: The left edge of the next segment on its line; None if it is the last.
         baseline: Its baseline.
         size: Its font size.
+        lines_below: The next few lines of the page, in which its sentence may end.
     """
 
     segment: Segment
@@ -25,6 +27,7 @@ class NextSegment:
     next_left: float | None
     baseline: float
     size: float
+    lines_below: Sequence[Line] = ()
 
 
 @dataclass(slots=True)

@@ -112,6 +112,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
     for page in document.pages:
         checkpoint()
         items: list[Item] = []
+        may_be_typed = _may_be_typed(document, page)
         for part in halves.pop(page.number, [page]):
             rest = [run for run in part.runs if id(run) not in tagged.runs]
             text_tables: list[FoundTable] = []
@@ -119,7 +120,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
                 text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), wording, open_columns)
                 rest = without(rest, text_tables)
             ruled = find_ruled_tables(part, rest, tagged.table_boxes[page.number], grids)
-            found = _items_by_geometry(part, rest, ruled, rated_tables, typed_tables, wording)
+            found = _items_by_geometry(part, rest, ruled, rated_tables, typed_tables, wording, may_be_typed)
             for text_table in text_tables:
                 _insert(found, text_table.table)
             found = _with_source_tables(found, part, document.paged) if part.tables else found
@@ -134,6 +135,14 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
         page.tables = []
     mark_headings((page.items for page in pages), drawn=document.drawn)
     return pages
+
+
+def _may_be_typed(document: Document, page: Page) -> bool:
+    """Whether an author or a program may have broken each line of a page, and not a word processor."""
+    if not document.drawn:
+        return not document.paged  # form feeds come from a PDF library
+    is_scan = page.confidence is not None
+    return not is_scan and all(run.mcid is None for run in page.runs)
 
 
 def _furniture(
@@ -193,6 +202,7 @@ def _items_by_geometry(
     rated_tables: RatedTableFinder,
     typed_tables: TypedTableFinder,
     wording: Wording,
+    may_be_typed: bool,
 ) -> list[Item]:
     """The tables and blocks of the runs that no tag claims, from the top of the page down."""
     if not runs:
@@ -224,7 +234,7 @@ def _items_by_geometry(
         rest = without(rest, headed)
         columns = find_columns(lines_of(rest, page.number))
     items: list[Item] = [
-        *blocks_in_columns(columns, page.number),
+        *blocks_in_columns(columns, page.number, may_be_typed=may_be_typed),
         *(make_block([line]) for line in rotated_lines(rest, page.number)),
     ]
     for found in (*ruled, *numeric, *headed):

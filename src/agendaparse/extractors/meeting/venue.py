@@ -304,11 +304,15 @@ def _lines_from(front: FrontMatter, line: Block | None) -> list[Block]:
     while line is not None and _is_only_time(line.text):
         line = front.below(line)
     found: list[Block] = []
+    above = ""
     while line is not None and len(found) < MAX_LINES and is_before_items(line):
         continues = bool(found) and _is_cut(found[-1], line)
         place = line.text if continues and not _is_other_text(line.text) else _place_on(line)
         if place is None:
             break
+        if found and above.endswith(f"{found[-1].text},"):  # "at 7pm in Room A, / Town Hall"
+            found[-1] = replace(found[-1], text=f"{found[-1].text},")
+        above = line.text
         found.append(replace(line, text=place if found else _IN_THE.sub("", place)))
         line = front.below(line)
     return found

@@ -15,7 +15,6 @@ from agendaparse.extractors.reports.structure import LabelledText, Recommendatio
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_decision
 from agendaparse.grammar.debates.clauses import split_clauses
-from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.numbers.labels import BULLET, Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
@@ -34,6 +33,7 @@ from agendaparse.grammar.reports.recommendations import (
     without_adviser,
 )
 from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.running_text import runs_on
 from agendaparse.grammar.text import fold
 
 _SUB_CLAUSE_INDENT_PT = 8.0
@@ -204,7 +204,12 @@ def _paragraphs(section: ReportSection) -> list[Block]:
     """The blocks of a section without ornaments. A lead-in that was cut after "for" is rejoined."""
     found: list[Block] = []
     for block in section.blocks:
-        if len(found) == 1 and block.label is None and block.text.endswith(":") and needs_next_word(found[0].text):
+        if (
+            len(found) == 1
+            and block.label is None
+            and block.text.endswith(":")
+            and runs_on([found[0].text], [block.text])
+        ):
             text = f"{found[0].text} {block.text}"
             if read_lead_in(text) is not None and read_lead_in(found[0].text) is None:
                 found[0] = replace(found[0], text=text, sources=found[0].sources + block.sources)

@@ -54,7 +54,7 @@ def read_entry(text: str, *, is_certain: bool = True) -> list[PersonText]:
         text: The line. A tab separates a name from the cell beside it.
         is_certain: Whether it is known to start with a name, so that a surname alone or "Rose Hill" is one.
     """
-    if inverted := _inverted_entries(text):
+    if inverted := inverted_entries(text):
         return [person for found in inverted for person in read_inverted(found)]
     people = people_listed(text)
     if not is_certain or (people and (people[0].start == 0 or starts_with_person(people[0].raw))):
@@ -62,15 +62,15 @@ def read_entry(text: str, *, is_certain: bool = True) -> list[PersonText]:
     return read_as_members(separate_post(text)) or people
 
 
-def _inverted_entries(text: str) -> list[regex.Match[str]]:
+def inverted_entries(text: str) -> list[regex.Match[str]]:
     """The entries of a line such as "Ash, A. and Elm, B."; none unless all have the surname first."""
-    if (whole := surname_first(text)) is not None:
-        return [whole]
-    parts = _AFTER_INITIALS.split(text) if "," in text else [text]
-    if len(parts) == 1:
+    if "," not in text:
         return []
-    found = [entry for entry in map(surname_first, parts) if entry is not None]
-    return found if len(found) == len(parts) else []
+    for parts in (text.split("; "), [text], _AFTER_INITIALS.split(text)):
+        found = [entry for entry in map(surname_first, parts) if entry is not None]
+        if len(found) == len(parts):
+            return found
+    return []
 
 
 def read_as_members(text: str, office: str | None = None) -> list[PersonText]:

@@ -42,6 +42,7 @@ from agendaparse.grammar.names.parse import (
 )
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, CLLRS, VICE
+from agendaparse.grammar.running_text import CONTEXT_LINES, runs_on
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
@@ -265,7 +266,7 @@ class _ListReader:
             return line.block.position.follows_in_row or is_surname_alone(line.text)
         if line.block.position.follows_in_row and current.lines[-1].block.sources == self._lines[at - 1].block.sources:
             return True
-        return _completes_line(line, current.lines[-1], has_office=bool(current.office))
+        return _completes_line(line, current.lines, has_office=bool(current.office))
 
     def _is_heading(self, at: int, above: ListLine) -> bool:
         """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
@@ -340,25 +341,17 @@ def _has_names_beside(line: ListLine) -> bool:
     return any(parse_people(block.text) or names_somebody(block.text) for block in line.block.attached(RoleName.VALUE))
 
 
-def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> bool:
+def _completes_line(line: ListLine, earlier: Sequence[ListLine], *, has_office: bool) -> bool:
     """Whether a plain line is the post of the person above it, the rest of a name, or more surnames under an office."""
     if line.block.emphasised:
         return False
+    above = earlier[-1]
     if above.is_entry:
         return "\t" not in above.text and (is_job_title(line.text) or parse_role(line.text) is not None)
-    if _completes_name(above.text, line.text):
+    if runs_on([other.text for other in earlier[-CONTEXT_LINES:]], [line.text]):
         return True
     is_closed = is_finished(above.text) and not ends_in_abbreviation(above.text) and line.text.endswith(".")
     return has_office and len(line.text) < MAX_CONTINUATION and not is_closed
-
-
-def _completes_name(above: str, below: str) -> bool:
-    """Whether a list of full names wraps after a first name: "Ann Ash, Cllr Bo" / "Elm, Cy"."""
-    word, comma, _ = below.partition(",")
-    if not comma or not word.istitle() or " " in word:
-        return False
-    names = [person.name for person in people_listed(above)]
-    return len(names) > 1 and " " in names[-2] and " " not in names[-1] and above.endswith(names[-1])
 
 
 def _is_new_heading(line: ListLine, above: ListLine) -> bool:

@@ -23,6 +23,7 @@ from agendaparse.document.rows import (
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.running_text import runs_on
 
 COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
 PARAGRAPH_GAP = 0.7  # line heights of gap above a row that starts a new paragraph
@@ -104,9 +105,19 @@ def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
         first = row[0]
         gap = first.box.top - above.box.bottom if above is not None and above.page == first.page else 0.0
         spans = _without_fillers(_join_justified_words([_printed_span(cell) for cell in row]))
-        rows.append(ListRow(spans, spaced=gap > PARAGRAPH_GAP * first.box.height))
+        if rows and _is_rest_of_row(rows[-1].spans, spans):
+            rows[-1].spans = [rows[-1].spans[0].joined(spans[0])]
+        else:
+            rows.append(ListRow(spans, spaced=gap > PARAGRAPH_GAP * first.box.height))
         above = first
     return [row for row in rows if row.spans]
+
+
+def _is_rest_of_row(above: Sequence[ListSpan], below: Sequence[ListSpan]) -> bool:
+    """Whether two rows are lines of one paragraph, and a list or sentence runs from one into the other."""
+    if len(above) != 1 or len(below) != 1 or above[0].sources[0] is not below[0].sources[0]:
+        return False
+    return runs_on([above[0].text], [below[0].text])
 
 
 def _without_number(cells: list[TextCell], numbers: Container[str | None]) -> list[TextCell]:

@@ -18,6 +18,7 @@ from agendaparse.extractors.minutes.body.continuation import is_next_line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.running_text import runs_on
 from agendaparse.grammar.sentences import ends_clause, first_sentence, has_subject_heading, is_finished
 from agendaparse.grammar.tables.payments import read_entries
 from agendaparse.layout.page_breaks import continues_paragraph
@@ -61,7 +62,7 @@ def _wraps(above: Block, below: Block, right_edge: float) -> bool:
         return False
     if SIGNING in (above.role, below.role) or _is_break_in_decision(above, below):
         return False
-    if above.text.endswith((" of", " on", " the")) and not below.text[0].isupper():  # "a budget of" above "£500"
+    if not below.text[0].isupper() and runs_on([above.text], [below.text]):  # "a budget of" above "£500"
         return True
     if above.word_count < MIN_PROSE_WORDS or "Action:" in above.text:  # an action ends in a name
         return False

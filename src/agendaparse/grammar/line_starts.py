@@ -1,0 +1,106 @@
+"""What the first words of a line show: a point of a list, a field, or a sentence of its own."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTH
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.names.parse import is_job_title
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import ANY_TITLE
+
+_FINITE = r"""(?: is | are | was | were | has | have | had | will | would | should | can | could | must
+                | needs? | remains? | felt | gave | heard | left | said | spoke | thought | took
+                | \p{Ll}{3,}ed )\b"""
+_VERB = regex.compile(rf"\b(?:{_FINITE}|be\b)", regex.VERBOSE)
+_SUBJECT_AND_VERB = regex.compile(
+    rf"[^\s,)]+ (?:\ (?!(?:and|which|who|that|be|as)\b) [^\s,)]+ ){{0,6}} \ {_FINITE}", regex.VERBOSE
+)
+_TASK = regex.compile(r"\p{Lu}[\p{L}'’-]+ to (?!the\b|be\b)\p{Ll}")
+_TITLE = regex.compile(rf"{ANY_TITLE}\b")
+_POINT = regex.compile(
+    r"""[^\w£(\[“‘"'&]                          # a bullet
+      | \(? (?:\p{L}|[ivx]+|\d{1,2}) \ ?\)      # "(a)", "iv)"
+      | (?:\p{Ll}|[ivx]+) \. (?:\s|$)           # "a."
+      | [b-z]\s | a\ (?:To|That)\b              # "b To approve"
+    """,
+    regex.VERBOSE,
+)
+_NUMBER = regex.compile(r"(?:\p{Lu}{1,5}[./]?)?\d")
+_FIELD = regex.compile(r"\p{Lu}[^\s:,.]*(?: [^\s:,.]+){0,4}(?::(?!\d)| [-–—] )")
+_OPENING = regex.compile(
+    r"""(?:The|This|These|There|They|That|It|An?|He|She|We|I|You|All|No|None|To|In|As|If|On|At|For|Please)\b
+        (?!\.)                                    # "A. Ash"
+      | (?i: action (?!\ plan\b) | agreed | approved | carried | noted | proposed | recommend\w* | resolved | seconded
+           | absent | apologies | present | quorum | signed | substitutes | vote )\b
+      | \S{0,20}\d[/.]\d\S{0,20}\ +[\p{Lu}\d] | \w{0,3}\d\.\s   # "93/25 Grants", "S2. Grants"
+    """,
+    regex.VERBOSE,
+)
+_SENTENCE_CASE = regex.compile(  # but not the words that have a capital anywhere
+    rf"""(?! (?:Cabinet|Chair\w*|Committee|Council|Government|Mayor|Members|Officers|(?i:{MONTH}))\b )
+         \p{{Lu}}\p{{Ll}}+ (?: \.?$ | \ \p{{Ll}} )
+    """,
+    regex.VERBOSE,
+)
+_OPEN_WORD = regex.compile(  # matched from the end
+    r"""(?r)\b(?: about | across | after | against | along | around | before | during | including | into | near
+                | outside | since | than | through | towards | under
+                | each | every | his | its | last | new | next | our | their
+                | de | van | von
+        )$""",
+    regex.VERBOSE,
+)
+
+
+def starts_point(line: str) -> bool:
+    """Return whether a line starts with a bullet or with a label such as "(a)"."""
+    return _POINT.match(line) is not None
+
+
+def starts_with_number(line: str) -> bool:
+    """Return whether a line starts with what may be the number of an item: "12", "4.1", "FC12/30"."""
+    return _NUMBER.match(line) is not None
+
+
+def starts_field(line: str) -> bool:
+    """Return whether a line starts with a label or a run-in heading: "Wards affected: All", "Precept – It was"."""
+    return _FIELD.match(line) is not None
+
+
+def starts_with_title(line: str) -> bool:
+    """Return whether a line starts with a title such as "Cllr" or "Mrs"."""
+    return _TITLE.match(line) is not None
+
+
+def starts_afresh(line: str) -> bool:
+    """Return whether a line starts as a sentence, a field or an item usually does."""
+    return _OPENING.match(line) is not None or starts_with_title(line) or starts_field(line)
+
+
+def starts_note(above: str, line: str) -> bool:
+    """Return whether a line stands alone although the one above has no full stop.
+
+    It is a signature, or its capital is not that of a name: "to buy a bench / Potholes getting worse."
+    """
+    if ends_mid_phrase(above, Ending.VERB) or _OPEN_WORD.match(above):
+        return False
+    if above.rpartition(" ")[2].islower() and _SENTENCE_CASE.match(line):
+        return True
+    name, _, post = line.partition(", ")
+    return " " in name and is_job_title(post.removesuffix(".")) and name_shaped(name)
+
+
+def starts_task(line: str) -> bool:
+    """Return whether a line starts as a note of a task does: "Clerk to reply"."""
+    return _TASK.match(line) is not None
+
+
+def has_own_verb(line: str) -> bool:
+    """Return whether a line starts with a subject and its verb: "Two quotes were sought"."""
+    return _SUBJECT_AND_VERB.match(line) is not None
+
+
+def has_verb(text: str) -> bool:
+    """Return whether a text has a common verb, or one in the past tense."""
+    return _VERB.search(text) is not None
