@@ -32,7 +32,7 @@ _OPENING = regex.compile(
     r"""(?:The|This|These|There|They|That|It|An?|He|She|We|I|You|All|No|None|To|In|As|If|On|At|For|Please)\b
         (?!\.)                                    # "A. Ash"
       | (?i: action (?!\ plan\b) | agreed | approved | carried | noted | proposed | recommend\w* | resolved | seconded
-           | absent | apologies | present | quorum | signed | substitutes | vote )\b
+           | absent | agenda$ | apologies | present | quorum | signed | substitutes | vote )\b
       | \S{0,20}\d[/.]\d\S{0,20}\ +[\p{Lu}\d] | \w{0,3}\d\.\s   # "93/25 Grants", "S2. Grants"
     """,
     regex.VERBOSE,

@@ -9,7 +9,9 @@ from agendaparse.grammar.line_starts import has_own_verb, starts_afresh, starts_
 from agendaparse.grammar.names.cells import has_office_after_name
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.words import PARTIES, SURNAMES_TOO
 
+_WHOLE_ENTRIES = {*PARTIES, "agenda", "quorum"} - SURNAMES_TOO
 _WORD = r"\p{Lu}[\p{L}'’-]+"
 _ENTRY_END = r"(?: \([^()]*\))?(?:[,;]| and| &)"
 _LISTS_PEOPLE = regex.compile(rf"\b(?:{ANY_TITLE}|(?i:present|members|membership|apologies|attendees|attendance))\b")
@@ -27,6 +29,12 @@ _ENDS_IN_FORENAME = regex.compile(  # "Ann Ash, Bo", "Ann Ash and Cllr Bo"
 )
 _ENDS_IN_INITIAL = regex.compile(rf"(?r)\b\p{{Lu}}\.? {_WORD}{_ENTRY_END}(?: \p{{Lu}}\.?)+$")  # "A Ash and B"
 _ENDS_IN_OFFICE = regex.compile(r"(?r)(?:[,;]| and) (?:Borough|County|District)$")
+
+
+def is_part_of_name(entry: str) -> bool:
+    """Return whether an entry at a line break is one word that is incomplete by itself, unlike "Chair" or "Agenda"."""
+    word = entry.strip(" .,:")
+    return " " not in word and parse_role(word) is None and word.lower() not in _WHOLE_ENTRIES
 
 
 def continues_names(text: str, below: str) -> bool:
@@ -47,6 +55,6 @@ def continues_names(text: str, below: str) -> bool:
         if parse_role(below.partition(",")[0]) or is_job_title(below.partition(",")[0]):  # "Clerk, Ann Ash"
             return False
         return _ENDS_IN_NAME.match(text) is not None or ends_mid_phrase(text, Ending.NAME)
-    if _LAST_SURNAME.fullmatch(below):
+    if _LAST_SURNAME.fullmatch(below) and is_part_of_name(below.partition(" ")[0]):
         return bool(_ENDS_IN_FORENAME.match(text) or _ENDS_IN_INITIAL.match(text))
     return False
