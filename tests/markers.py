@@ -50,6 +50,7 @@ SLOW_PATHS = (
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
+    "invariance/test_line_ends.py",
     "archive/linking/test_whole_sites.py", "archive/query/test_counts.py", "archive/query/test_queries.py",
     "archive/linking/test_rival_agendas.py", "archive/storage/test_damage.py", "archive/test_agenda_applications.py",
     "archive/query/test_repeated_payments.py", "batch/test_run.py", "display/test_dashboards.py",

@@ -18,8 +18,8 @@ _ROW = re.compile(r"\t|\||   ")
 _SPACE = re.compile(r" (?![-–] |\(?\w{1,3}\) |1\. )")  # not before what would then start a list
 
 
-def wrapped(text, next_width):
-    """A text with its sentences and lists of names wrapped. `next_width()` gives the length of each line."""
+def wrapped(text, least, most, rng):
+    """A text with its sentences and lists of names wrapped. Each line has a random width from `least` to `most`."""
     lines = []
     for line in text.split("\n"):
         if _ROW.search(line) or not (_SENTENCE.match(line) or _NAMES.match(line)):
@@ -27,11 +27,11 @@ def wrapped(text, next_width):
             continue
         first, *words = _SPACE.split(line)
         lines.append(first)
-        width = next_width()
+        width = rng.randint(least, most)
         for word in words:
             if len(lines[-1]) + 1 + len(word) > width:
                 lines.append(word)
-                width = next_width()
+                width = rng.randint(least, most)
             else:
                 lines[-1] += f" {word}"
     return "\n".join(lines)

@@ -13,12 +13,11 @@ from agendaparse.grammar.names.words import PARTIES, SURNAMES_TOO
 
 _WHOLE_ENTRIES = {*PARTIES, "agenda", "quorum"} - SURNAMES_TOO
 _WORD = r"\p{Lu}[\p{L}'’-]+"
-_ENTRY_END = r"(?: \([^()]*\))?(?:[,;]| and| &)"
+_REMARK = r"[(\[][^()\[\]]*[)\]]"
+_ENTRY_END = rf"(?: {_REMARK})?(?:[,;]| and| &)"
 _LISTS_PEOPLE = regex.compile(rf"\b(?:{ANY_TITLE}|(?i:present|members|membership|apologies|attendees|attendance))\b")
 _SEVERAL_ENTRIES = regex.compile(r"(?:[,;]| and| &) \p{Lu}")
-_REST_OF_ENTRY = regex.compile(
-    r"(?:and|&) \p{Lu}|[(\[][^()\[\]]*[)\]](?:[,;]| and | & )"
-)  # "and Oak", "(Chair), Bo Elm"
+_REST_OF_ENTRY = regex.compile(rf"(?:and|&) \p{{Lu}}|{_REMARK}(?:[,;]| and | & )")  # "and Oak", "(Chair), Bo Elm"
 _SURNAME_IN_LIST = regex.compile(rf"{_WORD}{_ENTRY_END}(?: \p{{Lu}}|$)")
 _LAST_SURNAME = regex.compile(r"\p{Lu}[\p{L}'’-]*\p{Ll}(?: \([^()]*\))?\.?")
 

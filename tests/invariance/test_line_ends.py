@@ -1,0 +1,101 @@
+"""Where a line ends changes no fact, in typed text or in a PDF that is drawn line by line. " / " is a line break."""
+
+import random
+from dataclasses import replace
+
+import pytest
+
+from tests.conftest import FIXTURES
+from tests.invariance.typed_papers import paper_with
+from tests.invariance.wrapping import READERS, facts, wrapped
+from tools.scoring.plain_forms import as_text, read_pack
+
+PACKS = sorted((FIXTURES / "plain").glob("*.txt"))
+WIDTHS = {"narrow": (55, 55), "wide": (72, 72), "ragged": (50, 85)}
+KNOWN_LIMITS = {}
+WRAPPED = {
+    "sum": ("minute", "Resolved: That a grant be made not exceeding / £25,000 for the pier."),
+    "post": ("minute", "Resolved: That authority be delegated to the Chief / Executive to sign the contract."),
+    "date": ("minute", "Resolved: That the rents be frozen until / 1 April 2031 and reviewed then."),
+    "item": (
+        "declaration",
+        "Councillor Elm declared a personal interest in Agenda Item / 2 (Rents), and left the room.",
+    ),
+    "attendee": ("attendance", "Present: Councillors Ann Ash (Chair), Bella / Elm and Cyril Oak"),
+    "apology": ("attendance", "Apologies for absence were received from Cllrs Ann / Ash, Bella Elm and Cyril Oak."),
+    "member": ("members", "Members: Cllrs. Dr. Alder, Birchall, Perry / Cole, Hazel, P. Larch and Yew"),
+    "surnames": ("members", "Membership:\nCllrs. Clark, Davies, Evans, / Ford and Gray"),
+    "venue": (
+        "summons",
+        "A meeting of the Cabinet will be held on 4 June 2030 / at 7pm in the Town Hall, Mill / Street.",
+    ),
+    "room": ("summons", "Cabinet\n4 June 2030\nThe Cabinet will meet on that date at 10.00 am in Room A, / Town Hall."),
+    "recommendation": ("recommendation", "Recommendation: That the Community Safety / Strategy be adopted."),
+    "other lines": (
+        "recommendation",
+        "Recommendation: That the Safety Strategy 2030-35 and the plan at Appendix A / be adopted.",
+    ),
+    "next field": (
+        "recommendation",
+        "Recommendation: To approve the Medium Term / Financial Strategy and note Option B.",
+    ),
+}
+HEADINGS = {
+    "agenda": ("item", "3. Review of the Housing Allocations Policy and of the Harnwell Tenancy / Strategy"),
+    "link": ("item", "3. Review of the Housing Allocations Policy and of the / Tenancy Strategy"),
+    "minute": (
+        "minute",
+        "Noted.\n\n2A. Review of the Housing Allocations Policy and of the / Tenancy Strategy\n\nNoted.",
+    ),
+    "three lines": (
+        "item",
+        "3. Review of the Housing Allocations Policy, the Rent Policy and of the / Tenancy Strategy for the Coastal Wards and the Northern Rural Market / Towns",
+    ),
+}
+SEPARATE = {
+    "task": ("minute", "RESOLVED that the matter go to Highways / Clerk to write.", "that the matter go to Highways"),
+    "note": (
+        "minute",
+        "It was agreed to buy a bench for the green / Potholes are worse",
+        "to buy a bench for the green",
+    ),
+    "status": ("attendance", "Apologies were received from Cllrs Ash and Elm / Present Cllrs Oak and Fir.", "Elm"),
+    "names": ("members", "Members: / Ann Ash, Cabinet Member for Housing / Bella Elm, Leader", "Bella Elm"),
+    "initials last": ("members", "Members: Smith, J.; Jones, K.; Brown, L.", "Brown, L"),
+    "initials last and a role": ("members", "Members: Smith, J. (Chair); Jones, K. / Quorum: 2", "Jones, K"),
+}
+
+
+@pytest.mark.parametrize("form", READERS)
+@pytest.mark.parametrize("case", WRAPPED)
+def test_a_wrapped_passage_gives_the_same_facts(case, form):
+    paper, read = paper_with(*WRAPPED[case]), READERS[form]
+    assert facts(read(paper.replace(" / ", "\n"))) == facts(read(paper.replace(" / ", " ")))
+
+
+@pytest.mark.parametrize("form", ["text", "pdf"])
+@pytest.mark.parametrize("case", HEADINGS)
+def test_a_wrapped_heading_stays_whole(case, form):
+    paper, read = paper_with(*HEADINGS[case]), READERS[form]
+    assert facts(read(paper.replace(" / ", "\n"))) == facts(read(paper.replace(" / ", " ")))
+
+
+@pytest.mark.parametrize("form", READERS)
+@pytest.mark.parametrize("case", SEPARATE)
+def test_separate_lines_stay_separate(case, form):
+    place, passage, expected = SEPARATE[case]
+    pack = READERS[form](paper_with(place, passage.replace(" / ", "\n")))
+    assert expected in [value for _, value in facts(pack)]
+
+
+@pytest.mark.sweep(every=7)
+@pytest.mark.parametrize("form", ["text", "pdf"])
+@pytest.mark.parametrize("number", range(len(PACKS)), ids=[path.stem for path in PACKS])
+def test_a_pack_gives_the_same_facts_at_any_width(number, form):
+    name, read = PACKS[number].stem, READERS[form]
+    text = as_text(replace(read_pack(PACKS[number].read_text("utf8")), wrap=0)).decode()
+    expected = facts(read(text))
+    changed = {
+        width for width, limits in WIDTHS.items() if facts(read(wrapped(text, *limits, random.Random(1)))) != expected
+    }
+    assert changed == KNOWN_LIMITS.get((name, form), set())
