@@ -13,6 +13,8 @@ from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.items import ItemList
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.papers import MeetingName
+from tests.archive.linking.linked_archive import parsed
+from tests.matching import papers
 from tests.text.papers import AGENDA, APPENDIX, REPORT
 
 DAY = dt.date(2030, 6, 4)
@@ -199,3 +201,18 @@ def test_a_sub_item_with_a_report_is_an_item(agenda_item, report_title, count):
     items = ItemList()
     items.add_minutes(minutes, [m.Report(title=report_title)])
     assert len(items.items) == count
+
+
+@pytest.mark.parametrize(
+    ("reference", "name", "is_matched"),
+    [("30-7", "a.md", True), ("30-9", "a.md", False), ("KD/9", "a.md", True), ("30-9", "Item 2.md", True)],
+    ids=["same number", "another number", "another series", "filed under the item"],
+)
+def test_a_report_with_another_paper_number_is_not_matched_by_its_title(reference, name, is_matched):
+    pack = parsed(papers.report("Harbour Dredging Contract", "it be let"))
+    pack = pack.model_copy(update={"reports": (pack.reports[0].model_copy(update={"reference": reference}),)})
+    minuted = parsed(papers.minutes({"Harbour Dredging Contract Review (Paper No. 30-7)": "it be noted"}))
+    listed = parsed(papers.agenda("Harbour Dredging Contract Review (Paper No. 30-7)"))
+    files = [MeetingFile(pack, name), MeetingFile(listed), MeetingFile(minuted, minutes=(0,))]
+    _, (found, *_) = match_meeting(files, MEETING)
+    assert (found.whole is not None) == is_matched

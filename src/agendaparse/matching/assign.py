@@ -9,6 +9,7 @@ from agendaparse.matching.candidates import CandidateItems
 from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper
+from agendaparse.matching.titles import are_other_papers
 from agendaparse.models.common import number_key
 from agendaparse.runtime.deadline import checkpoint
 
@@ -53,7 +54,16 @@ def assign_papers(
 
 def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict[Dossier, Clues]:
     checkpoint()
-    return {dossier: scorer.own_clues(paper, dossier) for dossier in candidates.for_paper(paper)}
+    clues = {dossier: scorer.own_clues(paper, dossier) for dossier in candidates.for_paper(paper)}
+    if not paper.is_main_report or not paper.numbers:
+        return clues
+    return {dossier: found for dossier, found in clues.items() if not _lists_other_paper(dossier, paper, found)}
+
+
+def _lists_other_paper(dossier: Dossier, paper: Paper, clues: Clues) -> bool:
+    """Whether an item has another paper number than a report, which is neither linked nor filed under it."""
+    is_named = bool(clues.keys() & {"link", "item number", "reference"})
+    return not is_named and are_other_papers(paper.numbers, dossier.paper_numbers)
 
 
 class _Rounds:

@@ -186,6 +186,12 @@ def paper_numbers(texts: Iterable[str]) -> frozenset[str]:
     return frozenset(" ".join(_TOKEN.findall(number)) for text in texts for number in _PAPER_NUMBER.findall(text))
 
 
+def are_other_papers(numbers: frozenset[str], others: frozenset[str]) -> bool:
+    """Whether two results of `paper_numbers` have different numbers of one series: "30 7" and "30 9", not "KD 9"."""
+    own, other = ({number.rstrip("0123456789") for number in some} for some in (numbers, others))
+    return numbers.isdisjoint(others) and any(own & other)
+
+
 def has_reference(name: str, reference: str) -> bool:
     """Whether a file name has a reference, in which "/" may be left out or replaced: "31-00042" has "31/00042"."""
     parts = _TOKEN.findall(reference)
