@@ -27,3 +27,16 @@ def report(title, recommendation, *, top="", about="the town", item=None):
         f"Officers have consulted the people who live and work near {about}, and have costed each of the options.\n\n"
         f"## 2. Recommendation\n\nThat {recommendation}.\n"
     )
+
+
+def tracker(service, status="Green", period="Quarter 1 2030/31"):
+    return (
+        f"# {service} Action Tracker {period}\n\n| Ref | Action | Lead | Status |\n|-|-|-|-|\n"
+        f"| A1 | Dredge the inner channel | Treasurer | {status} |\n| A2 | Paint the bandstand | Treasurer | Amber |\n"
+        "| A3 | Clear the cliff path | Treasurer | Green |\n"
+    )
+
+
+def unnamed(paper):
+    """The paper without its council."""
+    return paper.replace("# Elmbury District Council\n\n", "")

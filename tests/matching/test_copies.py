@@ -4,9 +4,10 @@ from itertools import permutations
 
 import pytest
 
+from agendaparse.matching.editions import Edition, MeetingFile, in_order
 from agendaparse.merge import merge_packs
 from tests.archive.linking.linked_archive import parsed
-from tests.matching.papers import agenda, minutes, report
+from tests.matching.papers import agenda, minutes, report, tracker
 
 
 def merged(*texts, names="abcd"):
@@ -165,3 +166,22 @@ def test_an_update_that_repeats_the_proposal_and_the_advice_does_not_replace_its
     assessment = " ".join(f"Flat {number} has {number + 40} square metres." for number in range(1, flats + 1))
     pack = merged(paper(f"2 Weir Road{old}", 20, assessment), paper(f"2 Weir Road{new}", 28, "Nobody objects."))
     assert [len(one.applications) for one in pack.reports] == [1] * kept
+
+
+def test_a_changed_status_is_a_difference_in_substance():
+    pack = merged(tracker("Roads", "Green"), tracker("Roads", "Red"))
+    assert sorted(table.rows[0].status for table in pack.rag_tables) == ["green", "red"]
+    assert has_conflict(pack)
+
+
+@pytest.mark.parametrize(
+    ("name", "more", "first"),
+    [("a.md", "", "z.pdf"), ("z.md", " and painted" * 20, "z.pdf"), ("a.md", " and painted" * 20, "a.md")],
+    ids=["equal", "more read from its conversion", "a fuller edition"],
+)
+def test_a_pdf_is_preferred_to_a_text(name, more, first):
+    pack = parsed(minutes({"Pier": "it be let"}))
+    pack = pack.model_copy(update={"source": pack.source.model_copy(update={"media_type": "application/pdf"})})
+    pdf = Edition(MeetingFile(pack, "z.pdf"), "minutes")
+    text = Edition(MeetingFile(parsed(minutes({"Pier": f"it be let{more}"})), name), "minutes")
+    assert in_order([text, pdf])[0].file.name == first

@@ -104,6 +104,27 @@ def find_copies(editions: Sequence[Edition]) -> Iterator[Copy]:
             yield copy
 
 
+def changes_between(edition: Edition, other: Edition) -> list[str]:
+    """Describe where two editions differ in substance, whichever is current."""
+    return list(_changes(_Content(edition), _Content(other)).values())
+
+
+def is_bound_with(appendix: Edition, paper: Edition) -> bool:
+    """Whether an appendix that was published alone is also printed in a paper, and has nothing but text and tables."""
+    if any(getattr(appendix.record, name, None) for name in ("recommendations", "decision", "applications")):
+        return False
+    own = _printed_pairs(appendix)
+    return bool(own) and (own & _printed_pairs(paper)).total() >= MIN_SAME_TEXT * own.total()
+
+
+def _printed_pairs(edition: Edition) -> Counter[tuple[str, str]]:
+    """The pairs of words in the section of a record and, for a report, in its appendices."""
+    sections = [edition.section] if edition.section else []
+    if isinstance(edition.record, Report):
+        sections += edition.file.sections.appendices_of(edition.record)
+    return Counter(pair for section in sections for pair in pairwise(_words(section.text)))
+
+
 @dataclass(frozen=True, eq=False)
 class _ComparedPart:
     """A minute, or the whole of any other record."""
@@ -143,6 +164,16 @@ class _ComparedPart:
             (motion.outcome, motion.vote.ayes.count, motion.vote.noes.count) if motion.vote else (motion.outcome,)
             for motion in motions
         ]
+
+    @cached_property
+    def statuses(self) -> dict[tuple[str, str], list[str]]:
+        """The ratings of a RAG table, by the name of their row and their column. Several rows may have one name."""
+        found: dict[tuple[str, str], list[str]] = {}
+        for row in self.record.rows if isinstance(self.record, RagTable) else ():
+            for column, status in (("", row.status), *row.ratings.items()):
+                if status:
+                    found.setdefault((row.title or row.ref or "", column), []).append(status)
+        return found
 
     @cached_property
     def sums(self) -> set[float]:
@@ -409,8 +440,8 @@ def _compare(copy: _Content, preferred: _Content) -> Copy:
     return Copy(*editions, reason, overlap, differs, conflicts, is_kept, repeats if is_kept else ())
 
 
-def _results(content: _Content) -> list[list[tuple[object, ...]]]:
-    return [part.results for part in content.parts.values()]
+def _results(content: _Content) -> list[object]:
+    return [(part.results, part.statuses) for part in content.parts.values()]
 
 
 def _differences(copy: _Content, preferred: _Content) -> Iterator[str]:
@@ -428,7 +459,7 @@ def _differences(copy: _Content, preferred: _Content) -> Iterator[str]:
 
 
 def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
-    """Describe the parts of a copy that differ in a decision, a recommendation or a sum, by key.
+    """Describe the parts of a copy that differ in a decision, a recommendation, a status or a sum, by key.
 
     A whole minute that only the preferred edition has is no difference, because the copy may be an extract.
     """
@@ -445,6 +476,8 @@ def _change(part: _ComparedPart, own: _Content, other: _ComparedPart | None, oth
         return f"only one has {_quote(lacking)}" if lacking else None
     if _differ_by_correction(part, own, other, others) or _differ_by_correction(other, others, part, own):
         return None
+    if rerated := _changed_status(part, other):
+        return rerated
     sums = set() if part.text == other.text else part.sums - other.sums
     if sums and (sums := sums - others.sums) and (other_sums := other.sums - own.sums):
         return f"{_pounds(max(other_sums))} in one and {_pounds(max(sums))} in the other"
@@ -456,6 +489,14 @@ def _change(part: _ComparedPart, own: _Content, other: _ComparedPart | None, oth
     results = zip(part.results, other.results, strict=True) if len(part.results) == len(other.results) else ()
     values = (pair for first, second in results for pair in zip(first, second, strict=False))
     return "the result of a vote" if any(None not in pair and pair[0] != pair[1] for pair in values) else None
+
+
+def _changed_status(part: _ComparedPart, other: _ComparedPart) -> str | None:
+    for (row, column), statuses in part.statuses.items():
+        for own, instead in zip(statuses, other.statuses.get((row, column), ()), strict=False):
+            if own != instead:
+                return f"{_quote(row)} is {instead} in one and {own} in the other"
+    return None
 
 
 def _differ_by_correction(part: _ComparedPart, own: _Content, other: _ComparedPart, others: _Content) -> bool:

@@ -24,6 +24,7 @@ from agendaparse.models.texts import texts_in
 
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
+MIN_PDF_SHARE = 0.8  # of the text of the fullest edition; a PDF with less may lack an appendix
 LANGUAGE_CHARS = 3000  # of a record, which show its language
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
@@ -56,6 +57,16 @@ class MeetingFile:
     def sections(self) -> SectionIndex:
         """The index that finds the section of each record."""
         return SectionIndex(self.pack)
+
+    @property
+    def is_pdf(self) -> bool:
+        """Whether it is a PDF, whose records cite pages."""
+        return self.pack.source.media_type == "application/pdf"
+
+    @property
+    def is_text(self) -> bool:
+        """Whether it is plain text or Markdown."""
+        return self.pack.source.media_type in ("text/plain", "text/markdown")
 
     @property
     def is_supplement(self) -> bool:
@@ -166,6 +177,8 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
     if is_clear:
         yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
+    if a.is_corrected() != b.is_corrected() and a.section and b.section and a.section.text == b.section.text:
+        yield "it was corrected, and the other prints the same", a.is_corrected(), b.is_corrected()
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
     if is_clear:
@@ -188,15 +201,29 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
     if len(editions) < 2:
         return list(editions)
     newer = {edition: sum(why_preferred(other, edition) is not None for other in editions) for edition in editions}
-    return sorted(editions, key=lambda edition: (newer[edition], *fuller_first(edition)))
+    longest = max(len(edition.text) for edition in editions)
+    pdfs = {spaced_stem(edition.file.name) for edition in editions if edition.file.is_pdf}
+
+    def is_converted(edition: Edition) -> bool:
+        return edition.file.is_text and spaced_stem(edition.file.name) in pdfs and not edition.is_corrected()
+
+    return sorted(
+        editions, key=lambda edition: (newer[edition], is_converted(edition), *fuller_first(edition, longest))
+    )
 
 
-def fuller_first(edition: Edition) -> tuple[bool, bool, bool, int, int, str, str, str, int]:
-    """A sort key that does not depend on the order of the files. The hash orders only those with the same text."""
+def fuller_first(edition: Edition, longest: int = 0) -> tuple[bool, bool, bool, int, bool, int, str, str, str, int]:
+    """A sort key that does not depend on the order of the files. The hash orders only those with the same text.
+
+    A PDF comes before other formats, unless its text is much shorter than the `longest` of the editions.
+    """
     pack = edition.file.pack
     items = pack.agenda if edition.kind == "agenda" else getattr(edition.record, "items", ())
+    # The agenda on a meeting's web page has links to the papers, which are worth as much as page numbers.
+    has_links = edition.kind == "agenda" and "html" in pack.source.media_type
+    cites_well = (edition.file.is_pdf or has_links) and len(edition.text) >= MIN_PDF_SHARE * longest
     return (
-        edition.is_welsh, pack.source.text_layer != "native", not edition.is_corrected(), -len(items),
+        edition.is_welsh, pack.source.text_layer != "native", not edition.is_corrected(), -len(items), not cites_well,
         -len(edition.text), edition.file.name, edition.text, pack.source.sha256, edition.index,
     )  # fmt: skip
 
