@@ -17,6 +17,7 @@ from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistories, find_histories
+from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
 from agendaparse.archive.query.results import ArchiveResult
@@ -432,6 +433,7 @@ class Archive(ArchiveResult):
     def _last_run_tables(self) -> Tables:
         """The tables, restricted to what the last run added."""
         began = last_run(self.store)
-        added = self.tables["files"].filter(pc.field("added") >= began)
+        added = self.tables["files"].where(status="parsed").filter(pc.field("added") >= began)
         fresh = added.to_arrow("pack")["pack"].drop_null().combine_chunks()
-        return Tables(self._catalogue, {"added": pc.field("added") >= began, "pack": pc.field("pack").isin(fresh)})
+        only = {"added": pc.field("added") >= began, "pack": pc.field("pack").isin(fresh)}
+        return Tables(self._catalogue, only, known_records(self.tables, began))

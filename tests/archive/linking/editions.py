@@ -20,7 +20,9 @@ def add(folder, papers):
         pack = parsed(text) if isinstance(text, str) else text
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": source.rpartition("/")[2]})})
         recorded = dt.datetime.fromtimestamp(next(SECONDS), dt.UTC)
-        rows.append(small.store_pack(store, pack, source) | {"recorded": recorded})
+        form = "pdf" if source.endswith(".pdf") else "markdown"
+        version = "0+corrected-0" if pack.corrections else "0"
+        rows.append(small.store_pack(store, pack, source) | {"recorded": recorded, "form": form, "version": version})
     write_chunk(store, new_chunk(), rows)
     update_links(store)
 

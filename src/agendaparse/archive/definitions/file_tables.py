@@ -84,6 +84,7 @@ FILES = define_table(
         ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
         ("notice", TEXT, "The first lines of a paper that says that a meeting was cancelled or moved; else null."),
         ("printed_council", TEXT, "The paper's own name for its council, if `council` is another form; else null."),
+        ("text_hash", TEXT, "SHA-256 of its text without spaces; null for a duplicate, or if it has almost no text."),
     ),
     label="name",
 )
@@ -108,14 +109,15 @@ LINKS = define_table(
 
 COPIES = define_table(
     "copies",
-    "A record that repeats another of the same meeting: minutes published again, a report of an earlier edition. The "
+    "A record that repeats another: minutes published again, a report of an earlier edition. The "
     "tables leave it out; `all_minutes`, `all_reports` and so on have it.",
     (
         ("id", TEXT, "Primary key: the id of the copy. Rows nested in it are left out too."),
         ("pack", TEXT, "SHA-256 of its document."),
         ("to_pack", TEXT, "SHA-256 of the document with the preferred record."),
         ("same_as", TEXT, "Id of the preferred record."),
-        ("meeting_key", TEXT, "The meeting both belong to."),
+        ("meeting_key", TEXT, "The meeting both belong to; null if that is not known."),
         ("differs", TEXTS, "Where a copy of minutes differs; for another record, the first difference in substance."),
+        ("whole_file", BOOLEAN, "True if its whole file is a second download, a conversion or an earlier edition."),
     ),
 )

@@ -7,6 +7,7 @@ pack. `matching/` decides what is a copy. Only the files whose records may be co
 from __future__ import annotations
 
 import datetime as dt
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -16,23 +17,22 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.linking.files import CONFLICT, DOUBTFUL_DATE, LINK_WARNINGS, StoredFile
+from agendaparse.archive.linking.copy_rows import EDITIONS, FILE_EDITIONS, MEETING_COLUMNS, copy_row, warning_row
+from agendaparse.archive.linking.files import DOUBTFUL_DATE, LINK_WARNINGS, StoredFile
 from agendaparse.archive.names import ID_HASH_CHARS, normalise_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow, with_column
-from agendaparse.matching.copies import Copy, find_copies, name_of
+from agendaparse.matching.copies import find_copies, is_bound_with, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
-from agendaparse.models.common import line_columns
 from agendaparse.utils.grouping import group_by, group_pairs
 
 UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped
 
-_MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key")
-_DOCUMENT_COLUMNS: Final = ("id", "pack", *_MEETING_COLUMNS, "source", "supplement", "published", "items")
+_DOCUMENT_COLUMNS: Final = ("id", "pack", *MEETING_COLUMNS, "source", "supplement", "published", "items")
 _TITLES: Final[dict[Kind, tuple[str, str]]] = {
     "reports": ("reports", "title"),
     "rag_tables": ("rag_rows", "table_title"),
@@ -42,8 +42,6 @@ _TITLES: Final[dict[Kind, tuple[str, str]]] = {
 """Kind of record → its table, and the column with its title. Only sections with rows in `table_cells` are compared."""
 _FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
 """Kinds of document without an agenda, and the evidence for linking them to one."""
-_EDITIONS: Final = "/editions/"
-"""Is in the id of each warning about editions that linking adds to `diagnostics`."""
 
 
 @dataclass
@@ -54,6 +52,7 @@ class Comparison:
         files: The parsed file of each pack.
         load: Returns the result of a file, or None if it is damaged.
         successors: Key of a moved meeting → key of the one that took its place. Their documents are compared together.
+        hidden: The packs that repeat another whole file. Their records are not compared.
         links: The rows of `links`.
         copies: The rows of `copies`.
         warnings: The rows of `diagnostics` that linking adds.
@@ -62,6 +61,7 @@ class Comparison:
     files: Mapping[str, StoredFile]
     load: Callable[[StoredFile], AgendaPack | None]
     successors: Mapping[str, str]
+    hidden: Collection[str] = ()
     links: list[Row] = field(default_factory=list)
     copies: list[Row] = field(default_factory=list)
     warnings: list[Row] = field(default_factory=list)
@@ -72,13 +72,13 @@ class Comparison:
         documents = self._rows_by_key(catalogue, "meetings", _DOCUMENT_COLUMNS, keys)
         undated = [row for row in documents.pop(None, ()) if row["source"] == "minutes" and row["council"]]
         for sets in _with_same_text(catalogue, undated):
-            self._add_records(None, "minutes", sets)
+            self._add_records(None, sets)
             self._loaded.clear()
         documents = {key: rows for key, rows in documents.items() if _in_several_packs(rows)}
         shared = {row["meeting_key"] for rows in documents.values() for row in rows}
         records = {
             kind: self._rows_by_key(
-                catalogue, table, ("id", "pack", *_MEETING_COLUMNS, title, "item_id"), shared, f"/{kind}/"
+                catalogue, table, ("id", "pack", *MEETING_COLUMNS, title, "item_id"), shared, f"/{kind}/"
             )
             for kind, (table, title) in _TITLES.items()
         }
@@ -88,14 +88,23 @@ class Comparison:
             catalogue, "agenda_items", ("id", "pack", "meeting_key", "title", "item_id"), repeated
         )
         members = self._rows_by_key(catalogue, "members", ("id", "pack", "meeting_key", "person_key"), shared)
+        sums = _sums_by_record(catalogue, shared)
         for key, rows in documents.items():
+            copies, warnings = len(self.copies), len(self.warnings)
             self.links += _links(key, agendas[key], rows)
-            self.copies += _repeated_rows(key, agendas[key], entries.get(key, ()), "item_id")
-            self.copies += _repeated_rows(key, agendas[key], members.get(key, ()), "person_key")
-            self._add_records(key, "minutes", [row for row in rows if row["source"] == "minutes"])
+            self.copies += _repeated_rows(key, agendas[key], self._shown(entries.get(key, ())), "item_id")
+            self.copies += _repeated_rows(key, agendas[key], self._shown(members.get(key, ())), "person_key")
+            self._add_records(key, [row for row in rows if row["source"] == "minutes"])
             for kind, (_, title) in _TITLES.items():
-                self._add_records(key, kind, _with_namesakes(records[kind].get(key, ()), title))
+                self._add_records(key, _with_namesakes(records[kind].get(key, ()), title))
+            # Those that were found to be copies, or to conflict, are settled.
+            settled = {row["id"].partition(EDITIONS)[0] for row in self.copies[copies:] + self.warnings[warnings:]}
+            papers = self._shown([*records["reports"].get(key, ()), *records["sections"].get(key, ())])
+            self._add_appendices(key, [row for row in papers if row["id"] not in settled], sums)
             self._loaded.clear()
+
+    def _shown(self, rows: Iterable[Row]) -> list[Row]:
+        return [row for row in rows if row["pack"] not in self.hidden]
 
     def _rows_by_key(
         self, catalogue: Catalogue, table: str, columns: Sequence[str], keys: Collection[str | None], under: str = "/"
@@ -118,10 +127,13 @@ class Comparison:
             pack = self.load(file) if file else None
             if file is None or pack is None:
                 return None
-            self._loaded[row["pack"]] = MeetingFile(
-                pack, file.name, replaces=file.replaces, for_old_date=file.for_old_date
-            )
+            self._loaded[row["pack"]] = file.with_result(pack)
         return self._loaded[row["pack"]]
+
+    def _edition(self, row: Row) -> Edition | None:
+        file = self._file(row)
+        _, kind, index = row["id"].split("/")
+        return Edition(file, kind, int(index), row.get("item_id")) if file else None
 
     def _agendas(self, documents: Sequence[Row]) -> list[Row]:
         """The editions of a meeting's agenda, the current one first, and then its supplements and other notices."""
@@ -133,30 +145,48 @@ class Comparison:
         rows.sort(key=lambda row: (not _is_full_agenda(row), -(row["published"] or dt.date.min).toordinal()))
         return ordered + [row for row in rows if row not in ordered]
 
-    def _add_records(self, key: str | None, kind: Kind, rows: Sequence[Row]) -> None:
-        editions = {
-            Edition(file, kind, int(row["id"].rpartition("/")[2]), row.get("item_id")): row
-            for row in (rows if _in_several_packs(rows) else ())
-            if (file := self._file(row))
-        }
+    def _add_records(self, key: str | None, rows: Sequence[Row]) -> None:
+        rows = self._shown(rows)
+        if not _in_several_packs(rows):
+            return
+        editions = {edition: row for row in rows if (edition := self._edition(row))}
         for copy in find_copies(list(editions)):
             own, other = editions[copy.edition], editions[copy.preferred]
             if not copy.is_kept:
-                self.copies.append(_copy_row(key, own, other) | {"differs": list(copy.differs)})
+                self.copies.append(copy_row(key, own, other) | {"differs": list(copy.differs)})
             elif key is not None:
-                self.copies += [_copy_row(key, _part(own, path), _part(other, same)) for path, same in copy.repeats]
+                self.copies += [copy_row(key, _part(own, path), _part(other, same)) for path, same in copy.repeats]
                 if copy.conflicts:
                     self.warnings += [
-                        _warning(copy, copy.edition, own, other),
-                        _warning(copy, copy.preferred, other, own),
+                        warning_row(own, other["pack"], copy.warning(), copy.edition.record.where),
+                        warning_row(other, own["pack"], copy.warning(), copy.preferred.record.where),
                     ]
 
-    def with_warnings(self, tables: Mapping[str, pa.Table], keys: Collection[str | None]) -> dict[str, pa.Table]:
-        """Return the tables of a chunk with these warnings in place of the earlier ones for some meetings."""
+    def _add_appendices(self, key: str | None, papers: Sequence[Row], sums: Mapping[str, Counter[float]]) -> None:
+        """Add the appendices whose sums are in a larger file too. There, their tables belong to their report."""
+
+        def scope(row: Row) -> tuple[bool, bool]:
+            file = self.files[row["pack"]]
+            return file.agenda is not None, not file.is_appendix
+
+        papers = sorted((row for row in papers if row["id"] in sums), key=scope, reverse=True)
+        for row in papers:
+            for other in papers:
+                if scope(other) <= scope(row) or not sums[row["id"]] <= sums[other["id"]]:
+                    continue
+                alone, bound = self._edition(row), self._edition(other)
+                if alone and bound and is_bound_with(alone, bound):
+                    self.copies.append(copy_row(key, row, other))
+                    break
+
+    def with_warnings(
+        self, tables: Mapping[str, pa.Table], keys: Collection[str | None], compared: Collection[str]
+    ) -> dict[str, pa.Table]:
+        """Return the tables of a chunk with these warnings in place of the earlier ones for some meetings and packs."""
         files = tables["files"].to_pylist()
         packs = {row["pack"] for row in files if row["json"]}
         rows = tables["diagnostics"].to_pylist() if "diagnostics" in tables else []
-        rows = [row for row in rows if not _is_from_linking(row) or row["meeting_key"] not in keys]
+        rows = [row for row in rows if not _is_outdated(row, keys, compared)]
         rows += [row for row in self.warnings if row["pack"] in packs]
         codes = group_pairs((row["pack"], row["code"]) for row in rows)
         for row in files:
@@ -169,8 +199,23 @@ class Comparison:
         return {**tables, "files": table, "diagnostics": to_arrow("diagnostics", rows)}
 
 
-def _is_from_linking(diagnostic: Row) -> bool:
-    return _EDITIONS in diagnostic["id"] or diagnostic["code"] == DOUBTFUL_DATE
+def _is_outdated(diagnostic: Row, keys: Collection[str | None], packs: Collection[str]) -> bool:
+    """Whether it is a warning of linking, about one of the meetings or packs that were compared again."""
+    if FILE_EDITIONS in diagnostic["id"]:
+        return diagnostic["pack"] in packs
+    is_from_linking = EDITIONS in diagnostic["id"] or diagnostic["code"] == DOUBTFUL_DATE
+    return is_from_linking and diagnostic["meeting_key"] in keys
+
+
+def _sums_by_record(catalogue: Catalogue, keys: Collection[str | None]) -> dict[str, Counter[float]]:
+    """The sums of money in the tables of each record of some meetings."""
+    sums: dict[str, Counter[float]] = defaultdict(Counter)
+    if keys:
+        wanted = is_in("meeting_key", keys) & pc.field("pounds").is_valid()
+        for part in read_parts(catalogue, "table_cells", ("record", "meeting_key", "pounds")):
+            for row in part.filter(wanted).to_pylist():
+                sums[row["record"]][row["pounds"]] += 1
+    return sums
 
 
 def _set_reasons(file: Row, codes: Collection[str]) -> None:
@@ -219,29 +264,11 @@ def _repeated_rows(key: str | None, agendas: Sequence[Row], rows: Iterable[Row],
     for first, *others in group_by(rows, lambda row: row[column]).values():
         for row in others:
             if row["pack"] != first["pack"] and is_same_entry(row.get("title"), first.get("title")):
-                yield _copy_row(key, row, first)
-
-
-def _copy_row(key: str | None, copy: Row, preferred: Row) -> Row:
-    return {
-        "id": copy["id"], "pack": copy["pack"], "to_pack": preferred["pack"], "same_as": preferred["id"],
-        "meeting_key": key, "differs": [],
-    }  # fmt: skip
+                yield copy_row(key, row, first)
 
 
 def _part(record: Row, path: str) -> Row:
     return {"id": f"{record['pack'][:ID_HASH_CHARS]}/{path}", "pack": record["pack"]}
-
-
-def _warning(copy: Copy, edition: Edition, row: Row, other: Row) -> Row:
-    where = edition.record.where[0] if edition.record.where else None
-    return {
-        **{name: row[name] for name in ("pack", *_MEETING_COLUMNS)},
-        "id": f"{row['id']}{_EDITIONS}{other['pack'][:ID_HASH_CHARS]}",
-        "code": CONFLICT, "severity": "warning", "message": copy.warning(),
-        "page": where and where.page, "label": where and where.label, **line_columns(edition.record.where),
-        "page_file": where and where.file,
-    }  # fmt: skip
 
 
 def _links(key: str | None, agendas: Sequence[Row], documents: Sequence[Row]) -> Iterator[Row]:

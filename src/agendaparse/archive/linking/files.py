@@ -15,8 +15,11 @@ from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.meeting_context import FROM_OTHER_PAPERS, date_from_path
+from agendaparse.grammar.meetings.editions import name_without_marks
+from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.papers import MeetingName
-from agendaparse.matching.titles import same_body
+from agendaparse.matching.titles import same_body, spaced_name
+from agendaparse.models import AgendaPack
 
 CONFLICT: Final = "editions-conflict"
 DOUBTFUL_DATE: Final = "meeting-date-doubtful"
@@ -161,6 +164,20 @@ class StoredFile:
         return self.row["name"] or ""
 
     @property
+    def stem(self) -> str:
+        """Its name without the extension. A converter may add one to that of the PDF: "pier.pdf.txt"."""
+        return (self.name.rpartition(".")[0] or self.name).removesuffix(".pdf")
+
+    @cached_property
+    def base_name(self) -> str:
+        """What its name shares with those of its other editions."""
+        return name_without_marks(spaced_name(self.stem))
+
+    def with_result(self, pack: AgendaPack) -> MeetingFile:
+        """Return it as `matching/` compares it."""
+        return MeetingFile(pack, self.name, replaces=self.replaces, for_old_date=self.for_old_date)
+
+    @property
     def is_duplicate(self) -> bool:
         """Whether another file with the same content was parsed instead."""
         return not self.row["json"]
@@ -269,7 +286,7 @@ def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
         bool(row["supplement"]), start, end, row["venue"],
     )  # fmt: skip
     if row["meeting_key"] and not row["council"]:
-        file.had_unnamed_key = True
+        file.had_unnamed_key |= row["source"] != "report"  # whose key `Moves` keeps up to date
     elif row["not_held"] or SITTING in (row["meeting_key"] or ""):
         file.unusual_keys += (row["meeting_key"],)
     if row["source"] == "agenda":

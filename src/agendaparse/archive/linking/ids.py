@@ -47,7 +47,7 @@ class Ids:
         filled = {name: self._with_items(table, packs) for name, table in tables.items() if name != "files"}
         filled["files"] = tables["files"]
         files = {file_id: self.items.files[file_id] for file_id in _known(tables["files"]["id"], self.items.files)}
-        for column in ("item_id", "item_evidence", "url", "meeting"):
+        for column in ("item_id", "item_evidence", "url", "meeting", "text_hash"):
             values = {file_id: file[column] for file_id, file in files.items() if column in file}
             filled["files"] = _updated(filled["files"], column, tables["files"]["id"], values)
         if "people" in filled:

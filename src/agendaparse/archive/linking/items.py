@@ -19,6 +19,7 @@ from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.matching.deferrals import are_deferred
 from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.evidence import url_of
+from agendaparse.matching.file_copies import text_hash
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
@@ -54,7 +55,7 @@ class LinkedItems:
         items: The rows of `items`, without their matters.
         records: Pack → path of a record in its JSON → its item.
         published: The packs for which `records` has every link, apart from those of minutes of other meetings.
-        files: Id of a file → its columns `item_id`, `item_evidence` and `url`, and for a duplicate `meeting`.
+        files: Id of a file → its columns `item_id`, `item_evidence`, `url` and `text_hash`; for a duplicate `meeting`.
         moves: The files whose council, meeting or agenda item has changed.
     """
 
@@ -127,6 +128,7 @@ class LinkedItems:
         if placed.file.is_duplicate:
             self.files[row["id"]]["meeting"] = meeting.key if (match or placed.certain) and is_held else None
             return
+        self.files[row["id"]]["text_hash"] = text_hash(pack)
         self.published.add(pack.source.sha256)
         columns = _meeting_columns(meeting, placed, pack, match)
         self.moves.add(row, columns if pack.meeting or pack.minutes else columns | attached, pack)
@@ -150,13 +152,14 @@ def _load_file(store: Store, file: StoredFile) -> _LoadedFile | None:
 
 def _identity(placed: PlacedFile) -> _Identity:
     """What is the same for a file and its duplicate in a moved folder. They are matched once, and not as rivals."""
-    source = placed.file.row["source"] or ""
+    file = placed.filed_as or placed.file
+    source = file.row["source"] or ""
     url = source if source.startswith(("http://", "https://")) else None
-    return placed.file.json, placed.file.name, url, placed.subfolder, placed.published, placed.minutes
+    return file.json, file.name, url, placed.subfolder, placed.published, placed.minutes
 
 
 def _meeting_file(placed: PlacedFile, pack: AgendaPack) -> MeetingFile:
-    file = placed.file
+    file = placed.filed_as or placed.file
     return MeetingFile(
         pack, file.name, placed.subfolder, placed.published, placed.minutes, file.replaces, file.for_old_date
     )
@@ -178,7 +181,7 @@ def _meeting_columns(meeting: Meeting, placed: PlacedFile, pack: AgendaPack, mat
     file = placed.file
     name = meeting.name
     belongs = match is not None or placed.certain
-    columns: Row = dict.fromkeys(LINKED_COLUMNS)
+    columns: Row = dict.fromkeys((*LINKED_COLUMNS, "meeting"))
     if file.own_council is None:
         council = file.council or (name.council if belongs else None)
         columns |= {"council": council, "council_from": council and "pack"}
@@ -188,6 +191,8 @@ def _meeting_columns(meeting: Meeting, placed: PlacedFile, pack: AgendaPack, mat
         columns |= {"council": file.own_council, "printed_council": file.printed_council}
     if pack.meeting or pack.minutes or not belongs:
         return columns
+    if meeting.has_unnamed_key:
+        columns["meeting"] = meeting.key
     if match and (match.item.entries or match.item.minutes or file.is_appendix):
         columns |= {"agenda_item": match.item.number, "item_title": match.item.title}
     if name.committee and name.date and file.written_for.in_council(name.council).name != name:

@@ -14,6 +14,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, link_indicators
 from agendaparse.archive.linking.copies import Comparison
+from agendaparse.archive.linking.copy_rows import doubtful_editions, hidden_corrections, rows_of_repeated_files
 from agendaparse.archive.linking.councils import infer_councils
 from agendaparse.archive.linking.files import LINK_WARNINGS, Meeting, StoredFile, read_files, rows_in
 from agendaparse.archive.linking.ids import Ids
@@ -24,6 +25,7 @@ from agendaparse.archive.linking.misprints import correct_misprints
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import PlacedFile, digest, place_files
+from agendaparse.archive.linking.repeated_files import find_repeated_files, replacements
 from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.linking.unnamed import UnnamedKeys
@@ -248,16 +250,28 @@ def _update_documents(
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
     stored = {table: list(rows_in(catalogue, table)) for table in ("links", "copies")}
     successors = {old: new.id for old, new in schedule.successors.items()}
+    parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
+    load = partial(load_result, catalogue.store)
+
+    of_files = [row for row in stored["copies"] if row["whole_file"]]
+    repeated = find_repeated_files(catalogue, files, _with_partners(packs, of_files, parsed), load)
+    packs = repeated.compared
+    new_of_files = list(rows_of_repeated_files(catalogue, repeated))
+    of_files = [row for row in of_files if row["pack"] not in packs] + new_of_files
+    _inherit_replacements(parsed, of_files)
+
     keys = _meetings_of_packs(packs, documents.values(), stored["links"] + stored["copies"], successors)
     in_meetings = is_in("meeting_key", keys)
     holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
-    parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
-    found = Comparison(parsed, partial(load_result, catalogue.store), successors)
+    found = Comparison(parsed, load, successors, {row["pack"] for row in of_files})
     relevant = replace(catalogue, chunks=holding)
     found.add_meetings(relevant, keys)
     found.warnings += doubtful_dates(relevant, keys)
-    for table, rows in (("links", found.links), ("copies", found.copies)):
-        kept = [row for row in stored[table] if row["meeting_key"] not in keys]
+    found.warnings += doubtful_editions(repeated)
+    found.warnings += hidden_corrections(catalogue, found.copies + new_of_files, parsed, load)
+
+    for table, rows in (("links", found.links), ("copies", found.copies + of_files)):
+        kept = [row for row in stored[table] if row["meeting_key"] not in keys and not row.get("whole_file")]
         _update_table(catalogue, table, stored[table], [*kept, *rows], run)
     warned = {row["pack"] for row in found.warnings}
     for pack in packs & parsed.keys():
@@ -265,7 +279,20 @@ def _update_documents(
             warned.add(pack)
     if warned:
         chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
-        rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)
+        rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys, compared=packs), run)
+
+
+def _with_partners(packs: set[str], copies: Iterable[Row], parsed: Mapping[str, StoredFile]) -> set[str]:
+    """Add to the changed packs both files of each stored copy of which one has changed or gone."""
+    pairs = {(row["pack"], row["to_pack"]) for row in copies}
+    return packs.union(*(pair for pair in pairs if any(pack in packs or pack not in parsed for pack in pair)))
+
+
+def _inherit_replacements(parsed: Mapping[str, StoredFile], copies: Iterable[Row]) -> None:
+    """Let each file that is kept stand for its unchanged copies, in what replaced what."""
+    kept = {row["pack"]: row["to_pack"] for row in copies if not row["differs"]}
+    for pack, replaces in replacements(parsed, kept).items():
+        parsed[pack].replaces = replaces
 
 
 def _meetings_of_packs(

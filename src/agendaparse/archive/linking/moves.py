@@ -49,7 +49,7 @@ class Moves:
         context = context_of_file(pack, row | columns)
         new = row | columns | file_columns(pack, context, row["name"])
         changed = {name for name, value in new.items() if value != row[name]} - _REVIEW_COLUMNS
-        if context.key and key_of_day(row["meeting"] or context.key) == context.key:
+        if context.council and context.key and key_of_day(row["meeting"] or context.key) == context.key:
             changed.discard("meeting")  # the schedule has set it
         if not changed:
             return

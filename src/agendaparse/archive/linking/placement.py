@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import hashlib
 from collections import ChainMap, defaultdict
-from collections.abc import Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Container, Iterable, Mapping, MutableMapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -15,6 +15,7 @@ from agendaparse.archive.linking.schedule import NotHeld, Schedule
 from agendaparse.archive.linking.unnamed import join_unnamed
 from agendaparse.archive.names import ID_HASH_CHARS, is_meeting_of_electors, place_of, place_of_electors
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.writing.locations import was_moved_from
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 from agendaparse.utils.grouping import group_by
@@ -35,6 +36,7 @@ class PlacedFile:
         certain: Whether it belongs to the meeting even if it matches no item.
         subfolder: The name of its folder, if that is inside the folder of the meeting.
         minutes: The indexes of its sets of minutes of this meeting.
+        filed_as: The identical file whose name and folder placed it, if its own say less.
     """
 
     file: StoredFile
@@ -42,6 +44,7 @@ class PlacedFile:
     certain: bool = False
     subfolder: str = ""
     minutes: tuple[int, ...] = ()
+    filed_as: StoredFile | None = None
 
 
 class _Place(NamedTuple):
@@ -58,8 +61,10 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
     by_folder = group_by(files, lambda file: file.folder)
     by_place = _councils_by_place(files)
     folders = {path: _Folder(inside, by_place) for path, inside in by_folder.items()}
-    meetings = {row: meeting for folder in folders.values() for row, meeting in folder.meetings.items()}
-    joined = join_unnamed(files, meetings, catalogue)
+    listed = [pair for folder in folders.values() for pair in folder.meetings.items()]
+    # Of the folders of identical files, one that gives a council counts.
+    meetings = dict(listed) | {row: meeting for row, meeting in listed if meeting.name.council}
+    joined = join_unnamed(files, meetings, _meetings_with_papers(files, folders), catalogue)
     meetings |= joined
     for folder in folders.values():
         folder.reassign(joined)
@@ -71,6 +76,10 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
         places[file] = place._replace(meeting=schedule.sitting_of(file, place.meeting))
         if not file.is_appendix:
             listings.add_reports(file, place.meeting)
+    better = _better_locations(places, set(schedule.meetings.values()))
+    for file, duplicate in better.items():
+        places[file] = places[duplicate]
+        file.council = duplicate.council
     schedule.read_notices({file: place.meeting for file, place in places.items()})
 
     groups: dict[Meeting, dict[StoredFile, PlacedFile]] = defaultdict(dict)
@@ -78,12 +87,39 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
         meeting, certain, subfolder = places[file]
         meeting = schedule.successors.get(meeting.id, meeting)
         file.for_old_date = schedule.is_old_date(meeting, _main_meeting(file).date)
-        groups[meeting][file] = PlacedFile(file, True, certain, subfolder)
+        groups[meeting][file] = PlacedFile(file, True, certain, subfolder, filed_as=better.get(file))
         for index, named in file.minutes.items():
-            minuted = schedule.reassigned.get(named.row) or folders[file.folder].meetings[named.row]
+            minuted = schedule.reassigned.get(named.row) or folders[better.get(file, file).folder].meetings[named.row]
             if not file.is_duplicate or minuted == meeting:
                 groups[minuted].setdefault(file, PlacedFile(file)).minutes += (index,)
     return {meeting: list(placed_files.values()) for meeting, placed_files in groups.items()}, schedule
+
+
+def _meetings_with_papers(files: Iterable[StoredFile], folders: Mapping[str, _Folder]) -> set[Meeting]:
+    """The meetings of the folders that hold a report or appendix, directly or in a subfolder."""
+    paths = {file.folder for file in files if not file.agenda and not file.minutes}
+    paths |= {path.rpartition("/")[0] for path in paths}
+    return {folder.meeting for path, folder in folders.items() if folder.meeting and path in paths}
+
+
+def _better_locations(places: Mapping[StoredFile, _Place], listed: Container[Meeting]) -> dict[StoredFile, StoredFile]:
+    """For a parsed file, the duplicate whose location says more about its meeting: by the agenda, not in Downloads.
+
+    `listed` has the meetings that have an agenda or minutes.
+    """
+
+    def evidence(file: StoredFile) -> tuple[bool, bool, bool]:
+        meeting = places[file].meeting
+        return meeting in listed, meeting.key is not None, file.council is not None
+
+    duplicates = group_by((file for file in places if file.is_duplicate), lambda file: file.json)
+    better = {}
+    for file in places:
+        if not file.is_duplicate and file.json in duplicates:
+            present = (other for other in duplicates[file.json] if not was_moved_from(other.row, file.row))
+            if (best := max((file, *present), key=evidence)) is not file:
+                better[file] = best
+    return better
 
 
 def digest(meeting: Meeting, placed_files: Sequence[PlacedFile], not_held: NotHeld | None) -> str:

@@ -7,7 +7,7 @@ a meeting, the hash of its first document takes the place of the council.
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -25,11 +25,12 @@ _WHOLE_COUNCIL = "council"
 
 
 def join_unnamed(
-    files: Sequence[StoredFile], meetings: Mapping[str, Meeting], catalogue: Catalogue
+    files: Sequence[StoredFile], meetings: Mapping[str, Meeting], with_papers: Container[Meeting], catalogue: Catalogue
 ) -> dict[str, Meeting]:
     """Return the new meeting of each document that gets one, by its row in `all_meetings`.
 
-    `meetings` has the meeting that its folder gives each document.
+    `meetings` has the meeting that its folder gives each document. Those in `with_papers` have reports or appendices
+    beside their agenda, and so need a key even if nothing else joins it.
     """
     unnamed = [
         (file, named)
@@ -40,7 +41,7 @@ def join_unnamed(
     ]
     days = group_pairs((_day_of(named), file) for file, named in unnamed if named.committee)
     candidates = {file for same_day in days.values() if len(same_day) > 1 for file in same_day}
-    documents = {named for _, named in unnamed}
+    documents = {named: file for file, named in unnamed}
     rosters = {
         roster.meeting.row: roster
         for roster in read_rosters(catalogue, list(candidates))
@@ -48,13 +49,24 @@ def join_unnamed(
     }
     groups = _groups(rosters.values())
     joined = {roster.meeting.row: _meeting_of(group[0].meeting) for group in groups for roster in group}
-    for in_folder in group_by(documents, lambda named: meetings[named.row]).values():
+    for meeting, in_folder in group_by(documents, lambda named: meetings[named.row]).items():
         listing = [named for named in in_folder if named.row in rosters and not named.is_supplement]
         if len(listing) <= 1 and (agenda := _main_agenda(in_folder)):  # two lists of members decide for themselves
             leader = next(iter(listing), agenda)
             joined.setdefault(leader.row, _meeting_of(leader))
+        needs_key = meeting in with_papers and not any(named.row in joined for named in in_folder)
+        if needs_key and (agenda := _only_agenda(in_folder, documents)):
+            joined[agenda.row] = _meeting_of(agenda)
         joined.update(_followers(in_folder, joined, rosters))
     return joined
+
+
+def _only_agenda(documents: Sequence[NamedMeeting], files: Mapping[NamedMeeting, StoredFile]) -> NamedMeeting | None:
+    """The fullest agenda of some documents, if the others have its name and time, and so are its editions."""
+    agendas = [named for named in documents if named.committee and not named.is_minutes and not named.is_supplement]
+    if len({(files[named].base_name, named.start) for named in agendas}) != 1:
+        return None
+    return min(agendas, key=_fullest_agenda_first)
 
 
 def _day_of(named: NamedMeeting) -> tuple[dt.date | None, str]:

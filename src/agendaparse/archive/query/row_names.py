@@ -65,7 +65,7 @@ _LOOKUPS: Final = {
 _FROM_NO_SINGLE_FILE: Final = ("files", "attendance_rates")
 
 _INTERNAL: Final = frozenset(
-    """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as
+    """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as text_hash
     minute records json bbox locations row_lines""".split()
 )
 _INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")

@@ -266,30 +266,44 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
     Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
     """
 
-    def __init__(self, catalogue: Catalogue, only: Mapping[str, pc.Expression] | None = None) -> None:
+    _known: Collection[str] = ()  # for tables that an earlier version pickled
+
+    def __init__(
+        self, catalogue: Catalogue, only: Mapping[str, pc.Expression] | None = None, known: Collection[str] = ()
+    ) -> None:
         """Open the tables of a catalogue, optionally filtered.
 
         Args:
             catalogue: The archive.
             only: Column → filter for the tables that have that column. Tables with none of the columns are empty.
+            known: The ids of top-level records to leave out, except in the `all_` tables.
         """
         self.catalogue = catalogue
         self._only = only
+        self._known = known
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
-        copies = TableReader("copies", self.catalogue).to_arrow("id")["id"].combine_chunks()
+        stored = TableReader("copies", self.catalogue).to_arrow("id", "pack", "meeting_key", "whole_file")
+        copies = stored["id"].combine_chunks()
         record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
         not_a_copy = ~record.isin(copies) if len(copies) else None
         if not_a_copy is not None and pc.any(pc.match_substring_regex(copies, PART_ID)).as_py():
             not_a_copy &= ~pc.replace_substring_regex(pc.field("id"), PART_ID, r"\1").isin(copies)
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
-        known = pc.field("meeting_key").is_valid()  # a copy of undated minutes is not another meeting
-        documents = with_copies["meetings"].filter(None if not_a_copy is None else not_a_copy | known)
+        is_new = ~record.isin(sorted(self._known)) if self._known else None
+        # A copy that does not share a key with its original is not another meeting.
+        unplaced = stored.filter(pc.field("meeting_key").is_null())["id"].combine_chunks()
+        documents = with_copies["meetings"].filter(~record.isin(unplaced) if len(unplaced) else None).filter(is_new)
         readers = {
             name: reader.filter(not_a_copy) if name in RECORD_TABLES else reader for name, reader in with_copies.items()
         }
         readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
+        hidden = stored.filter(pc.field("whole_file"))["pack"].unique().to_pylist()
+        if hidden or self._known:
+            doubted = None if self._known else hidden
+            records = [readers[name].filter(is_new) for name in ("agenda_items", "minutes", "reports")]
+            readers["items"] = replace(readers["items"], compute=partial(_items, self.catalogue, records, doubted))
         readers["decisions"] = replace(with_copies["decisions"], compute=cache(lambda: _decisions(readers)))
         readers["interests"] = TableReader("interests", self.catalogue, compute=cache(lambda: _interests(readers)))
         listed = cache(partial(_agenda_applications, self.catalogue))
@@ -298,6 +312,7 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
         whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
+        readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS)}
         readers |= {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
         return readers
 
@@ -362,6 +377,15 @@ def _iso_date(column: str, text: str) -> dt.date:
 
 def _files(catalogue: Catalogue) -> dict[str, PackFile]:
     return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS))
+
+
+def _items(catalogue: Catalogue, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
+    """The rows of `items`. Those from some packs, or from all, are left out unless a visible record belongs to them."""
+    used: set[str] = set()
+    for table in records:
+        used.update(table.to_arrow("item_id")["item_id"].unique().to_pylist())
+    is_kept = is_in("id", used) if packs is None else is_in("id", used) | ~is_in("pack", packs)
+    return TableReader("items", catalogue).filter(is_kept).to_arrow()
 
 
 def _agenda_applications(catalogue: Catalogue) -> pa.Table:

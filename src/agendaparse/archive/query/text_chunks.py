@@ -17,7 +17,8 @@ from agendaparse.text.passages import Passage, passages_of
 def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     """Yield the chunks of every pack; see `Archive.chunks`."""
     copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
-    files = {row["pack"]: row for row in tables["files"].rows() if row["json"]}
+    hidden = {row["pack"] for row in tables["copies"].where(whole_file=True).rows("pack")}
+    files = {row["pack"]: row for row in tables["files"].rows() if row["json"] and row["pack"] not in hidden}
     for sha256, row in files.items():
         pack = tables.catalogue.store.read_pack(row["json"])
         context = context_of_file(pack, row)

@@ -24,6 +24,11 @@ def time_added(row: Mapping[str, Any]) -> float:
     return moment.timestamp() if moment else 0.0
 
 
+def was_moved_from(duplicate: Row, parsed: Row) -> bool:
+    """Whether a duplicate is only the old location of a file. `update_locations` gives it the time of that file."""
+    return bool(duplicate["added"] == parsed["added"] and duplicate["added"] != duplicate["recorded"])
+
+
 def update_locations(store: Store, moved: Mapping[str, str], restored: Collection[str], run: str | None = None) -> None:
     """Give each moved file its new location, and make each restored file the latest at its own.
 

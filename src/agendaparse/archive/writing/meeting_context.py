@@ -62,6 +62,7 @@ class MeetingContext:
         overruled: Names that the parser inferred for the council and that the user's name replaces.
         printed_council: The paper's name for the council, if the archive has another.
         printed_committee: The body's name without anything that other papers have shown.
+        unnamed_key: The key of the meeting that a paper published alone was matched to, if its council is unknown.
     """
 
     council: str | None = None
@@ -75,11 +76,12 @@ class MeetingContext:
     overruled: frozenset[str] = frozenset()
     printed_council: str | None = None
     printed_committee: str | None = None
+    unnamed_key: str | None = None
 
     @cached_property
     def key(self) -> str | None:
-        """The `meeting_key`, or None if the council, committee or date is unknown."""
-        return meeting_key(self.council, self.committee, self.date)
+        """The `meeting_key`, or None if the meeting is not known."""
+        return meeting_key(self.council, self.committee, self.date) or self.unnamed_key
 
     @property
     def meeting(self) -> str | None:
@@ -164,6 +166,8 @@ def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:
     if own.meeting_from == "front":
         return own
     own = replace(own, agenda_item=row.get("agenda_item"), item_title=row.get("item_title"))
+    if own.council is None:
+        own = replace(own, unnamed_key=row.get("meeting"))
     if not row.get("committee"):
         return own
     return replace(own.for_meeting(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])

@@ -13,6 +13,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import name_patterns
+from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.archive_index import ROW_BITS, OnProgress, SearchIndex
 from agendaparse.archive.query.search.hits import SearchResults
@@ -71,6 +72,9 @@ class _ArchiveScope:
         self.db = index.db
         self.size = index.tables.catalogue.rows("paragraphs")
         self.copies = frozenset(index.tables["copies"].to_arrow("id")["id"].to_pylist())
+        self.known = set() if filters.added is None else known_records(index.tables, filters.added)
+        of_files = index.tables["copies"].where(whole_file=True).rows("pack", "to_pack", "differs")
+        self.originals = {row["pack"]: row for row in of_files}
         self.files = files_by_pack(index.tables["files"].rows(*FILE_COLUMNS))
         recent = None if filters.added is None else pc.field("added") >= filters.added
         self._files = index.tables["files"].filter(recent)

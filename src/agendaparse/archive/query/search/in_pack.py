@@ -55,6 +55,8 @@ class _PackScope:
         self.size = len(self._rows)
         self.parts = {number: [SearchedItem(*values)] for number, *values, _ in self.db.execute("select * from parts")}
         self.copies: frozenset[str] = frozenset()
+        self.known: set[str] = set()
+        self.originals: dict[str, Row] = {}
         self.files = {file.sha256: PackFile(file.name, file.url) for file in (pack.source, *pack.source.files)}
         self.summary = _summary(pack, self._rows)
 

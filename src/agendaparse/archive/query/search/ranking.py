@@ -117,9 +117,22 @@ class Search:
             "and kind = coalesce(?, kind) and part in (select value from json_each(?)) order by score desc limit ?",
             [*values, *values, expression, self._kind, json.dumps(list(self._scope.parts)), limit],
         )
-        return sorted(
-            map(_Match._make, rows), key=lambda match: (-match.score, match.record in self._scope.copies, match.id)
-        )
+        matches = [match for match in map(_Match._make, rows) if match.record not in self._scope.known]
+        if self._scope.originals:
+            matches = list(self._without_copies(matches))
+        return sorted(matches, key=lambda match: (-match.score, match.record in self._scope.copies, match.id))
+
+    def _without_copies(self, matches: Sequence[_Match]) -> Iterator[_Match]:
+        """Drop the matches in a copy of a file that matches too. An earlier edition keeps those in which it differs."""
+        packs = [self._scope.parts[match.part][0].pack for match in matches]
+        texts: dict[str, set[int]] = {}
+        for pack, match in zip(packs, matches, strict=True):
+            texts.setdefault(pack, set()).add(match.meeting_checksum)
+        for pack, match in zip(packs, matches, strict=True):
+            copy = self._scope.originals.get(pack, {})
+            current = texts.get(copy.get("to_pack", ""))
+            if current is None or (copy["differs"] and match.meeting_checksum not in current):
+                yield match
 
     def _near(self, loose: Query) -> Iterator[_Match]:
         """The texts that have every term in some spelling, and then those that lack some.

@@ -76,6 +76,8 @@ class Scope(Protocol):
         size: The number of texts in it.
         parts: Id of a part → the part at each of its meetings that passes the filters, its own first.
         copies: The ids of the records that repeat another.
+        known: The ids of the records to leave out, because the archive had them before the last run.
+        originals: For each pack that repeats another whole file, a row of `copies`.
         files: The file of each pack.
     """
 
@@ -83,6 +85,8 @@ class Scope(Protocol):
     size: int
     parts: dict[int, list[SearchedItem]]
     copies: frozenset[str]
+    known: set[str]
+    originals: dict[str, Row]
     files: dict[str, PackFile]
 
     @property

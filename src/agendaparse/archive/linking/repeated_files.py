@@ -1,0 +1,258 @@
+"""Find the files that repeat another whole file, whether or not their meeting is known.
+
+`matching/file_copies.py` decides for two files. Only those with the same text, name or dated title are loaded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import combinations, pairwise, product
+from typing import Final, NamedTuple
+
+from agendaparse.archive.linking.files import StoredFile, rows_in
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.writing.collect import Row
+from agendaparse.matching.copies import name_of
+from agendaparse.matching.editions import MeetingFile, in_order
+from agendaparse.matching.file_copies import (
+    Revision,
+    find_revision,
+    have_same_marks,
+    identity_of,
+    is_conversion,
+    main_edition,
+)
+from agendaparse.matching.titles import same_body
+from agendaparse.models import AgendaPack
+from agendaparse.utils.grouping import group_by, group_pairs
+
+MAX_EDITIONS: Final = 12  # that are all compared with each other; of more, each is compared with the next
+
+_COLUMNS: Final = ("pack", "json", "text_hash", "meeting", "council", "committee", "meeting_date")
+
+
+class Repeat(NamedTuple):
+    """The pack that is kept in place of a file, and where they differ."""
+
+    kept: str
+    differs: tuple[str, ...] = ()
+
+
+@dataclass
+class RepeatedFiles:
+    """The result of comparing whole files.
+
+    Attributes:
+        rows: Some columns of `files` after linking, by pack.
+        compared: The packs whose earlier result this replaces.
+        repeats: Those of them that are copies.
+        doubtful: The files that may be editions of one paper, and are both kept.
+    """
+
+    rows: Mapping[str, Row]
+    compared: set[str]
+    repeats: dict[str, Repeat] = field(default_factory=dict)
+    doubtful: list[Revision] = field(default_factory=list)
+
+
+def key_of(file: Row) -> str | None:
+    """Return the `meeting_key` of a row of `files`. Without one, `meeting` may be the id of its own agenda."""
+    return str(file["meeting"]) if "|" in (file["meeting"] or "") else None
+
+
+def find_repeated_files(
+    catalogue: Catalogue,
+    files: Sequence[StoredFile],
+    changed: Collection[str],
+    load: Callable[[StoredFile], AgendaPack | None],
+) -> RepeatedFiles:
+    """Compare the packs that have changed with all that may repeat them."""
+    rows = {row["pack"]: row for row in rows_in(catalogue, "files", *_COLUMNS) if row["json"] and row["text_hash"]}
+    locations = group_by((file for file in files if file.row["pack"] in rows), lambda file: file.row["pack"])
+    traits = {pack: set(_traits(rows[pack], same)) for pack, same in locations.items()}
+    found = RepeatedFiles(rows, set(changed))
+    for packs in _connected(traits, changed):
+        found.compared.update(packs)
+        _Family(found, {pack: locations[pack] for pack in packs}, load).compare()
+    return found
+
+
+def replacements(files: Mapping[str, StoredFile], kept: Mapping[str, str]) -> dict[str, frozenset[str]]:
+    """Return the packs that each pack replaces, if each copy in `kept` counts as the pack that it repeats.
+
+    A revision that was saved over "pier.pdf" also replaces "pier (1).pdf". Of several copies, the last to be saved
+    counts, so that a paper which is put back replaces its revision.
+    """
+    latest: dict[str, frozenset[str]] = {}
+    for pack, file in files.items():
+        current = kept.get(pack, pack)
+        if len(file.replaces) > len(latest.get(current, ())):
+            latest[current] = file.replaces
+    found = {}
+    for pack, replaced in latest.items():
+        originals = {kept.get(old, old) for old in replaced}
+        found[pack] = frozenset(old for old in originals if len(latest.get(old, ())) < len(replaced))
+    return found
+
+
+def _traits(row: Row, locations: Sequence[StoredFile]) -> Iterator[Hashable]:
+    """What a file may share with its copies."""
+    yield row["text_hash"]
+    yield from _edition_traits(locations)
+
+
+def _edition_traits(locations: Sequence[StoredFile]) -> Iterator[Hashable]:
+    for file in locations:
+        yield file.folder, file.base_name
+    reports = locations[0].reports
+    if len(reports) == 1 and reports[0]["report_date"] and reports[0]["title"]:
+        yield name_of(reports[0]["title"]), reports[0]["report_date"]
+
+
+def _connected(traits: Mapping[str, set[Hashable]], starts: Iterable[str]) -> Iterator[list[str]]:
+    """The groups of several packs that shared traits connect to some packs."""
+    unvisited = group_pairs((trait, pack) for pack, own in traits.items() for trait in own)
+    for start in sorted(starts):
+        group = {start}
+        pending = [start]
+        while pending:
+            for trait in traits.get(pending.pop(), ()):
+                others = set(unvisited.pop(trait, ())) - group
+                group |= others
+                pending += others
+        if len(group) > 1:
+            yield sorted(group)
+
+
+class _Family:
+    """Some packs that may repeat each other. Each is loaded when it is first needed."""
+
+    def __init__(
+        self,
+        found: RepeatedFiles,
+        locations: Mapping[str, Sequence[StoredFile]],
+        load: Callable[[StoredFile], AgendaPack | None],
+    ) -> None:
+        self._found = found
+        self._rows = found.rows
+        self._locations = {pack: list(files) for pack, files in locations.items()}  # with those of its copies
+        self._parsed = {pack: min(files, key=lambda file: file.is_duplicate) for pack, files in locations.items()}
+        self._load = load
+        self._files: dict[str, MeetingFile] = {}
+        self._repeats: dict[str, Repeat] = {}
+
+    def compare(self) -> None:
+        """Add the copies and the doubtful editions to the result."""
+        for packs in self._sharing(lambda pack: [self._rows[pack]["text_hash"]]):
+            self._hide_same_print(packs)
+        for packs in self._sharing(lambda pack: [(file.folder, file.stem) for file in self._locations[pack]]):
+            self._hide_conversions(packs)
+        if self._repeats:
+            replaced = replacements(self._parsed, {pack: repeat.kept for pack, repeat in self._repeats.items()})
+            for pack in self._loaded(list(replaced)):
+                self._files[pack] = replace(self._files[pack], replaces=replaced[pack])
+        doubtful: dict[tuple[str, str], Revision] = {}
+        for packs in self._sharing(lambda pack: _edition_traits(self._locations[pack])):
+            doubtful |= self._hide_old_editions(packs)
+        self._found.doubtful += [revision for pair, revision in doubtful.items() if self._are_kept(*pair)]
+        for pack, repeat in self._repeats.items():
+            while later := self._repeats.get(repeat.kept):
+                repeat = Repeat(later.kept, repeat.differs or later.differs)
+            self._found.repeats[pack] = repeat
+
+    def _sharing(self, traits: Callable[[str], Iterable[Hashable]]) -> list[list[str]]:
+        """The groups of several packs that have a trait, and are not yet known to be copies."""
+        kept = filter(self._are_kept, self._parsed)
+        groups = group_pairs((trait, pack) for pack in kept for trait in dict.fromkeys(traits(pack)))
+        return [packs for packs in groups.values() if len(packs) > 1]
+
+    def _are_kept(self, *packs: str) -> bool:
+        return self._repeats.keys().isdisjoint(packs)
+
+    def _loaded(self, packs: Sequence[str]) -> list[str]:
+        """Load some packs, and return those that are not damaged."""
+        for pack in packs:
+            if pack not in self._files and (result := self._load(self._parsed[pack])):
+                self._files[pack] = self._parsed[pack].with_result(result)
+        return [pack for pack in packs if pack in self._files]
+
+    def _hide_same_print(self, packs: Sequence[str]) -> None:
+        keys = {key_of(self._rows[pack]) for pack in packs if self._rows[pack]["council"]} - {None}
+        if len(keys) == len(packs):
+            return  # a standing paper, which each meeting has once
+        kept: list[str] = []
+        for pack in self._best_first(self._loaded(packs)):
+            file = self._files[pack]
+            fitting = (other for other in kept if _may_be_for(self._rows[pack], self._rows[other]))
+            same = next((other for other in fitting if have_same_marks(file.pack, self._files[other].pack)), None)
+            if same is None:
+                kept.append(pack)
+                continue
+            self._repeats[pack] = Repeat(same)
+            self._locations[same] += self._locations[pack]
+
+    def _best_first(self, packs: Sequence[str]) -> list[str]:
+        """Sort files with the same text. Those of one meeting get the order in which its items were taken from them."""
+        ordered = []
+        by_source = sorted(packs, key=lambda pack: self._parsed[pack].row["source"] or "")
+        for same in group_by(by_source, lambda pack: key_of(self._rows[pack])).values():
+            editions = {main_edition(self._files[pack]): pack for pack in same}
+            ordered += map(editions.__getitem__, in_order(list(editions))) if len(same) <= MAX_EDITIONS else same
+
+        def lacks(pack: str) -> list[bool]:
+            row = self._rows[pack]
+            known = key_of(row), row["council"], row["meeting_date"], self._files[pack].pack.corrections
+            return [not value for value in known]
+
+        return sorted(ordered, key=lacks)
+
+    def _hide_conversions(self, packs: Sequence[str]) -> None:
+        pdfs = [pack for pack in packs if self._parsed[pack].row["form"] == "pdf"]
+        others = [pack for pack in packs if pack not in pdfs and self._may_be_converted(pack)]
+        if not pdfs or not others:
+            return
+        pdfs.sort(key=lambda pack: -len(self._parsed[pack].replaces))
+        for pack, pdf in product(self._loaded(others), self._loaded(pdfs)):
+            file = self._files[pack]
+            if self._are_kept(pack) and not file.pack.corrections and is_conversion(file, self._files[pdf]):
+                self._repeats[pack] = Repeat(pdf)
+
+    def _may_be_converted(self, pack: str) -> bool:
+        """A saved page or Word file of a known meeting is compared record by record, since it may have more."""
+        return self._parsed[pack].row["form"] in ("text", "markdown") or key_of(self._rows[pack]) is None
+
+    def _hide_old_editions(self, packs: Sequence[str]) -> dict[tuple[str, str], Revision]:
+        """Hide the files that a later edition replaces, and return the pairs for which that is uncertain."""
+        doubtful = {}
+        for first, second in self._possible_editions(packs):
+            revision = self._are_kept(first, second) and find_revision(self._files[first], self._files[second])
+            if not revision:
+                continue
+            old, new = revision.old.pack.source.sha256, revision.new.pack.source.sha256
+            old_names, new_names = ({file.base_name for file in self._locations[pack]} for pack in (old, new))
+            if revision.is_certain and old_names & new_names and _may_be_for(self._rows[old], self._rows[new]):
+                self._repeats[old] = Repeat(new, (revision.difference,))
+            else:
+                doubtful[old, new] = revision
+        return doubtful
+
+    def _possible_editions(self, packs: Sequence[str]) -> Iterator[tuple[str, str]]:
+        """The pairs to compare, the oldest first. Two files that both have a meeting are left to its comparison."""
+        if all(key_of(self._rows[pack]) for pack in packs):
+            return
+        oldest_first = sorted(self._loaded(packs), key=lambda pack: len(self._files[pack].replaces))
+        for same in group_by(oldest_first, lambda pack: identity_of(self._files[pack])).values():
+            for first, second in combinations(same, 2) if len(same) <= MAX_EDITIONS else pairwise(same):
+                one, other = self._rows[first], self._rows[second]
+                if not (key_of(one) and key_of(other)) and (_may_be_for(one, other) or _may_be_for(other, one)):
+                    yield first, second
+
+
+def _may_be_for(copy: Row, kept: Row) -> bool:
+    """Whether all that is known of the meeting of a copy also holds for the file that would be kept."""
+    if key_of(copy) and (copy["council"] or not key_of(kept)):
+        return key_of(copy) == key_of(kept)
+    if any(copy[name] not in (None, kept[name]) for name in ("council", "meeting_date")):
+        return False
+    return same_body(copy["committee"], kept["committee"])

@@ -1,0 +1,111 @@
+"""Files that repeat another whole file, mostly without a meeting. Each folder of one archive is a case."""
+
+import pytest
+
+from agendaparse.corrections import Change, correct
+from tests.archive.linking.editions import add, rows_of
+from tests.archive.linking.linked_archive import parsed
+from tests.matching.papers import agenda, report, tracker, unnamed
+
+
+def paper(title, pounds=400, date="4 June 2030"):
+    text = unnamed(report(title, f"£{pounds} be spent"))
+    return text.replace("Date: 4 June 2030", f"Date: {date}" if date else "")
+
+
+def again(text):
+    return f"{text}\n"
+
+
+# Case → the files in the order in which they are saved, the turns of those that stay, and whether they conflict.
+CASES = {
+    "downloaded over": ([("a.md", paper("Pier")), ("a.md", again(paper("Pier")))], [1], False),
+    "downloaded elsewhere": ([("a.md", paper("Dock")), ("x/b.md", again(paper("Dock")))], [0], False),
+    "revised": ([("a.md", paper("Quay")), ("a.md", paper("Quay", 550))], [1], False),
+    "revised by name": ([("a.md", paper("Lido")), ("a v2.md", paper("Lido", 550))], [1], False),
+    "revised beside": ([("a.md", paper("Weir")), ("a (1).md", paper("Weir", 550))], [0, 1], True),
+    "another name": ([("a.md", paper("Mill")), ("b v2.md", paper("Mill", 550))], [0, 1], True),
+    "another date": ([("a.md", paper("Ford")), ("a.md", paper("Ford", date="2 July 2030"))], [0, 1], False),
+    "another title": ([("a.md", paper("Park")), ("a.md", paper("Pond"))], [0, 1], False),
+    "undated": ([("a.md", paper("Barn", date="")), ("a.md", paper("Barn", 550, ""))], [0, 1], True),
+    "undated, superseded": (
+        [("a superseded.md", paper("Hall", date="")), ("a.md", paper("Hall", 550, ""))], [1], False,
+    ),
+    "revised over one of two copies": (
+        [("a.md", paper("Moat")), ("a (1).md", again(paper("Moat"))), ("a.md", paper("Moat", 550))], [2], False,
+    ),
+    "put back": ([("a.md", paper("Keep")), ("a.md", paper("Keep", 550)), ("a.md", again(paper("Keep")))], [2], False),
+    "conflict settled": (
+        [("a.md", paper("Lock")), ("a (1).md", paper("Lock", 550)), ("a v2.md", paper("Lock", 600))], [2], False,
+    ),
+    "same quarter": ([("a.md", tracker("Roads")), ("a.md", tracker("Roads", "Red"))], [1], False),
+    "next quarter": (
+        [("a.md", tracker("Homes")), ("a.md", tracker("Homes", "Red", "Quarter 2 2030/31"))], [0, 1], False,
+    ),
+    "only a year": (
+        [("a.md", tracker("Waste", "Green", "2030/31")), ("a.md", tracker("Waste", "Red", "2030/31"))], [0, 1], True,
+    ),
+    "maps": ([("a.md", "Crown copyright 2030"), ("b.md", again("Crown copyright 2030"))], [0, 1], False),
+    "two meetings": (
+        [("2030-01-08/a.md", tracker("Trees")), ("2030-02-05/a.md", again(tracker("Trees")))], [0, 1], False,
+    ),
+    "front sheet over its pack": (
+        [("a.md", unnamed(agenda("Kiln")) + "\n---\n\n" + paper("Kiln")), ("a.md", unnamed(agenda("Kiln")))],
+        [0, 1], True,
+    ),
+    "converted": ([("a.pdf", paper("Gate")), ("a.md", paper("Gate") + "\nPrinted copy")], [0], False),
+    "converted from another edition": ([("a.pdf", paper("Well")), ("a.md", paper("Well", 550))], [0, 1], True),
+    "converted, another status": ([("a.pdf", tracker("Ports")), ("a.md", tracker("Ports", "Red"))], [0, 1], True),
+}  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def outcome(tmp_path_factory):
+    """The packs that stay, and those with a warning."""
+    folder = tmp_path_factory.mktemp("archive")
+    for turn in range(3):
+        saved = ((case, *files[turn]) for case, (files, _, _) in CASES.items() if turn < len(files))
+        add(folder, {f"/{case}/{name}": text for case, name, text in saved})
+    warned = rows_of(folder, "select pack from diagnostics where code = 'editions-conflict'")
+    return rows_of(folder, "select pack from sections"), warned
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_which_files_stay(outcome, case):
+    files, kept, conflict = CASES[case]
+    shown, warned = outcome
+    packs = [parsed(text).source.sha256 for _, text in files]
+    assert [turn for turn, pack in enumerate(packs) if pack in shown] == kept
+    assert [turn for turn, pack in enumerate(packs) if pack in warned] == (kept if conflict else [])
+
+
+def test_a_correction_is_kept_or_warned_of(tmp_path):
+    def corrected(text):
+        path, read = "reports[0].recommendations[0].text", "That £400 be spent."
+        change = Change(action="correct", path=path, read=read, value="That £400 be lent.", record={"text": read})
+        return correct(parsed(text), [change])
+
+    texts = {"/1/a.md": paper("Pier"), "/2/a.md": paper("Dock"), "/3/a.md": report("Quay", "£400 be spent")}
+    add(tmp_path, {source: corrected(text) for source, text in texts.items()})
+    later = again(paper("Pier")), paper("Dock", 550), report("Quay", "£600 be spent")
+    add(tmp_path, dict(zip(texts, later, strict=True)))
+    query = "select title, text, needs_review and list_contains(review_reasons, 'editions-conflict') from reports"
+    assert rows_of(tmp_path, f"{query} join recommendations using (pack) join files using (pack)") == [
+        ("Dock", "That £550 be spent.", True), ("Pier", "That £400 be lent.", False),
+        ("Quay", "That £600 be spent.", True),
+    ]  # fmt: skip
+
+
+def test_a_report_beside_its_agenda_needs_no_council(tmp_path):
+    add(tmp_path, {"/m/pier.md": paper("Pier Lease")})
+    add(tmp_path, {"/m/agenda.md": unnamed(agenda("Pier Lease"))})
+    [key] = rows_of(tmp_path, "select meeting_key from meetings")
+    assert rows_of(tmp_path, "select meeting_key, item_id from recommendations") == [(key, f"{key}|2")]
+
+
+@pytest.mark.parametrize(("cost", "total"), [("£2,000", 3000), ("£5,000", 9000)], ids=["same", "another sum"])
+def test_an_appendix_alone_and_in_its_pack(tmp_path, cost, total):
+    appendix = "# Appendix A - Seafront Schemes\n\n| Scheme | Cost |\n|-|-|\n| New decking | £1,000 |\n| Lamps | {} |\n"
+    pack = "\n---\n\n".join((agenda("Pier Lease"), report("Pier Lease", "it be let"), appendix.format("£2,000")))
+    add(tmp_path, {"/m/pack.md": pack, "/m/appendix.md": appendix.format(cost)})
+    assert rows_of(tmp_path, "select sum(pounds) from table_cells") == [total]
