@@ -6,6 +6,7 @@ import datetime as dt
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Final
 
 import pyarrow.compute as pc
@@ -17,6 +18,7 @@ from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.batch.traces import read_results
 from agendaparse.grammar.text import words_in
 from agendaparse.matching.copies import name_of
+from agendaparse.matching.file_copies import periods_in, ratings_in
 from agendaparse.models import AgendaPack
 
 MIN_SHARED_TEXT: Final = 0.5  # of the shorter of two papers
@@ -36,6 +38,8 @@ class _Paper:
     committee: str | None
     date: dt.date | None
     shingles: frozenset[int]
+    periods: Collection[object] = ()
+    ratings: Collection[object] = ()
 
 
 class StoredPapers:
@@ -55,11 +59,17 @@ class StoredPapers:
         return f"{meeting or 'unknown meeting'}: {paper.title or paper.kind}"
 
     def are_versions(self, earlier: str, later: str) -> bool:
-        """Whether two contents are one paper: they have the same kind, meeting and title, and much the same text."""
+        """Whether two contents are one paper: they have the same kind, meeting, period and title, and similar text."""
         old = self._paper(earlier)
         new = self._paper(later)
         if old is None or new is None or (old.kind, old.date) != (new.kind, new.date):
             return False
+        if old.periods != new.periods:
+            return False
+        if old.ratings and not old.date and self._current.get(earlier) == self._current.get(later, later):
+            return True
+        if not old.date and old.ratings != new.ratings:
+            return False  # a tracker that does not print its quarter
         names = ((old.council, new.council), (old.committee, new.committee), (old.title, new.title))
         if any(before and now and name_of(before) != name_of(now) for before, now in names):
             return False
@@ -73,7 +83,7 @@ class StoredPapers:
             if copy["pack"] in contents or copy["to_pack"] in contents:
                 found.update(copy.values())
 
-        # `copies` has only records of one meeting, so it lacks letters, most appendices and papers without a date.
+        # `copies` lacks a letter, an appendix or an undated paper that is only a part of another file.
         own = self._paragraphs(is_in("pack", contents))
         sharing = self._paragraphs(is_in("text", set().union(*own.values())))
         lengths = self._lengths(sharing)
@@ -83,6 +93,12 @@ class StoredPapers:
                 if shared >= MIN_SHARED_TEXT * min(lengths[content], lengths[other]):
                     found.add(other)
         return found.difference(contents)
+
+    @cached_property
+    def _current(self) -> dict[str, str]:
+        """For each content whose RAG tables are left out as copies, the content that has their current edition."""
+        copies = rows_in(self._catalogue, "copies", "id", "pack", "to_pack")
+        return {copy["pack"]: copy["to_pack"] for copy in copies if "/rag_tables/" in copy["id"]}
 
     def _paper(self, content: str) -> _Paper | None:
         if content not in self._papers:
@@ -123,10 +139,11 @@ def _paper_of(pack: AgendaPack) -> _Paper:
     if pack.minutes:
         minutes = pack.minutes[0]
         return _Paper("minutes", None, minutes.council, minutes.committee, minutes.date, shingles)
+    content = shingles, periods_in(pack), ratings_in(pack)
     if pack.reports:
         report = pack.reports[0]
-        return _Paper("report", report.title, None, report.committee, report.date, shingles)
+        return _Paper("report", report.title, None, report.committee, report.date, *content)
     title = next((section.title for section in pack.sections if section.title), None)
     if meeting:
-        return _Paper("paper", title, meeting.council, meeting.committee, meeting.date, shingles)
-    return _Paper("paper", title, None, None, None, shingles)
+        return _Paper("paper", title, meeting.council, meeting.committee, meeting.date, *content)
+    return _Paper("paper", title, None, None, None, *content)
