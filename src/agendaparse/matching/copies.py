@@ -113,16 +113,20 @@ def is_bound_with(appendix: Edition, paper: Edition) -> bool:
     """Whether an appendix that was published alone is also printed in a paper, and has nothing but text and tables."""
     if any(getattr(appendix.record, name, None) for name in ("recommendations", "decision", "applications")):
         return False
-    own = _printed_pairs(appendix)
-    return bool(own) and (own & _printed_pairs(paper)).total() >= MIN_SAME_TEXT * own.total()
+    text = _text_with_appendices(appendix)
+    words = _words(_text_with_appendices(paper))
+    if not {name.casefold() for name in _PARTICULAR.findall(text)}.issubset(words):
+        return False  # another paper on the same form
+    own = Counter(pairwise(_words(text)))
+    return bool(own) and (own & Counter(pairwise(words))).total() >= MIN_SAME_TEXT * own.total()
 
 
-def _printed_pairs(edition: Edition) -> Counter[tuple[str, str]]:
-    """The pairs of words in the section of a record and, for a report, in its appendices."""
+def _text_with_appendices(edition: Edition) -> str:
+    """The text of the section of a record and, for a report, of its appendices."""
     sections = [edition.section] if edition.section else []
     if isinstance(edition.record, Report):
         sections += edition.file.sections.appendices_of(edition.record)
-    return Counter(pair for section in sections for pair in pairwise(_words(section.text)))
+    return "\n".join(section.text for section in sections)
 
 
 @dataclass(frozen=True, eq=False)

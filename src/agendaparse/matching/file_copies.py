@@ -7,7 +7,8 @@ this one as a revision is. `copies` compares the records, and this module adds w
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
+from itertools import chain
 from typing import Final, NamedTuple
 
 from agendaparse.grammar.numbers.sums import sums_in
@@ -124,7 +125,8 @@ def find_revision(first: MeetingFile, second: MeetingFile) -> Revision | None:
     old, new = copy.edition.file, copy.preferred.file
     is_identified = _is_dated(copy.edition) or _has_in_name(old, "superseded") or _has_in_name(new, "revised")
     is_certain = copy.reason is not None and is_identified and _contents(old.pack) <= _contents(new.pack)
-    return Revision(old, new, next(_changes(old, new), "different wording"), is_certain)
+    differences = chain(copy.conflicts, copy.differs, _changes(old, new, ["rag_tables"]))
+    return Revision(old, new, next(differences, "different wording"), is_certain)
 
 
 def main_edition(file: MeetingFile) -> Edition:
@@ -169,11 +171,13 @@ def _contents(pack: AgendaPack) -> set[object]:
     return {(kind, name_of(getattr(record, "title", None))) for kind in kinds for record in getattr(pack, kind)}
 
 
-def _changes(file: MeetingFile, other: MeetingFile) -> Iterator[str]:
+def _changes(file: MeetingFile, other: MeetingFile, kinds: Iterable[Kind] = _KINDS) -> Iterator[str]:
     """Describe the differences in substance between the records that two files share."""
-    for kind in _KINDS:
+    for kind in kinds:
         editions = [Edition(one, kind, index) for one in (file, other) for index in range(len(getattr(one.pack, kind)))]
         for copy in find_copies(editions):
+            if not copy.differs:
+                continue
             if copy.edition.file is file:
                 yield from changes_between(copy.edition, copy.preferred)
             else:

@@ -28,6 +28,9 @@ CASES = {
     "another date": ([("a.md", paper("Ford")), ("a.md", paper("Ford", date="2 July 2030"))], [0, 1], False),
     "another title": ([("a.md", paper("Park")), ("a.md", paper("Pond"))], [0, 1], False),
     "undated": ([("a.md", paper("Barn", date="")), ("a.md", paper("Barn", 550, ""))], [0, 1], True),
+    "two addresses of one script": (
+        [("get.aspx?id=1", paper("Yard", date="")), ("get.aspx?id=2", paper("Yard", 550, ""))], [0, 1], False,
+    ),
     "undated, superseded": (
         [("a superseded.md", paper("Hall", date="")), ("a.md", paper("Hall", 550, ""))], [1], False,
     ),
@@ -79,6 +82,12 @@ def test_which_files_stay(outcome, case):
     assert [turn for turn, pack in enumerate(packs) if pack in warned] == (kept if conflict else [])
 
 
+def test_the_item_of_a_copy_is_left_out(tmp_path):
+    add(tmp_path, {"/1/a.md": paper("Pier"), "/2/a.md": again(paper("Pier"))})
+    assert rows_of(tmp_path, "select title from items") == ["Pier"]
+    assert rows_of(tmp_path, "select title from all_reports") == ["Pier", "Pier"]
+
+
 def test_a_correction_is_kept_or_warned_of(tmp_path):
     def corrected(text):
         path, read = "reports[0].recommendations[0].text", "That £400 be spent."
@@ -103,7 +112,11 @@ def test_a_report_beside_its_agenda_needs_no_council(tmp_path):
     assert rows_of(tmp_path, "select meeting_key, item_id from recommendations") == [(key, f"{key}|2")]
 
 
-@pytest.mark.parametrize(("cost", "total"), [("£2,000", 3000), ("£5,000", 9000)], ids=["same", "another sum"])
+@pytest.mark.parametrize(
+    ("cost", "total"),
+    [("£2,000", 3000), ("£5,000", 9000), ("£2,000 |\n| for Ashby |", 6000)],
+    ids=["same", "another sum", "another place"],
+)
 def test_an_appendix_alone_and_in_its_pack(tmp_path, cost, total):
     appendix = "# Appendix A - Seafront Schemes\n\n| Scheme | Cost |\n|-|-|\n| New decking | £1,000 |\n| Lamps | {} |\n"
     pack = "\n---\n\n".join((agenda("Pier Lease"), report("Pier Lease", "it be let"), appendix.format("£2,000")))

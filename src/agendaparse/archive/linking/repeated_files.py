@@ -104,7 +104,8 @@ def _traits(row: Row, locations: Sequence[StoredFile]) -> Iterator[Hashable]:
 
 def _edition_traits(locations: Sequence[StoredFile]) -> Iterator[Hashable]:
     for file in locations:
-        yield file.folder, file.base_name
+        query = (file.row["source"] or "").partition("?")[2]  # one script may serve all the papers of a site
+        yield file.folder, file.base_name, query
     reports = locations[0].reports
     if len(reports) == 1 and reports[0]["report_date"] and reports[0]["title"]:
         yield name_of(reports[0]["title"]), reports[0]["report_date"]
