@@ -15,7 +15,7 @@ MINUTES = minutes({"Ferry": "the ferry be sold"})
 FIRST = {
     "loose/pier.md": PIER, "june/dock.md": DOCK, "minutes/june.md": MINUTES, "downloads/roads.md": tracker("Roads"),
     "homes/homes.md": tracker("Homes"), "waste/waste.md": tracker("Waste", period=""),
-    "ports/ports.md": tracker("Ports"),
+    "ports/ports.md": tracker("Ports"), "parks/parks.md": tracker("Parks", period=""),
 }  # fmt: skip
 SECOND = {
     "loose/pier.md": f"{PIER}\n",
@@ -25,6 +25,8 @@ SECOND = {
     "homes/homes.md": tracker("Homes", period="Quarter 2 2030/31"),
     "waste/waste.md": tracker("Waste", "Red", period=""),
     "ports/ports.md": tracker("Ports", "Red"),
+    "parks/parks superseded.md": tracker("Parks", period=""),
+    "parks/parks.md": tracker("Parks", "Red", period=""),
 }
 
 
@@ -63,11 +65,15 @@ def test_a_paper_that_was_first_seen_elsewhere_joins_its_agenda(out):
     ]
 
 
+def test_an_undated_paper_is_replaced_if_it_is_renamed_as_superseded(out):
+    assert rows_of(out, "select status from rag_rows where table_title like 'Parks%' and ref = 'A1'") == ["red"]
+
+
 def test_removing_a_tracker_leaves_what_may_be_another_quarter(out, tmp_path):
     copy = shutil.copytree(out, tmp_path / "archive")
     removal = agendaparse.remove_papers(copy, ["homes.md", "waste.md", "ports.md"])
     assert [file.source[-8:] for file in removal.earlier_versions] == ["ports.md"]
     assert rows_of(copy, "select name from files join rag_rows using (pack) where ref = 'A1' and json is not null") == [
-        "homes.md", "roads.md", "waste.md",
+        "homes.md", "parks.md", "roads.md", "waste.md",
     ]  # fmt: skip
     assert rows_of(copy, "select id from diagnostics where code = 'editions-conflict'") == []

@@ -175,7 +175,9 @@ class _Family:
         """Load some packs, and return those that are not damaged."""
         for pack in packs:
             if pack not in self._files and (result := self._load(self._parsed[pack])):
-                self._files[pack] = self._parsed[pack].with_result(result)
+                # If another file took the old name of a renamed file, the new name is stored as a duplicate.
+                renamed = (file for file in self._locations[pack] if "superseded" in file.name.casefold())
+                self._files[pack] = next(renamed, self._parsed[pack]).with_result(result)
         return [pack for pack in packs if pack in self._files]
 
     def _hide_same_print(self, packs: Sequence[str]) -> None:
