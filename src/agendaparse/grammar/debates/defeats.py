@@ -14,7 +14,7 @@ _DEFEAT = regex.compile(
     rf"""
     (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}})) ) [(\[]?   # not "to note that"
     (?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )?        # "On being put to the vote,"
-    (?: (?:the|this|these|one|two|a)\s (?:\w+\s){{0,2}} )?              # "the last", "one of the"
+    (?: (?:the|this|these|one|two|a)\s (?P<qualifier>\w+\s){{0,2}} )?   # "the last", "one of the"
     (?: recommendation | resolution | proposal | clause | part | paragraph | point ) s?
     (?: (?:,|\sand|\s&)? \s \(? (?P<label>{_LABEL}) \b \)? ){{0,9}}     # "2, 3 and 5"
     (?: \s(?:above|below) )?
@@ -24,6 +24,9 @@ _DEFEAT = regex.compile(
     | [-–]\s (?:{DEFEATED}|not\s(?:approved|agreed)) (?=$|\.|\s[(\d])   # "- not agreed"
     """,
     regex.IX,
+)
+_PLAIN_ENDING = regex.compile(  # after "was lost": nothing, a count or a second clause, but not "by Cllr Ash"
+    r"$|\s?[^\w\s]|\s(?:and|as|because)\b|\s(?:by\s)?\d|[\w\s'’]{1,40}\b(?:votes?|against)\b"
 )
 _KEY_WORDS = ("not ", "lost", "defeated", "negatived", "voted", "fell", "failed", "unsuccessful", "rejected", "turned")
 _SINGLES_OUT = regex.compile(r"\b(?:one of|the (?:following|first|second|third|last))\b", regex.IGNORECASE)
@@ -37,11 +40,14 @@ class Defeat(NamedTuple):
         start: Its offset in the text.
         text: Its words, to the end of their sentence.
         labels: The labels that it names, in lower case. "The last recommendation fell" names none.
+        is_plain: Whether the clauses themselves fell, at this meeting. "The amendment to clause 2 was lost" and
+            "Clause 2 was not supported by Cllr Ash" do not say so.
     """
 
     start: int
     text: str
     labels: frozenset[str]
+    is_plain: bool
 
     @property
     def is_partial(self) -> bool:
@@ -60,7 +66,8 @@ def find_defeat(text: str) -> Defeat | None:
     if match is None:
         return None
     labels = frozenset(label.lower() for label in match.captures("label"))
-    return Defeat(match.start(), text[match.start() : sentence_end(text, match.end())], labels)
+    is_plain = not match["qualifier"] and _PLAIN_ENDING.match(text, match.end()) is not None
+    return Defeat(match.start(), text[match.start() : sentence_end(text, match.end())], labels, is_plain)
 
 
 def is_defeat_of_clause(paragraph: str) -> bool:

@@ -10,7 +10,7 @@ ONE, TWO, THREE = "(1) To paint the pier.", "(2) To sell the ferry.", "(3) To dr
 def read(*paragraphs):
     pack = parsed(" | ".join(["RESOLVED:", *paragraphs]))
     [decision] = pack.minutes[0].decisions()
-    return decision, any("did not pass" in diagnostic.message for diagnostic in pack.diagnostics)
+    return decision, any(diagnostic.code == "value-implausible" for diagnostic in pack.diagnostics)
 
 
 @pytest.mark.parametrize(
@@ -20,6 +20,9 @@ def read(*paragraphs):
         pytest.param([ONE, TWO, "On being put to the vote, part (2) was lost.", THREE], [ONE, THREE], id="below"),
         pytest.param([ONE, "Clause 1 fell (2 for, 3 against).", TWO, THREE], [TWO, THREE], id="first"),
         pytest.param([ONE, TWO, THREE, "Recommendation 3 was defeated."], [ONE, TWO], id="last"),
+        pytest.param([ONE, TWO, THREE, "Recommendation 3 was lost by 3 to 1."], [ONE, TWO], id="count"),
+        pytest.param([ONE, TWO, THREE, "Recommendation 3 fell on the casting vote."], [ONE, TWO], id="casting vote"),
+        pytest.param([ONE, TWO, THREE, "Clause 3 was not agreed as it was too dear."], [ONE, TWO], id="reason"),
         pytest.param([ONE, "Recommendations 2 and 3 were not carried.", TWO, THREE], [ONE], id="several"),
         pytest.param([ONE, f"{TWO} Recommendation 2 was lost.", THREE], [ONE, THREE], id="same paragraph"),
         pytest.param([ONE, TWO, "Recommendation 3 was lost."], [ONE, TWO], id="not printed"),
@@ -39,6 +42,10 @@ def test_a_defeated_clause_is_left_out(paragraphs, passed):
         pytest.param([ONE, TWO, THREE, "One of the recommendations was lost."], id="no label"),
         pytest.param([ONE, TWO, THREE, "Recommendation 2 was lost."], id="perhaps renumbered"),
         pytest.param([ONE, TWO, THREE, "Recommendations 1, 2 and 3 were lost."], id="all"),
+        pytest.param([ONE, TWO, THREE, "The amendment to recommendation 3 was lost."], id="its amendment"),
+        pytest.param([ONE, TWO, THREE, "The original recommendation 3 was lost."], id="an earlier wording"),
+        pytest.param([ONE, TWO, THREE, "Recommendation 3 was not supported by Cllr Elm."], id="one dissenter"),
+        pytest.param([ONE, TWO, THREE, "Proposal 3 was rejected by the county last year."], id="another body"),
         pytest.param([ONE, f"{TWO} (Not agreed, 2 for and 3 against)", THREE], id="in brackets"),
         pytest.param([ONE, "(2) To sell the ferry - not agreed.", THREE], id="after a dash"),
         pytest.param(

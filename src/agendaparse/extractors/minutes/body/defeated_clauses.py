@@ -61,6 +61,8 @@ def _closing_note(clause: DecisionClause) -> Defeat | None:
 
 def _named_beside(note: Defeat, labels: Sequence[str], above: int) -> range:
     """The indexes of the clauses that a note names, if they are just before or after it. It follows clause `above`."""
+    if not note.is_plain:
+        return range(0)
     count = len(note.labels)
     for start in (max(0, above + 1 - count), above + 1):
         if set(labels[start : start + count]) == note.labels:
