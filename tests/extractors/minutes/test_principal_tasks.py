@@ -527,6 +527,7 @@ def test_a_noun_after_a_post_in_a_terse_resolution_is_no_verb():
         pytest.param("Members agreed that Cllr Elm’s tact and humour deserved thanks.", id="possessive"),
         pytest.param("Members agreed that Cllr Rivers’ tact and humour deserved thanks.", id="plural possessive"),
         pytest.param("Cllr Elm holds a key. RESOLVED: [The Engineer] lock the gate.", id="own sentence"),
+        pytest.param("After a long debate it was RESOLVED:\n(a) [Officers] lock the gate.", id="below the cue"),
         pytest.param("RESOLVED: To shut it. It is unsafe. RESOLVED: [The Engineer] lock the gate.", id="second cue"),
         pytest.param("RESOLVED that it be shut. That [officers] lock the gate.", id="further that"),
         pytest.param("RESOLVED that (a) It be shut. (b) [Officers] lock the gate.", id="further letter"),
@@ -555,6 +556,8 @@ def test_only_the_words_of_a_resolution_instruct(marked):
         pytest.param("[Cllr Elm] reported that County Highways had written and that he would reply.", id="body"),
         pytest.param("[Cllr Elm] reported that Birch Wood was untidy and that he would clear it.", id="place"),
         pytest.param("[The Clerk] had a letter from the owner, and said that she would reply.", id="own reply"),
+        pytest.param("[The Clerk] said in response to a question from a resident that she would write.", id="answer"),
+        pytest.param("[The Clerk] confirmed, in reply to a letter from the owner, that she would write.", id="reply"),
         pytest.param(
             "[The Clerk] had a letter from the owner and assured Members that she would reply.", id="speaks again"
         ),

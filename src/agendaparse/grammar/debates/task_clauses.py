@@ -8,10 +8,7 @@ from agendaparse.grammar.debates.task_forms import POST, Form
 from agendaparse.grammar.debates.task_suppositions import EARLIER_OR_QUOTED, SUPPOSED
 from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID
 from agendaparse.grammar.names.posts import is_name
-from agendaparse.grammar.names.titles import (
-    ANY_CLLR,
-    COMMON_HONORIFIC,
-)
+from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.streets import STREET_WORDS
 
 _EARLIER_DEED = regex.compile(
@@ -50,7 +47,8 @@ _SPEAKS_AGAIN = regex.compile(rf"\b (?:and|but) \s (?={ADVERB}{_SPOKE})", regex.
 _RELAYS = regex.compile(  # before "that he would"
     rf"""\b (?: (?: heard | learn(?:ed|t) | understood ) \s (?:back\s)? from
       | (?<=^\s) (?: was | had\sbeen ) \s {_SPOKE}                     # "had been told"
-      | (?: {_MESSAGE} \s (?:\w+\s){{0,3}} from | ['’]s \s {_MESSAGE} )  # "a letter from", "the owner's letter"
+      | (?<! \bin\s (?: (?:reply|response) \s to \s \w+ \s )? )          # not "in reply to a letter from"
+        (?: {_MESSAGE} \s (?:\w+\s){{0,3}} from | ['’]s \s {_MESSAGE} )  # "a letter from", "the owner's letter"
         (?= .* \b (?: advising | confirming | saying | stating | to\ssay ) \b
           | (?! .* \b (?:and|but) $ ) )                                # not "said he had a letter from them, and"
       | (?: that | {SAID} ) \s (?! that | s?he\b ) (?:\S+\s){{1,8}}      # "said that the farmer had told her"
