@@ -190,6 +190,7 @@ FAIR = "The fair will be held on 20 May."
         pytest.param("Date of Next Meeting", "Members chose 4 June. / 2 July is the fair.", id="diary below"),
         pytest.param("Date of Next Meeting", "Members chose 4 June. / Later dates: / 2 July", id="later dates"),
         pytest.param("Date of Next Meeting", "4 June / The next meeting after that is on 2 July.", id="the one after"),
+        pytest.param("Date of Next Meeting", "4 June. The next meeting after that is on 2 July.", id="both in one"),
     ],
 )
 def test_the_date_under_a_heading_for_the_next_meeting(title, text):

@@ -73,15 +73,15 @@ def _in_item(item: OutlineItem, outline: Outline) -> Iterator[tuple[_Source, str
     is_about_date = has_date_in_title or not own or not all(mention.is_passing for mention in own)
     blocks = [*item.sources, *item.body, *(outline.closing if item is outline.items[-1] else ())]
     for block in blocks:
-        for source, text in _in_block(block, (), outline):
-            is_statement = source is _Source.LABEL or (source is _Source.SENTENCE and own and is_about_date)
-            yield _Source.OWN_STATEMENT if is_statement else source, text
         if is_about_date:
             yield _rank_under_heading(block, item) if own else _Source.DIARY, _without_other_bodies(block.text, outline)
             if mentions and _may_be_own(block.text, outline):
                 yield _Source.UNKNOWN_NAME, block.text
         elif _DATE_FOLLOWS.match(block.text) or _WILL_MEET.match(block.text):
             yield _Source.DIARY, block.text  # the rest of "Items for the next meeting" may list other events
+        for source, text in _in_block(block, (), outline):
+            is_statement = source is _Source.LABEL or (source is _Source.SENTENCE and own and is_about_date)
+            yield _Source.OWN_STATEMENT if is_statement else source, text
 
 
 def _rank_under_heading(block: Block, item: OutlineItem) -> _Source:
