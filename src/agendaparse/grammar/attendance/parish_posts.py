@@ -9,14 +9,15 @@ from agendaparse.grammar.names.words import ORGANISATIONS, SERVICE_POST
 from agendaparse.grammar.text import lower_case_words
 
 _OWN_POSTS = frozenset(  # whatever work they name: "Tree Warden"
-    """accountant administrator apprentice attendant bookkeeper caretaker groundsman keeper recorder secretary
+    """accountant administrator apprentice attendant bookkeeper caretaker gardener groundsman keeper recorder secretary
     swyddog taker treasurer warden""".split()
 )
 _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
     """accounts admin administration administrative allotment allotments amenities assets bookings burial cemetery
-    centre ceo chief committee communications community council democratic deputy estates events executive facilities
-    finance grounds hall maintenance office operations parish parks project projects proper recreation services spaces
-    support village youth""".split()
+    centre ceo chief civic committee communication communications community council democratic deputy environment
+    estates events executive facilities finance financial footpath footpaths grounds hall maintenance market minutes
+    office operations parish park parks pavilion play project projects proper recreation services spaces sports support
+    village youth""".split()
 )
 _OUTSIDE_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}

@@ -162,8 +162,12 @@ def last_status(council, names, profile=None):
         ("Parish", "Ambry Web Manager", "officer"),
         ("Parish", "Engineer, Ambry Parish Council", "officer"),
         ("Parish", "Caretaker, Tree Warden", "officer"),
+        ("Parish", "Pavilion Manager", "officer"),
+        ("Parish", "Park Supervisor", "officer"),
+        ("Parish", "Footpaths Officer", "officer"),
+        ("Parish", "Head Gardener", "officer"),
         ("Parish", "Lengthsman", "officer"),
-        ("Town", "Market Manager", "officer"),
+        ("Town", "Museum Manager", "officer"),
         ("Town", "Headteacher", "also_present"),
         ("Town", "Director of Brightwater Homes", "also_present"),
         ("District", "Architect", "officer"),
@@ -176,6 +180,10 @@ def test_only_a_small_councils_own_posts_make_officers(kind, post, status):
 @pytest.mark.parametrize(("label", "status"), [("Officers", "officer"), ("Also present", "also_present")])
 def test_only_the_label_for_officers_outranks_a_visitors_post(label, status):
     assert last_status("", f"{label}: Eve Fir (Parish Clerk) and Tom Reed (Engineer)") == status
+
+
+def test_a_trade_after_a_dash_is_not_judged_as_a_job_title():
+    assert last_status("Ambry Parish Council", "In attendance: Eve Fir (Clerk)\n\nTom Reed - Lengthsman") == "officer"
 
 
 def test_a_profiles_paid_post_is_the_parishs_own(tmp_path):
