@@ -357,9 +357,8 @@ def _with_details(works: str, heading: str, parts: list[str]) -> str:
 
 def _is_detail(part: str, works: str) -> bool:
     """Whether the part after some works says more about them, and is no remark such as "reply by Friday"."""
-    if _REPORTS_EVENT.search(part) or part.endswith(
-        (" requested", " agreed", " granted")
-    ):  # "extension of time requested"
+    is_progress = part.endswith((" requested", " agreed", " granted"))  # "extension of time requested"
+    if is_progress or _REPORTS_EVENT.search(part):
         return False
     if starts_proposal(part):
         return " " in part  # "Outline" alone is the type of the application
