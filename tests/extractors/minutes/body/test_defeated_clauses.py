@@ -42,6 +42,8 @@ def test_a_defeated_clause_is_left_out(paragraphs, passed):
         pytest.param([ONE, TWO, THREE, "One of the recommendations was lost."], id="no label"),
         pytest.param([ONE, TWO, THREE, "Recommendation 2 was lost."], id="perhaps renumbered"),
         pytest.param([ONE, TWO, THREE, "Recommendations 1, 2 and 3 were lost."], id="all"),
+        pytest.param(["(a) To paint.", "(b) To sell.", "(c) To dredge.", "Recommendation 3 was lost."], id="letters"),
+        pytest.param([ONE, "Recommendation 7 was not approved.", TWO, THREE], id="the report's number"),
         pytest.param([ONE, TWO, THREE, "The amendment to recommendation 3 was lost."], id="its amendment"),
         pytest.param([ONE, TWO, THREE, "The original recommendation 3 was lost."], id="an earlier wording"),
         pytest.param([ONE, TWO, THREE, "Recommendation 3 was not supported by Cllr Elm."], id="one dissenter"),
@@ -90,6 +92,12 @@ def test_the_vote_on_a_defeated_clause_is_kept():
     note = "On being put to the vote, recommendation 2 was lost by 2 votes to 3."
     item = parsed(f"RESOLVED: | {ONE} | {TWO} | {note} | {THREE}").minutes[0].items[1]
     assert [motion.outcome for motion in item.motions] == ["lost"]
+
+
+def test_a_closing_note_on_a_clause_that_is_not_printed():
+    decision, is_flagged = read(ONE, f"{TWO} Recommendation 3 was not approved.")
+    assert len(decision.clauses) == 2
+    assert not is_flagged
 
 
 def test_a_defeated_clause_gives_no_task():
