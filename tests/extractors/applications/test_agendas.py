@@ -307,6 +307,7 @@ def test_an_item_that_is_titled_by_its_address(body, before, site):
         pytest.param(PLANNING, [f"Asset of Community Value: {ADDRESS}"], id="another subject"),
         pytest.param(PLANNING, [ADDRESS, "To authorise enforcement action."], id="enforcement below"),
         pytest.param(PLANNING, ["Mill Lane, Overton"], id="whole street"),
+        pytest.param(PLANNING, ["Bus shelter, Mill Lane"], id="topic and street"),
         pytest.param(PLANNING, ["Town Centre Markets, Fairs and Events"], id="list of topics"),
         pytest.param(PLANNING, ["Questions", f"Address: {ADDRESS}"], id="not the title"),
         pytest.param(PARISH, ["Planning and Highways", "310412 - Hill Farm, Overton"], id="wider heading"),

@@ -294,7 +294,8 @@ def _is_address_of_premises(site: str) -> bool:
     if POSTCODE.search(site):
         return True
     house, _, place = site.partition(", ")
-    return bool(place) and is_address(site) and (is_property(house) or names_street(place))
+    has_street_and_town = names_street(place) and ", " in place
+    return bool(place) and is_address(site) and (is_property(house) or has_street_and_town)
 
 
 def _is_listed_with_code(setting: _Setting, draft: Draft, is_minuted_application: bool) -> bool:
