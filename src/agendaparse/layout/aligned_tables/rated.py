@@ -103,12 +103,15 @@ class RatedTableFinder:
         has_status = [any(map(self._wording.is_status, texts)) for texts in values]
         starts_inside = columns.at(body[0].start + 1) > 0
         is_cut = body[0].line.text[0].islower()
+        is_one_cell = starts_inside and _is_one_cell(body, header)
         if not any(has_status):
             has_other_words = any(map(str.isalnum, "".join(chain.from_iterable(values))))
             filled = {columns.at(chunk.middle) for row in body for chunk in row.chunks}
             is_full = len(filled.union(rated)) == columns.count
-            if has_other_words or not (is_headed or is_full or (is_cut and starts_inside)):
+            if has_other_words or not (is_headed or is_full or is_one_cell or (is_cut and starts_inside)):
                 return None
+            if is_one_cell:
+                return build_table(header if is_headed else (), body, columns, self._wording, [(0, len(body))])
         rows = _padded_rows(body, has_status, may_be_cut=is_cut or starts_inside)
         return build_table(header if is_headed else (), body, columns, self._wording, rows)
 
@@ -175,6 +178,13 @@ def _column_for_each_header(body: Sequence[ChunkRow], header: Sequence[ChunkRow]
         if list(map(columns.at, middles)) == list(range(columns.count)):
             return columns
     return None
+
+
+def _is_one_cell(body: Sequence[ChunkRow], header: Sequence[ChunkRow]) -> bool:
+    """Whether some lines are only wrapped text under one header, as on a page that a long comment fills."""
+    if any(len(row.chunks) > 1 for row in body) or not any(row.line.text[0].islower() for row in body):
+        return False
+    return any(all(abs(row.start - start) <= ALIGNED_CHARS for row in body) for start, _ in stacked_headers(header))
 
 
 def _runs_across(row: ChunkRow, headers: Sequence[Interval]) -> bool:
