@@ -71,3 +71,22 @@ def test_a_page_break_ends_an_empty_list():
 )
 def test_a_section_after_the_list_is_no_entry(section):
     check(two_reports(["Tide tables", section]), ["Tide tables"])
+
+
+def test_the_last_entry_does_not_date_a_report_to_the_same_meeting():
+    entries = ["Tide tables", "Audit Committee - 9 January 2030"]
+    check(two_reports(entries, TOPS["the meeting first"]), entries)
+
+
+def test_both_reports_may_go_to_the_same_two_meetings():
+    top = TOPS["two meetings"]
+    end = "### Background Papers\n\nTide tables\n\n"
+    check(top.format("PIER REPAIRS") + BODY + end + top.format("LIBRARY HOURS") + BODY, ["Tide tables"])
+
+
+def test_a_heading_that_says_none_has_no_entry_below_it():
+    check(two_reports([], TOPS["the meeting first"]).replace("### Background Papers", "Background Papers - none"), [])
+
+
+def test_an_undated_line_above_the_meeting_is_no_entry():
+    check(two_reports(["Tide tables."], "Cabinet Report\n\n" + TOPS["the meeting first"]), ["Tide tables."])

@@ -5,19 +5,20 @@ An entry such as "Cabinet, 4 May 2031" names a paper just as that paper's own ti
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Item
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.paper_lines import MAIN_LABELS, Feature, Labelled, dates_in, line_features
-from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.headings import heading_kind, split_run_in
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 
 MAX_LIST_LINES = 20  # from an entry up to its heading, or down to the next paper's date
 
 _STARTS_TEXT = frozenset({Feature.FIRST_SECTION, Feature.ATTENDANCE})
+_MEETING = frozenset({Feature.BODY, Feature.DATE})
 _MEETING_LABELS = frozenset({Labelled.DATE, Labelled.COMMITTEE})
 
 
@@ -31,10 +32,27 @@ def list_heading_above(items: Sequence[Item], at: int) -> int | None:
     return None
 
 
+def awaits_entry(heading: Item) -> bool:
+    """Whether the first entry is still to come, as it is not after "Background papers - none"."""
+    _, entry = split_run_in(heading.text) or ("", "")
+    return not entry
+
+
 def is_above_end_of_list(items: Sequence[Item], at: int) -> bool:
     """Whether the lines below show that a line is still in the list: a signature, or the next paper's own date."""
     below = list(takewhile(_is_before_text, items[at + 1 : at + MAX_LIST_LINES]))
     return _is_signed(below) or _has_later_date(items[at], below)
+
+
+def is_above_known_meeting(items: Sequence[Item], at: int, first_lines: Mapping[str, int]) -> bool:
+    """Whether a line is new, and above a meeting that an earlier paper names too, as the reports of one pack do.
+
+    `first_lines` has the position at which each text first occurs.
+    """
+    if first_lines[items[at].text] < at or Feature.DATE not in line_features(items[at].text):
+        return False
+    below = takewhile(_may_be_entry, items[at + 1 : at + MAX_LIST_LINES])
+    return any(first_lines[item.text] < at and line_features(item.text) >= _MEETING for item in below)
 
 
 def _may_be_entry(item: Item) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence, Set
+from functools import cached_property
 from itertools import islice
 from typing import NamedTuple
 
@@ -33,7 +34,12 @@ from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.headers import may_name_columns
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.values import parse_int
-from agendaparse.split.background_papers import is_above_end_of_list, list_heading_above
+from agendaparse.split.background_papers import (
+    awaits_entry,
+    is_above_end_of_list,
+    is_above_known_meeting,
+    list_heading_above,
+)
 from agendaparse.split.pages.first_pages import header_row, is_register
 
 MAX_LINES = 24  # of a title block, or cells of a table that is one
@@ -161,7 +167,14 @@ class Lines:
         heading = list_heading_above(self.items, at)
         if heading is None or any(map(self.starts_page, range(heading + 1, at + 1))):
             return False
-        return at == heading + 1 or is_above_end_of_list(self.items, at)
+        if at == heading + 1 and awaits_entry(self.items[heading]):
+            return True
+        return is_above_end_of_list(self.items, at) or is_above_known_meeting(self.items, at, self._first_lines)
+
+    @cached_property
+    def _first_lines(self) -> dict[str, int]:
+        """The line at which each text first occurs."""
+        return {self.items[at].text: at for at in reversed(range(len(self.items)))}
 
     def number(self, at: int) -> int | None:
         """The number of the section that a numbered line is in: 3 for "3.2"."""
