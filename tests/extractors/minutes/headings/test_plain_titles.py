@@ -38,6 +38,7 @@ def test_a_title_is_whole_whatever_its_words(title):
         pytest.param("Slipway", "It is shut. No date yet", id="two sentences"),
         pytest.param("Slipway", "The Clerk reported a leak", id="narrative"),
         pytest.param("Slipway", "RESOLVED to shut it", id="a decision"),
+        pytest.param("Slipway", "noted", id="an outcome"),
         pytest.param("Slipway", "the ramp is still shut", id="a sentence without a stop"),
     ],
 )

@@ -293,7 +293,7 @@ def may_be_all_title(title: str, rest: str) -> bool:
     is_label = takes_value and len(title.split()) <= MAX_LABEL_WORDS  # "Next meeting: 4 May", "Petitions - see below"
     if title in HEADINGS or is_label or names_nobody(rest) or starts_with_person(rest):
         return False
-    if title and has_finite_verb(rest):  # "Slipway: the ramp is shut"
+    if title and (has_finite_verb(rest) or SENTENCE_WORD.match(rest.lower())):  # "Pier: it is shut", "Pier - noted"
         return False
     is_sentence = ends_clause(rest) or ". " in rest or is_narrative(rest) or find_cues(rest)
     return len(rest) <= MAX_PURPOSE_CHARS and not is_sentence
