@@ -74,6 +74,7 @@ def test_prose_has_no_typed_columns(page):
     ("source", "title", "status"),
     [
         pytest.param(SHORT, "Weed the path", "green", id="plain"),
+        pytest.param(SHORT.replace("Red", "Green"), "Weed the path", "green", id="all green"),
         pytest.param(SHORT.replace("\n", "\n\n"), "Weed the path", "green", id="empty lines"),
         pytest.param(f"{SHORT}\nL3 Mow Mill Green Amber", "Mow Mill Green", "amber", id="a colour in the title"),
         pytest.param(f"{SHORT}\nL3 Dredge Not started", "Dredge", "not_started", id="words"),

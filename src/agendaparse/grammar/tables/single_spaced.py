@@ -138,9 +138,11 @@ def _count_status_words(words: Sequence[str]) -> int:
 def _are_ratings(rows: Sequence[_Cells], header: _Cells) -> bool:
     """Whether the colours are more than the ends of names such as "Mill Green". Inside a line, they must differ."""
     grades = {rag_grade(row.status) for row in rows} - {None}
-    if not header.last:
-        return bool(grades - {"green"})
-    return len(grades) > 1
+    if header.last:
+        return len(grades) > 1
+    if grades == {"green"}:
+        return any(row.title.split()[-1].islower() for row in rows if rag_grade(row.status))  # "Pay bills Green"
+    return bool(grades)
 
 
 def _may_continue(below: Sequence[str], header: _Cells) -> bool:
