@@ -31,3 +31,19 @@ def test_a_decision_has_neither_the_link_nor_the_text_below_it(gap):
 def test_a_decision_keeps_its_clauses_after_the_link():
     pack = parse_text(f"{MINUTES}RESOLVED that:\n\n(a) these be set:\n\n{LINK}\n\n(b) the pier be shut.")
     assert pack.minutes[0].items[0].resolutions[0].text == "that: (a) these be set: (b) the pier be shut."
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        pytest.param(f"That these be set:\n\n{LINK}", "That these be set:", id="a file name"),
+        pytest.param(f"That these fees be set\n\n{LINK}", "That these fees be set", id="no colon"),
+        pytest.param("That these be set:\n\n[Table 2](2.csv)", "That these be set:", id="a caption"),
+        pytest.param("That the fees be as in [Table 2](2.csv)", "That the fees be as in Table 2", id="a mention"),
+    ],
+)
+def test_decisions_and_recommendations_keep_only_their_own_words(typed, expected):
+    [minutes] = parse_text(f"{MINUTES}RESOLVED:\n\n{typed}").minutes
+    [report] = parse_text(f"# Fees\n\nReport of: Town Clerk\n\n## Recommendation\n\n{typed}").reports
+    assert minutes.items[0].resolutions[0].text == expected
+    assert report.recommendations[0].text == expected

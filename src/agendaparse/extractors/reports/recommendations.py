@@ -34,6 +34,7 @@ from agendaparse.grammar.reports.recommendations import (
 )
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.running_text import runs_on
+from agendaparse.grammar.tables.links import is_table_link
 from agendaparse.grammar.text import fold
 
 _SUB_CLAUSE_INDENT_PT = 8.0
@@ -201,9 +202,11 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
 
 
 def _paragraphs(section: ReportSection) -> list[Block]:
-    """The blocks of a section without ornaments. A lead-in that was cut after "for" is rejoined."""
+    """The blocks of a section without ornaments or links to tables. A lead-in that was cut after "for" is rejoined."""
     found: list[Block] = []
     for block in section.blocks:
+        if is_table_link(block.text, block.links):
+            continue
         if (
             len(found) == 1
             and block.label is None

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from agendaparse.grammar import lazy_regex as regex
 
 _NAME = r"(?:tbl|table)[-_\ ]?\d{0,4}"
@@ -12,7 +14,14 @@ _LINK = rf"""
     \( (?P<file> [^\s():]{{1,200}} {_EXTENSION} ) \)   # "(tables/2.csv)", but no web address
 """
 _ANY_LINK = regex.compile(_LINK, regex.IX)
-_LAST_IN_LINE = regex.compile(rf"(?<!!) {_LINK} (?= \ *+ (?:$|\[) )", regex.IX | regex.MULTILINE)
+_LAST_IN_LINE = regex.compile(
+    rf"""
+    (?<!!)                                  # not a picture
+    (?! (?<= [\w,]\s ) \[ {_NAME} \] )      # nor words of a sentence: "the fees in [Table 2](2.csv)"
+    {_LINK} (?= \ *+ (?:$|\[) )
+    """,
+    regex.IX | regex.MULTILINE,
+)
 
 
 def linked_tables(text: str) -> list[str]:
@@ -25,6 +34,7 @@ def with_table_links_apart(markdown: str) -> str:
     return _LAST_IN_LINE.sub(r"\n\n\g<0>\n\n", markdown) if "](" in markdown else markdown
 
 
-def is_table_link(text: str) -> bool:
-    """Whether a paragraph is only such a link, as it is typed or as it is shown: "tbl-0.md"."""
-    return bool(_FILE_NAME.fullmatch(text) or _ANY_LINK.fullmatch(text))
+def is_table_link(text: str, targets: Sequence[str]) -> bool:
+    """Whether a paragraph, whose hyperlinks have these `targets`, is only such a link: "tbl-0.md", "Table 2"."""
+    typed = f"[{text}]({targets[0]})" if targets else text
+    return bool(_FILE_NAME.fullmatch(text) or _ANY_LINK.fullmatch(typed))

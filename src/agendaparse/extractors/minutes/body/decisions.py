@@ -314,7 +314,7 @@ def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
     kept: list[Block] = []
     keeps_reasons = _HAS_OWN_REASONS.search(inline_text) is not None
     for block in blocks:
-        if is_table_link(block.text):
+        if is_table_link(block.text, block.links):
             continue
         if not _is_aside(block.text) and (keeps_reasons or not is_reason(block.text)):
             kept.append(block)
