@@ -90,3 +90,11 @@ def test_a_heading_that_says_none_has_no_entry_below_it():
 
 def test_an_undated_line_above_the_meeting_is_no_entry():
     check(two_reports(["Tide tables."], "Cabinet Report\n\n" + TOPS["the meeting first"]), ["Tide tables."])
+
+
+def test_the_header_of_a_table_without_columns_is_no_entry():
+    table = (
+        "BACKGROUND DOCUMENTS\nBackground Papers\n\nHeld At\n\nTide tables and charts kept at the office for the year"
+    )
+    [report] = parse_text((TITLE_FIRST.format("PIER") + BODY + table).replace("### ", "").replace("## ", "")).reports
+    assert "Held At" not in [paper.title for paper in report.background_papers]
