@@ -223,7 +223,7 @@ def _is_all_title(block: Block, title: str, rest: str, *, most_stand_alone: bool
     """Whether a heading that its words divide into `title` and `rest` is one title after all."""
     if not block.number or block.lead:
         return False
-    if most_stand_alone and may_be_all_title(title, rest):
+    if most_stand_alone and not block.text.endswith(":") and may_be_all_title(title, rest):
         return True
     return is_subtitle(title, rest) if title else is_long_title(rest)
 

@@ -48,3 +48,15 @@ def test_a_heading_that_runs_on_costs_no_other_title(title, rest):
 
 def test_where_headings_run_on_a_colon_ends_each_title():
     assert titles_of(["Slipway: It is shut.", "Lamps: two to be mended", "Huts"]) == ["Slipway", "Lamps", "Huts"]
+
+
+def test_a_long_sentence_without_a_stop_is_no_title():
+    sentence = (
+        "Boat owners are free to use the north slipway at any state of the tide, with or without a trailer, "
+        "until the end of the summer season"
+    )
+    assert titles_of([*OTHERS, sentence]) == [*OTHERS, None]
+
+
+def test_a_lead_in_is_no_title():
+    assert titles_of([*OTHERS, "The ramps in need of repair are these:"]) == [*OTHERS, None]

@@ -295,6 +295,8 @@ def may_be_all_title(title: str, rest: str) -> bool:
         return False
     if title and (has_finite_verb(rest) or SENTENCE_WORD.match(rest.lower())):  # "Pier: it is shut", "Pier - noted"
         return False
+    if not title and len(rest) > MAX_PLAIN_TITLE_CHARS and has_finite_verb(rest):  # a sentence without its stop
+        return False
     is_sentence = ends_clause(rest) or ". " in rest or is_narrative(rest) or find_cues(rest)
     return len(rest) <= MAX_PURPOSE_CHARS and not is_sentence
 
