@@ -1,6 +1,7 @@
 """Where a line ends changes no fact, in typed text or in a PDF that is drawn line by line. " / " is a line break."""
 
 import random
+import re
 from dataclasses import replace
 
 import pytest
@@ -16,6 +17,7 @@ KNOWN_LIMITS = {}
 WRAPPED = {
     "sum": ("minute", "Resolved: That a grant be made not exceeding / £25,000 for the pier."),
     "post": ("minute", "Resolved: That authority be delegated to the Chief / Executive to sign the contract."),
+    "hanging indent": ("minute", "Resolved: That a grant be made to Elm Football /           Club by 31 March."),
     "date": ("minute", "Resolved: That the rents be frozen until / 1 April 2031 and reviewed then."),
     "item": (
         "declaration",
@@ -49,7 +51,8 @@ HEADINGS = {
     ),
     "three lines": (
         "item",
-        "3. Review of the Housing Allocations Policy, the Rent Policy and of the / Tenancy Strategy for the Coastal Wards and the Northern Rural Market / Towns",
+        "3. Review of the Housing Allocations Policy, the Rent Policy and of the / "
+        "Tenancy Strategy for the Coastal Wards and the Northern Rural Market / Towns",
     ),
 }
 SEPARATE = {
@@ -70,7 +73,7 @@ SEPARATE = {
 @pytest.mark.parametrize("case", WRAPPED)
 def test_a_wrapped_passage_gives_the_same_facts(case, form):
     paper, read = paper_with(*WRAPPED[case]), READERS[form]
-    assert facts(read(paper.replace(" / ", "\n"))) == facts(read(paper.replace(" / ", " ")))
+    assert facts(read(paper.replace(" / ", "\n"))) == facts(read(re.sub(" / +", " ", paper)))
 
 
 @pytest.mark.parametrize("form", ["text", "pdf"])
@@ -86,6 +89,11 @@ def test_separate_lines_stay_separate(case, form):
     place, passage, expected = SEPARATE[case]
     pack = READERS[form](paper_with(place, passage.replace(" / ", "\n")))
     assert expected in [value for _, value in facts(pack)]
+
+
+def test_a_sum_in_a_paragraph_of_its_own_completes_a_decision():
+    paper = paper_with("minute", "**Resolved:** That a grant be made not exceeding\n\n£25,000.")
+    assert READERS["text"](paper).minutes[0].decisions()[0].text == "That a grant be made not exceeding £25,000."
 
 
 @pytest.mark.sweep(every=7)

@@ -34,6 +34,13 @@ _NEEDS_NEXT_WORD = regex.compile(  # matched from the end
         )$""",
     regex.VERBOSE,
 )
+_OPEN_WORD = regex.compile(  # matched from the end
+    r"""(?r)\ (?: across | after | along | during | exceeding | including | into | near | than | totalling | towards
+                | under | until | an\ additional | a\ further | a\ new | every | his | its | our | their
+                | de | van | von | the\ (?:Assistant|Chief|Deputy|Vice)
+        )$""",
+    regex.VERBOSE,
+)
 _NAME = r"\p{Lu}[^\s,]*(?:\s\p{Lu}[^\s,]*){1,2}"
 _NAME_AND_OFFICE = regex.compile(
     rf"""(?: [^:]{{1,30}} :\s )?                     # "In attendance:"
@@ -108,6 +115,11 @@ def ends_mid_phrase(text: str, *endings: Ending) -> bool:
 def needs_next_word(text: str) -> bool:
     """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
     return _NEEDS_NEXT_WORD.match(text, max(len(text) - OPEN_END_CHARS, 0)) is not None
+
+
+def leaves_phrase_open(text: str) -> bool:
+    """Return whether running text ends in a less common word that needs another: "not exceeding", "the Chief"."""
+    return _OPEN_WORD.match(text) is not None
 
 
 def are_entries_with_offices(above: str, below: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
-from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase, leaves_phrase_open
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
@@ -16,7 +16,7 @@ _VERB = regex.compile(rf"\b(?:{_FINITE}|be\b)", regex.VERBOSE)
 _SUBJECT_AND_VERB = regex.compile(
     rf"[^\s,)]+ (?:\ (?!(?:and|which|who|that|be|as)\b) [^\s,)]+ ){{0,6}} \ {_FINITE}", regex.VERBOSE
 )
-_TASK = regex.compile(r"\p{Lu}[\p{L}'’-]+ to (?!the\b|be\b)\p{Ll}")
+_TASK = regex.compile(r"(?P<owner>\p{Lu}[\p{L}'’-]+(?: \p{Lu}[\p{L}'’-]+)?) to (?!the\b|be\b)\p{Ll}")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _POINT = regex.compile(
     r"""[^\w£(\[“‘"'&]                          # a bullet
@@ -29,10 +29,14 @@ _POINT = regex.compile(
 _NUMBER = regex.compile(r"(?:\p{Lu}{1,5}[./]?)?\d")
 _FIELD = regex.compile(r"\p{Lu}[^\s:,.]*(?: [^\s:,.]+){0,4}(?::(?!\d)| [-–—] )")
 _OPENING = regex.compile(
-    r"""(?:The|This|These|There|They|That|It|An?|He|She|We|I|You|All|No|None|To|In|As|If|On|At|For|Please)\b
-        (?!\.)                                    # "A. Ash"
+    r"""(?: An? | All | He | I | It | No | She | That | The | There | These | They | This | We | You
+          | After | Although | As | At | During | Following | For | However | If | In | On | To | When | Please
+        ) \b (?! (?<=\p{Lu}) (?:\.|\ \p{Lu}) )              # but not the initial in "A. Ash" or "I Elm"
+      | (?: Next | None | Nothing | Reasons? | Report\ (?:of|by|attached) | Unanimous\w* | Verbal | Welcome ) \b
+      | Members \b (?! ['’.] | \ that\b )                   # but not "told / Members that"
+      | (?!Limited|United) \p{Lu}\p{Ll}{3,}ed (?: \.?$ | \ \p{Ll} )   # "Deferred to June"
       | (?i: action (?!\ plan\b) | agreed | approved | carried | noted | proposed | recommend\w* | resolved | seconded
-           | absent | agenda$ | apologies | present | quorum | signed | substitutes | vote )\b
+           | absent | agenda$ | apologies | present | quorum | signed | substitutes | vote ) \b
       | \S{0,20}\d[/.]\d\S{0,20}\ +[\p{Lu}\d] | \w{0,3}\d\.\s   # "93/25 Grants", "S2. Grants"
     """,
     regex.VERBOSE,
@@ -41,14 +45,6 @@ _SENTENCE_CASE = regex.compile(  # but not the words that have a capital anywher
     rf"""(?! (?:Cabinet|Chair\w*|Committee|Council|Government|Mayor|Members|Officers|(?i:{MONTH}))\b )
          \p{{Lu}}\p{{Ll}}+ (?: \.?$ | \ \p{{Ll}} )
     """,
-    regex.VERBOSE,
-)
-_OPEN_WORD = regex.compile(  # matched from the end
-    r"""(?r)\b(?: about | across | after | against | along | around | before | during | including | into | near
-                | outside | since | than | through | towards | under
-                | each | every | his | its | last | new | next | our | their
-                | de | van | von
-        )$""",
     regex.VERBOSE,
 )
 
@@ -73,9 +69,14 @@ def starts_with_title(line: str) -> bool:
     return _TITLE.match(line) is not None
 
 
+def has_opening_word(line: str) -> bool:
+    """Return whether the first word of a line has a capital only at the start of a sentence, or is an item's number."""
+    return _OPENING.match(line) is not None
+
+
 def starts_afresh(line: str) -> bool:
     """Return whether a line starts as a sentence, a field or an item usually does."""
-    return _OPENING.match(line) is not None or starts_with_title(line) or starts_field(line)
+    return has_opening_word(line) or starts_with_title(line) or starts_field(line)
 
 
 def starts_note(above: str, line: str) -> bool:
@@ -83,7 +84,7 @@ def starts_note(above: str, line: str) -> bool:
 
     It is a signature, or its capital is not that of a name: "to buy a bench / Potholes getting worse."
     """
-    if ends_mid_phrase(above, Ending.VERB) or _OPEN_WORD.match(above):
+    if ends_mid_phrase(above, Ending.VERB) or leaves_phrase_open(above):
         return False
     if above.rpartition(" ")[2].islower() and _SENTENCE_CASE.match(line):
         return True
@@ -93,7 +94,8 @@ def starts_note(above: str, line: str) -> bool:
 
 def starts_task(line: str) -> bool:
     """Return whether a line starts as a note of a task does: "Clerk to reply"."""
-    return _TASK.match(line) is not None
+    task = _TASK.match(line)
+    return task is not None and (" " not in task["owner"] or name_shaped(task["owner"]) or is_job_title(task["owner"]))
 
 
 def has_own_verb(line: str) -> bool:

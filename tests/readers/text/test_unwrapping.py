@@ -24,6 +24,10 @@ PASSAGES = {
     "year of a title": "Pier and Promenade Trust Annual Report and Accounts / 2029/2030",
     "broken word": "The Clerk was asked for prices for the work on the cem-\netery fence.",
     "heading": "Review of the Housing Allocations Policy\nResidents want a say in it.",
+    "numbered heading": "2. Report of the County Councillor for the ward\nTuesday 8 April at 7pm.",
+    "numbered heading over a note": "2. Update on the review of the Local Plan\nDraft due in May.",
+    "numbered sentence": "2. To approve the new draft of the Medium Term / Financial Strategy.",
+    "heading that ends in an office": "2. Monthly report of the County Councillor\nNothing to report.",
     "heading in capitals": "REVIEW OF THE HOUSING ALLOCATIONS POLICY\nHarbour Board report on the new rules.",
     "heading after a list": "Ann Ash, Bella Elm, Cyril Oak, Dora Yew,\nSubstitutes",
     "notes": "The bench has been repaired by the handyman\nMill Lane bin still full\nClerk to chase",
@@ -45,6 +49,7 @@ PASSAGES = {
 FROM_PRINT = {
     "form feed": f"{WRAPPED}\n\f",
     "columns": f"{WRAPPED}\n\nRope      45.00\nPaint     18.50",
+    "centred columns": f"{WRAPPED}\n\n" * 30 + "Cabinet".center(40) + "30/109".center(40),
     "no empty lines": f"{WRAPPED}\n" * 7,
     "lone numbers": f"1.\n\n{WRAPPED}\n\n2.\n\n{WRAPPED}",
     "lone number in a long passage": f"1.\nPier\nNoted.\n{WRAPPED}",

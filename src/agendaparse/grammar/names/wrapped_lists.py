@@ -27,6 +27,7 @@ _ENDS_IN_FORENAME = regex.compile(  # "Ann Ash, Bo", "Ann Ash and Cllr Bo"
     rf"(?r)\b(?!{ANY_TITLE}\b){_WORD} {_WORD}{_ENTRY_END}(?: {ANY_TITLE}\.?)? {_WORD}$"
 )
 _ENDS_IN_INITIAL = regex.compile(rf"(?r)\b\p{{Lu}}\.? {_WORD}{_ENTRY_END}(?: \p{{Lu}}\.?)+$")  # "A Ash and B"
+_ENDS_LIST = regex.compile(rf"(?r) (?:and|&)(?: {_WORD}){{1,2}}$")
 _ENDS_IN_OFFICE = regex.compile(r"(?r)(?:[,;]| and) (?:Borough|County|District)$")
 
 
@@ -38,7 +39,11 @@ def is_part_of_name(entry: str) -> bool:
 
 def continues_names(text: str, below: str) -> bool:
     """Return whether a text is a running list of people, and the line below it has more of the list."""
-    if not _LISTS_PEOPLE.search(text) or starts_field(below) or has_own_verb(below) or starts_with_date(below):
+    if not _LISTS_PEOPLE.search(text) or starts_field(below) or starts_with_date(below):
+        return False
+    if _ENDS_IN_INITIAL.match(text):
+        return below[0].isupper() and not starts_afresh(below)
+    if has_own_verb(below):
         return False
     if _REST_OF_ENTRY.match(below):
         return True
@@ -53,7 +58,9 @@ def continues_names(text: str, below: str) -> bool:
     if _SURNAME_IN_LIST.match(below):  # "Cllrs Ash, Bo / Elm and Oak", "Cllrs Ash, B. / Elm and Oak"
         if parse_role(below.partition(",")[0]) or is_job_title(below.partition(",")[0]):  # "Clerk, Ann Ash"
             return False
+        if _ENDS_LIST.match(text):  # "Ash and Elm / Grants and Loans"
+            return _ENDS_IN_FORENAME.match(text) is not None
         return _ENDS_IN_NAME.match(text) is not None or ends_mid_phrase(text, Ending.NAME)
     if _LAST_SURNAME.fullmatch(below) and is_part_of_name(below.partition(" ")[0]):
-        return bool(_ENDS_IN_FORENAME.match(text) or _ENDS_IN_INITIAL.match(text))
+        return _ENDS_IN_FORENAME.match(text) is not None
     return False

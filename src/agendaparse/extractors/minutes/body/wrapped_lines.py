@@ -62,7 +62,9 @@ def _wraps(above: Block, below: Block, right_edge: float) -> bool:
         return False
     if SIGNING in (above.role, below.role) or _is_break_in_decision(above, below):
         return False
-    if not below.text[0].isupper() and runs_on([above.text], [below.text]):  # "a budget of" above "£500"
+    if above.text.endswith((" of", " on", " the")) and not below.text[0].isupper():  # "a budget of" above "£500"
+        return True
+    if below.text.startswith("£") and runs_on([above.text], [below.text]):  # "not exceeding" above "£500."
         return True
     if above.word_count < MIN_PROSE_WORDS or "Action:" in above.text:  # an action ends in a name
         return False
