@@ -11,6 +11,8 @@ from agendaparse.archive.storage.repeats import find_repeats
 from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.archive.writing.rows import to_arrow
 from agendaparse.archive.writing.writer import commit_tables
+from tests.archive.linking import editions
+from tests.matching.papers import report, unnamed
 
 MINUTES = """# Harnwell District Council
 
@@ -83,11 +85,28 @@ def test_a_removal_leaves_the_other_papers_once(machines, synced):
     assert counts(synced)["decisions"] == 3
 
 
+def test_a_paper_stays_if_each_machine_kept_another_copy(tmp_path):
+    first = unnamed(report("Pier", "£400 be spent"))
+    second = f"{first}\n"
+    editions.add(tmp_path / "desk", {"/desk/a.md": first, "/desk/b.md": second})
+    editions.add(tmp_path / "laptop", {"/laptop/a.md": second, "/laptop/b.md": first})
+    shutil.copytree(tmp_path / "laptop", tmp_path / "desk", dirs_exist_ok=True)
+    assert editions.rows_of(tmp_path / "desk", "select title from reports") == ["Pier"]
+
+
 def test_a_result_outranks_a_later_failure(tmp_path):
     store = open_store(tmp_path, create=True)
     for chunk, status in (("c1", "parsed"), ("c2", "failed")):
         commit_tables(store, chunk, {"files": [to_arrow("files", [{"id": "a", "pack": "b", "status": status}])]})
     assert agendaparse.open_archive(tmp_path).tables.files.rows("status") == [{"status": "parsed"}]
+
+
+def test_a_corrected_result_outranks_a_later_one(tmp_path):
+    store = open_store(tmp_path, create=True)
+    for chunk, version in (("c1", "0+corrected-0"), ("c2", "0")):
+        file = {"id": "a", "pack": "b", "status": "parsed", "version": version}
+        commit_tables(store, chunk, {"files": [to_arrow("files", [file])]})
+    assert agendaparse.open_archive(tmp_path).tables.files.rows("version") == [{"version": "0+corrected-0"}]
 
 
 def test_both_machines_only_linked_again(tmp_path):

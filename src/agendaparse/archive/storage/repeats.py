@@ -16,7 +16,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 
-_FILE_COLUMNS: Final = ("id", "pack", "status", "recorded")
+_FILE_COLUMNS: Final = ("id", "pack", "status", "recorded", "version")
 _LINKING_TABLES: Final = ("copies", "items", "links", "persons")  # in chunks of their own, apart from the papers
 _COLUMNS_OF_DUPLICATE: Final = ("id", "pack", "source", "name", "size", "modified", "recorded", "added", "url")
 
@@ -65,12 +65,15 @@ class Repeats:
 
 
 def find_repeats(catalogue: Catalogue) -> Repeats | None:
-    """Find the repeated rows of an archive, or return None if it has none. Of two results, the later is kept."""
+    """Find the repeated rows of an archive, or return None if it has none."""
     repeats = Repeats()
     _add_papers(repeats, catalogue)
     for table in _LINKING_TABLES:
         _add_linked_rows(repeats, catalogue, table)
-    return repeats if repeats.chunks else None
+    if not repeats.chunks:
+        return None
+    _add_contrary_copies(repeats, catalogue)
+    return repeats
 
 
 def _add_papers(repeats: Repeats, catalogue: Catalogue) -> None:
@@ -94,10 +97,10 @@ def _add_papers(repeats: Repeats, catalogue: Catalogue) -> None:
                 repeats.originals[file["id"]] = kept["id"]
 
 
-def _preference(file: dict[str, Any]) -> tuple[bool, float, str]:
-    """A result outranks a failure. Linking rewrites chunks, so the later chunk need not have the later result."""
+def _preference(file: dict[str, Any]) -> tuple[bool, bool, float, str]:
+    """A result outranks a failure, and a corrected one any other. A later chunk need not have the later result."""
     recorded = file["recorded"].timestamp() if file["recorded"] else 0.0
-    return file["status"] == "parsed", recorded, file["chunk"]
+    return file["status"] == "parsed", "+corrected" in (file["version"] or ""), recorded, file["chunk"]
 
 
 def _add_linked_rows(repeats: Repeats, catalogue: Catalogue, table: str) -> None:
@@ -107,3 +110,13 @@ def _add_linked_rows(repeats: Repeats, catalogue: Catalogue, table: str) -> None
         if repeated := ids & seen:
             repeats.ids[table, chunk] = repeated
         seen |= ids
+
+
+def _add_contrary_copies(repeats: Repeats, catalogue: Catalogue) -> None:
+    """If each machine kept the edition that the other left out, follow the later one, or else both would be hidden."""
+    preferred: set[str] = set()
+    for chunk in reversed(catalogue.chunks_with("copies")):
+        copies = read_part(catalogue.store, "copies", chunk, ["id", "same_as"])
+        if contrary := preferred.intersection(copies["id"].to_pylist()):
+            repeats.ids.setdefault(("copies", chunk), set()).update(contrary)
+        preferred.update(copies["same_as"].to_pylist())
