@@ -89,22 +89,34 @@ def periods_in(pack: AgendaPack, heading_lines: int | None = None) -> set[object
 
 
 def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
-    """Whether a file has the words of a PDF, and no other date, period, sum, decision or status.
+    """Whether a file has the words of a PDF, and no other title, date, period, sum, decision or status.
 
     A converter keeps page numbers and running heads, and reorders tables, so the two texts are seldom equal.
     """
     text, original = _text(file.pack), _text(pdf.pack)
-    words, original_words = set(folded_words(text)), set(folded_words(original))
-    if len(words & original_words) < MIN_SAME_TEXT * len(words):
+    words, original_words = set(folded_words(text)), folded_words(original)
+    added = words.difference(original_words)
+    if len(words) - len(added) < MIN_SAME_TEXT * len(words):
+        return False
+    letters = "".join(original_words)  # a converter may split or join words
+    if any(word not in letters for word in added & _words_in_titles(file.pack)):
+        return False
+    if not set(sums_in(text)).issubset(sums_in(original)):
         return False
     facts = (
         (_dates(file.pack), _dates(pdf.pack)),
         (periods_in(file.pack, TITLE_LINES), periods_in(pdf.pack, TITLE_LINES)),
-        (set(sums_in(text)), set(sums_in(original))),
     )
     if any(own - others and others - own for own, others in facts):
         return False
     return not any(_changes(file, pdf))
+
+
+def _words_in_titles(pack: AgendaPack) -> set[str]:
+    """The words in the titles of a file's records, without numbers, which may be those of pages."""
+    titles = [item.title for minutes in pack.minutes for item in minutes.items]
+    titles += [record.title for kind in ("agenda", "reports", "rag_tables") for record in getattr(pack, kind)]
+    return {word for title in titles if title for word in folded_words(title) if word.isalpha()}
 
 
 def identity_of(file: MeetingFile) -> Hashable:

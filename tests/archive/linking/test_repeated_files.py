@@ -5,7 +5,7 @@ import pytest
 from agendaparse.corrections import Change, correct
 from tests.archive.linking.editions import add, rows_of
 from tests.archive.linking.linked_archive import parsed
-from tests.matching.papers import agenda, report, tracker, unnamed
+from tests.matching.papers import agenda, minutes, report, tracker, unnamed
 
 
 def paper(title, pounds=400, date="4 June 2030"):
@@ -58,6 +58,10 @@ CASES = {
     ),
     "converted": ([("a.pdf", paper("Gate")), ("a.md", paper("Gate") + "\nPrinted copy")], [0], False),
     "converted from another edition": ([("a.pdf", paper("Well")), ("a.md", paper("Well", 550))], [0, 1], True),
+    "text of another report": ([("a.pdf", paper("Farm")), ("a.md", paper("Wood"))], [0, 1], False),
+    "text of another tracker": ([("a.pdf", tracker("Buses")), ("a.md", tracker("Trams", "Red"))], [0, 1], False),
+    "text with one more sum": ([("a.pdf", paper("Pump")), ("a.md", paper("Pump") + "\nAnd £70.")], [0, 1], True),
+    "converted, with a split word": ([("a.pdf", paper("Towpath")), ("a.md", paper("Tow path") + "\nCopy")], [0], False),
     "converted, another status": ([("a.pdf", tracker("Ports")), ("a.md", tracker("Ports", "Red"))], [0, 1], True),
 }  # fmt: skip
 
@@ -88,6 +92,11 @@ def test_the_item_of_a_copy_is_left_out(tmp_path):
     assert rows_of(tmp_path, "select title from all_reports") == ["Pier", "Pier"]
 
 
+def test_text_beside_a_pdf_keeps_an_item_that_the_pdf_lacks(tmp_path):
+    add(tmp_path, {"/m/a.pdf": agenda("Budget"), "/m/a.md": agenda("Budget", "Tolls")})
+    assert rows_of(tmp_path, "select title from agenda_items") == ["Apologies", "Budget", "Tolls"]
+
+
 def test_a_correction_is_kept_or_warned_of(tmp_path):
     def corrected(text):
         path, read = "reports[0].recommendations[0].text", "That £400 be spent."
@@ -110,6 +119,13 @@ def test_a_report_beside_its_agenda_needs_no_council(tmp_path):
     add(tmp_path, {"/m/agenda.md": unnamed(agenda("Pier Lease"))})
     [key] = rows_of(tmp_path, "select meeting_key from meetings")
     assert rows_of(tmp_path, "select meeting_key, item_id from recommendations") == [(key, f"{key}|2")]
+
+
+def test_a_collection_of_several_councils_is_not_the_folder_of_its_only_agenda(tmp_path):
+    earlier = minutes({"Ferry": "it be sold"}, day=1)
+    others = {"/m/a.md": earlier, "/m/b.md": earlier.replace("Elmbury", "Harnwell")}
+    add(tmp_path, {"/m/agenda.md": unnamed(agenda("Pier Lease")), "/m/pier.md": paper("Pier Lease", date=""), **others})
+    assert rows_of(tmp_path, "select meeting_key from reports") == [None]
 
 
 @pytest.mark.parametrize(

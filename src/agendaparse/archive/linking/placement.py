@@ -99,7 +99,8 @@ def _meetings_with_papers(files: Iterable[StoredFile], folders: Mapping[str, _Fo
     """The meetings of the folders that hold a report or appendix, directly or in a subfolder."""
     paths = {file.folder for file in files if not file.agenda and not file.minutes}
     paths |= {path.rpartition("/")[0] for path in paths}
-    return {folder.meeting for path, folder in folders.items() if folder.meeting and path in paths}
+    with_papers = (folder for path, folder in folders.items() if path in paths)
+    return {folder.meeting for folder in with_papers if folder.meeting and not folder.has_several_councils()}
 
 
 def _better_locations(places: Mapping[StoredFile, _Place], listed: Container[Meeting]) -> dict[StoredFile, StoredFile]:
@@ -152,19 +153,17 @@ class _Folder:
         self.has_agenda = any(file.agenda and file.agenda.items for file in files)
         self.council = _only(file.council for file in files if file.agenda or file.minutes)
         self.meetings = self._listed_meetings()
-        found = {self.meetings.get(named.row) or named.in_council(file.council) for file, named in main}
-        is_single = is_single and len({meeting.name.council for meeting in found}) == 1
-        self.meeting = (
-            max(found, key=lambda meeting: (len(meeting.name.committee or ""), meeting.id)) if is_single else None
-        )
-        if self.meeting and not self._is_devoted_to(self.meeting.name):
-            self.meeting = None
+        self.meeting = self._meeting_of(main) if is_single else None
 
     def reassign(self, joined: Mapping[str, Meeting]) -> None:
         """Give some documents other meetings, by their rows. A meeting without a key has such a row as its id."""
         self.meetings = {row: joined.get(row, meeting) for row, meeting in self.meetings.items()}
         if self.meeting:
             self.meeting = joined.get(self.meeting.id, self.meeting)
+
+    def has_several_councils(self) -> bool:
+        """Whether it is a collection of the agendas or minutes of different councils."""
+        return len({file.own_council for file in self._files if file.own_council and file.named}) > 1
 
     def may_be_item_of(self, meeting: MeetingName) -> bool:
         """Whether it can hold the papers of one item of a meeting, because they name no other."""
@@ -177,6 +176,14 @@ class _Folder:
         agendas = agendas or [(file, file.agenda) for file in files if file.agenda and file.agenda.items]
         reports = [(file, file.written_for) for file in files if file.written_for.date and file.written_for.committee]
         return agendas or reports or [(file, named) for file in files for named in file.minutes.values()]
+
+    def _meeting_of(self, main: Iterable[tuple[StoredFile, NamedMeeting]]) -> Meeting | None:
+        """The meeting of main documents that agree on the date and the body, under its fullest name."""
+        found = {self.meetings.get(named.row) or named.in_council(file.council) for file, named in main}
+        if len({meeting.name.council for meeting in found}) != 1:
+            return None
+        fullest = max(found, key=lambda meeting: (len(meeting.name.committee or ""), meeting.id))
+        return fullest if self._is_devoted_to(fullest.name) else None
 
     def _is_devoted_to(self, meeting: MeetingName) -> bool:
         """Whether most of its dated reports are for a meeting. If not, it is a collection with one agenda in it."""
