@@ -49,13 +49,15 @@ def assign_papers(
             matches[paper] = Match(item, ("report",))
             candidates.add(dossiers[item])
     unmatched = [paper for paper in papers if paper not in matches]
+    if not unmatched:
+        return matches
     return matches | _Rounds(unmatched, list(dossiers.values()), meeting).run()
 
 
 def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict[Dossier, Clues]:
     checkpoint()
     clues = {dossier: scorer.own_clues(paper, dossier) for dossier in candidates.for_paper(paper)}
-    if not paper.is_main_report or not paper.numbers:
+    if not clues or not paper.is_main_report or not paper.numbers:
         return clues
     return {dossier: found for dossier, found in clues.items() if not _lists_other_paper(dossier, paper, found)}
 

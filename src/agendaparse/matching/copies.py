@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from difflib import get_close_matches
 from functools import cached_property, lru_cache
 from itertools import combinations, pairwise, product
@@ -192,6 +192,7 @@ class _Content:
     """The text of an edition, in the forms that are compared."""
 
     edition: Edition
+    _shared_pairs: dict[Edition, int] = field(default_factory=dict)  # counted once for each other edition
 
     @cached_property
     def parts(self) -> dict[str, _ComparedPart]:
@@ -218,7 +219,11 @@ class _Content:
     @cached_property
     def vocabulary(self) -> set[str]:
         """The words that it prints."""
-        return {*self.words, *_words(self.edition.section.text if self.edition.section else "")}
+        return {*self.words, *self.section_words}
+
+    @cached_property
+    def section_words(self) -> list[str]:
+        return _words(self.edition.section.text) if self.edition.section else []
 
     @cached_property
     def pairs(self) -> Counter[tuple[str, str]]:
@@ -235,7 +240,7 @@ class _Content:
 
     @cached_property
     def section_letters(self) -> str:
-        return _letters(self.edition.section.text) if self.edition.section else ""
+        return "".join(self.section_words)
 
     @cached_property
     def sums(self) -> set[float]:
@@ -266,7 +271,10 @@ class _Content:
 
     def text_in(self, other: _Content) -> float:
         """The share of its pairs of words that the other has."""
-        return (self.pairs & other.pairs).total() / max(self.pairs.total(), 1)
+        if other.edition not in self._shared_pairs:
+            shared = (self.pairs & other.pairs).total()
+            self._shared_pairs[other.edition] = other._shared_pairs[self.edition] = shared
+        return self._shared_pairs[other.edition] / max(self.pairs.total(), 1)
 
     def translates(self, other: _Content) -> bool:
         """Whether one is in Welsh and the other in English."""

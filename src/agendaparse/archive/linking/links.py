@@ -37,7 +37,7 @@ from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow
-from agendaparse.archive.writing.writer import commit_tables, rewrite_chunks, select_files, write_chunk
+from agendaparse.archive.writing.writer import commit_tables, rewrite_chunks, rewrite_parts, select_files, write_chunk
 from agendaparse.utils.grouping import group_by, group_pairs
 
 ALLOCATIONS_PER_COLLECTION = 100_000
@@ -279,7 +279,8 @@ def _update_documents(
             warned.add(pack)
     if warned:
         chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
-        rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys, compared=packs), run)
+        with_warnings = partial(found.with_warnings, keys=keys, compared=packs)
+        rewrite_parts(catalogue, chunks, ("files", "diagnostics"), with_warnings, run)
 
 
 def _with_partners(packs: set[str], copies: Iterable[Row], parsed: Mapping[str, StoredFile]) -> set[str]:

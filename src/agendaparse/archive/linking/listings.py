@@ -80,6 +80,8 @@ class Listings:
 
     def listing(self, file: StoredFile, council: str | None) -> Meeting | None:
         """Return the only meeting that has an item with a file's title or reference, or a report that lists it."""
+        if not self._meetings and not file.is_appendix:
+            return None  # without agendas and minutes, there are no items
         by_title = self._listing_appendix(file, council) if file.is_appendix else self._listing_report(file, council)
         return by_title or _only_meeting(self._with_reference(file, council), file)
 

@@ -6,6 +6,7 @@ import datetime as dt
 from collections import Counter
 from collections.abc import Collection, Container, Iterable
 from dataclasses import replace
+from functools import lru_cache
 
 import pyarrow as pa
 
@@ -79,7 +80,8 @@ class CommitteeSpellings:
     def rename(self, meeting: Meeting) -> Meeting:
         """Return a meeting with the preferred spelling."""
         name = meeting.name
-        return replace(meeting, name=name._replace(committee=self.preferred(name.council, name.committee)))
+        committee = self.preferred(name.council, name.committee)
+        return meeting if committee == name.committee else replace(meeting, name=name._replace(committee=committee))
 
     def relabel(self, table: pa.Table) -> pa.Table:
         """Return a table with the preferred spellings in `committee`."""
@@ -116,6 +118,7 @@ def _plain(name: str) -> str:
     return " ".join(word for word in normalise_name(name).split() if word != "annual")
 
 
+@lru_cache(maxsize=4096)
 def _letters(name: str) -> str:
     """What all spellings of a name share, including "Well-being", "Well Being" and "Wellbeing"."""
     return normalise_name(name).replace(" ", "")

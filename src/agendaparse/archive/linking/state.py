@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from agendaparse.archive.names import canonical_name
@@ -55,9 +55,7 @@ class LinkState:
 
     def save(self, store: Store) -> None:
         """Write the state."""
-        store.write(
-            f"{LINK_STATES}/{new_chunk('')}.json", json.dumps(asdict(self), sort_keys=True).encode(), flush=True
-        )
+        store.write(f"{LINK_STATES}/{new_chunk('')}.json", json.dumps(vars(self), sort_keys=True).encode(), flush=True)
 
 
 def mark_unlinked(store: Store) -> None:

@@ -203,6 +203,12 @@ class Store:
         pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
         self.write(name, sink.getvalue(), flush=True)
 
+    def copy_table(self, name: str, new_name: str) -> None:
+        """Copy a part as it is."""
+        with self.expecting_files():
+            data = self.read(name)
+        self.write(new_name, data, flush=True)
+
     def dataset(self, names: Sequence[str], schema: pa.Schema) -> ds.Dataset:
         """Open some parts of one table without reading them."""
         import pyarrow.dataset as ds  # slow to import

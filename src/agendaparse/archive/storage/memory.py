@@ -47,6 +47,10 @@ class MemoryStore(Store):
         """Return a part with all its columns."""
         return self._tables[name]
 
+    def copy_table(self, name: str, new_name: str) -> None:
+        """Keep a part under another name too."""
+        self.write_table(new_name, self.read_table(name))
+
     def write_table(self, name: str, table: pa.Table) -> None:
         """Keep a part."""
         self._tables[name] = table

@@ -26,6 +26,7 @@ from agendaparse.archive.writing.meeting_context import context_of_file
 from agendaparse.archive.writing.rows import file_columns, rows_of, to_arrow
 
 Parts = dict[str, list[pa.Table]]
+Change = Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]]
 
 _BATCH_ROWS = 2000  # that are converted to Arrow together, because each conversion has a fixed cost
 MERGED_ROWS = 20_000  # of a chunk that replaces several, because each part has a fixed cost too; 64 papers have as many
@@ -117,12 +118,7 @@ def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, li
     return {chunk: rows for chunk, part in parts if (rows := part.filter(condition).to_pylist())}
 
 
-def rewrite_chunks(
-    catalogue: Catalogue,
-    chunks: Iterable[str],
-    change: Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]],
-    run: str | None = None,
-) -> None:
+def rewrite_chunks(catalogue: Catalogue, chunks: Iterable[str], change: Change, run: str | None = None) -> None:
     """Replace chunks with what a function makes of their tables, unless that is the same. Small ones are merged."""
     for group in _merged(catalogue, chunks):
         parts: Parts = {}
@@ -133,8 +129,34 @@ def rewrite_chunks(
             name: pa.concat_tables(tables, promote_options="default").combine_chunks() for name, tables in parts.items()
         }
         after = change(before)
-        if any(name not in before or not table.equals(before[name]) for name, table in after.items()):
+        if _has_changed(before, after):
             commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, group, run)
+
+
+def rewrite_parts(
+    catalogue: Catalogue, chunks: Iterable[str], tables: Collection[str], change: Change, run: str | None = None
+) -> None:
+    """Like `rewrite_chunks`, for a function that needs only some tables. The other parts are copied, not decoded."""
+    store = catalogue.store
+    for chunk in sorted(chunks):
+        manifest = catalogue.chunks[chunk]
+        if manifest.schema_version < SCHEMA_VERSION:  # a new chunk must have all its parts in the current format
+            rewrite_chunks(catalogue, [chunk], change, run)
+            continue
+        before = {name: _full_part(store, name, chunk) for name in manifest.tables if name in tables}
+        after = change(before)
+        if not _has_changed(before, after):
+            continue
+        new = new_chunk()
+        counts = {name: rows for name, rows in manifest.tables.items() if name not in tables}
+        for name in counts:
+            store.copy_table(part_name(name, chunk), part_name(name, new))
+        counts |= _write_parts(store, new, {name: [table] for name, table in after.items()})
+        _commit(store, new, counts, [chunk], run)
+
+
+def _has_changed(before: Mapping[str, pa.Table], after: Mapping[str, pa.Table]) -> bool:
+    return any(name not in before or not table.equals(before[name]) for name, table in after.items())
 
 
 def _merged(catalogue: Catalogue, chunks: Iterable[str]) -> list[list[str]]:
@@ -172,12 +194,21 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
     Raises:
         Superseded: Another run has taken over the archive.
     """
+    _commit(store, chunk, _write_parts(store, chunk, parts), replaces, run)
+
+
+def _write_parts(store: Store, chunk: str, parts: Parts) -> dict[str, int]:
+    """Write the parts that are not empty, and return their numbers of rows."""
     counts: dict[str, int] = {}
     for name, tables in parts.items():
         table = pa.concat_tables(tables, promote_options="default") if tables else None
         if table is not None and table.num_rows:
             store.write_table(part_name(name, chunk), table)
             counts[name] = table.num_rows
+    return counts
+
+
+def _commit(store: Store, chunk: str, counts: dict[str, int], replaces: Iterable[str], run: str | None) -> None:
     check_token(store, run)
     upgrade_format(store)
     Manifest(chunk, counts, ancestors(store, replaces)).commit(store)
