@@ -13,6 +13,7 @@ from tools.scoring.plain_forms import as_text, read_pack
 
 PACKS = sorted((FIXTURES / "plain").glob("*.txt"))
 WIDTHS = {"narrow": (55, 55), "wide": (72, 72), "ragged": (50, 85)}
+FULL_LINE = "members spoke of the doors, the roofs, the drains and the lights of the garages, and of their rents"
 KNOWN_LIMITS = {}
 WRAPPED = {
     "sum": ("minute", "Resolved: That a grant be made not exceeding / £25,000 for the pier."),
@@ -56,6 +57,11 @@ HEADINGS = {
     ),
 }
 SEPARATE = {
+    "cue below a full line": (
+        "minute",
+        f"{FULL_LINE} and / " * 5 + f"so on. /  / {FULL_LINE} too. / Decision / To sell the garages.",
+        "To sell the garages.",
+    ),
     "task": ("minute", "RESOLVED that the matter go to Highways / Clerk to write.", "that the matter go to Highways"),
     "note": (
         "minute",
