@@ -19,7 +19,7 @@ _SUBJECT_AND_VERB = regex.compile(
 _TASK = regex.compile(r"(?P<owner>\p{Lu}[\p{L}'’-]+(?: \p{Lu}[\p{L}'’-]+)?) to (?!the\b|be\b)\p{Ll}")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _POINT = regex.compile(
-    r"""[^\w£(\[“‘"'&]                          # a bullet
+    r"""[^\p{L}\d£(\[“‘"'&]                     # a bullet or a rule
       | \(? (?:\p{L}|[ivx]+|\d{1,2}) \ ?\)      # "(a)", "iv)"
       | (?:\p{Ll}|[ivx]+) \. (?:\s|$)           # "a."
       | [b-z]\s | a\ (?:To|That)\b              # "b To approve"
@@ -89,7 +89,7 @@ def starts_note(above: str, line: str) -> bool:
     if above.rpartition(" ")[2].islower() and _SENTENCE_CASE.match(line):
         return True
     name, _, post = line.partition(", ")
-    return " " in name and is_job_title(post.removesuffix(".")) and name_shaped(name)
+    return is_job_title(post.removesuffix(".")) and name_shaped(name)
 
 
 def starts_task(line: str) -> bool:

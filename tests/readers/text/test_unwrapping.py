@@ -7,7 +7,47 @@ from agendaparse.readers.text.unwrapping import unwrapped
 
 WRAPPED = "The Harbour Master reported on the state of the pier and / the slipway."
 LONG = "A survey of the pier, the slipway and the harbour"
+TITLE = "4. To consider the repair of the old bus shelter on / the green and of the fence beside the pond"
+OPEN = "Officers recommend a new lease for the Sailing"
+FULL = f"{LONG} / wall.\n\n" * 4  # these show the usual length of a line
 PASSAGES = {
+    "lower case": "Review of the Housing Allocations Policy / for the coast",
+    "hyphen before a capital": "The Clerk was asked to write to the new Vice- / Chair.",
+    "dash": "The Clerk was asked to write to the harbour - / as before.",
+    "article": "Review of the Policy for the Allotments at / The Moorings",
+    "name after a title": "Questions from the Public and from Councillor / Ash",
+    "title in a list": "Ann Ash, Bella Elm, Cyril Oak, Dora Yew, / Dr Pine",
+    "list in prose": "Thanks for their help to Ann Ash, Cyril / Oak, Dora Yew",
+    "infinitive": "That authority be delegated to the Head of Legal / Services to sign.",
+    "second sentence": "Money remains. Then the Head of Housing and Legal / Services said so.",
+    "full line": f"{FULL}On the next day the Head of Housing and Legal / Services said so.",
+    "full line of capitals": f"{FULL}4. Harnwell District Community Safety Strategy / Board meets once a year.",
+    "usual capital": f"{FULL}She told Members.\n\nLater that day the officer also went to tell / Members of it.",
+    "prose on both lines": f"{OPEN} / Club for the next year.",
+    "little prose on either": "Lease of the Harnwell Boathouse Harnwell Sailing / Club only.",
+    "stop inside the next line": f"{OPEN} / Club premises. Rent £5",
+    "house number in a series": "13 Quay\n\nTrees and Hedges in the Front Garden at / 14 Orchard Way",
+    "clause in lower case": f"{LONG}; and / repairs to the wall.",
+    "very long line": f"{'Mill Lane ' * 14}bins\nnew ladders",
+    "short lines": "Works this year\nnew ladders",
+    "task after wrapped prose": f"{LONG} / wall found the worst damage beside the old basin\nClerk to write.",
+    "wrapped heading over a sentence": f"{TITLE}\nAcme Roofing had quoted.",
+    "wrapped heading over a note": f"{TITLE}\nQuotes due.",
+    "wrapped heading over an article": f"{TITLE}\nThe Clerk.",
+    "heading over a sentence": f"{OPEN}\nTwo bids were made.",
+    "heading over an article": f"{OPEN}\nThe Clerk.",
+    "heading over a heading": f"{OPEN}\nClub House\nRent Due.",
+    "heading over a name": "2. Update on the review of the parking rules\nHarbour Board.",
+    "field over a note": "Title: Repairs to the roof of the Town Hall\nDraft for comment.",
+    "titles": "Harnwell District Community Safety Strategy\nAnnual Review.",
+    "entries with semicolons": "Ann Ash, Cabinet Member for the Harbours;\nCyril Oak",
+    "entries with posts": "Ann Ash, Cabinet Member for Harbour Services\nOak, Cyril",
+    "entries with brackets": "Ann Ash (Chair), Bella Elm, Cyril Oak, Dora Yew\nEdgar Pine",
+    "welcome after a list": "Ann Ash (Chair), Bella Elm, Cyril Oak, Dora Yew\nWelcome and Introductions",
+    "heading after a full line": f"{LONG} / wall found that all were safe for one more year.\nGrants",
+    "number after a full line": f"{LONG} / wall found that all were safe for one more year.\n17. Noted.",
+    "series after a link": "1. Harbour Works for Members to Comment on\n2. Grants",
+    "rule below": f"{LONG} and\n______",
     "sentence": WRAPPED,
     "indent": f"  {WRAPPED}",
     "short line": "That a grant be made not over / £25,000.",
@@ -60,7 +100,7 @@ FROM_PRINT = {
 @pytest.mark.parametrize("case", PASSAGES)
 def test_only_running_text_is_joined(case):
     text = "Pier\n\n" * 30 + PASSAGES[case]
-    assert unwrapped(text.replace(" / ", "\n")) == text.replace(" / ", " ")
+    assert unwrapped(text.replace(" / ", "\n")) == text.replace("- / C", "-C").replace(" / ", " ")
 
 
 @pytest.mark.parametrize("case", FROM_PRINT)
