@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Hashable, Iterable, Iterator
+from datetime import date
 from itertools import chain
 from typing import Final, NamedTuple
 
@@ -156,7 +157,7 @@ def _text(pack: AgendaPack) -> str:
     return "\n".join(section.text for section in pack.sections)
 
 
-def _dates(pack: AgendaPack) -> set[object]:
+def _dates(pack: AgendaPack) -> set[date | None]:
     """The date of its meeting, or else those of its minutes and reports."""
     if pack.meeting and pack.meeting.date:
         return {pack.meeting.date}

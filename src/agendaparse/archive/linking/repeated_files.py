@@ -197,7 +197,7 @@ class _Family:
 
     def _best_first(self, packs: Sequence[str]) -> list[str]:
         """Sort files with the same text. Those of one meeting get the order in which its items were taken from them."""
-        ordered = []
+        ordered: list[str] = []
         by_source = sorted(packs, key=lambda pack: self._parsed[pack].row["source"] or "")
         for same in group_by(by_source, lambda pack: key_of(self._rows[pack])).values():
             editions = {main_edition(self._files[pack]): pack for pack in same}
