@@ -14,6 +14,7 @@ from agendaparse.grammar.dates import is_date_split
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR, SHORT_TITLE
 from agendaparse.grammar.sentences import ends_clause
 
+CONTEXT_LINES = 6  # on each side of a break, in which the start and the end of its sentence are looked for
 OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked for
 MIN_PROSE_SPACES = 6  # in a line
 
@@ -60,6 +61,15 @@ _BEFORE_REFERENCE = regex.compile(  # without an article, so that the noun needs
 )
 _AFTER_REFERENCE = regex.compile(r"(?:above|below|of|and|to\s(?:the|this))\b|$")
 _POINTS_TO_TEXT = regex.compile(r"(?:above|below)(?:[.,;)]|$| (?:and|be|is|are)\b)|of (?:this|these) ")
+_POINT = regex.compile(
+    r"""[^\p{L}\d£(\[“‘"'&]                     # a bullet or a rule
+      | \(? (?:\p{L}|[ivx]+|\d{1,2}) \ ?\)      # "(a)", "iv)"
+      | (?:\p{Ll}|[ivx]+) \. (?:\s|$)           # "a."
+      | [b-z]\s | a\ (?:To|That)\b              # "b To approve"
+    """,
+    regex.VERBOSE,
+)
+_FIELD = regex.compile(r"\p{Lu}[^\s:,.]*(?: [^\s:,.]+){0,4}(?::(?!\d)| [-–—] )")
 _HOUSE_NUMBER = regex.compile(r"\d{1,3}\p{L}?")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 
@@ -151,6 +161,16 @@ def is_cross_reference(above: str, rest: str) -> bool:
     if above[-1:].isalpha() and _POINTS_TO_TEXT.match(rest) and not _ENDS_LIST_ITEM.search(above[-OPEN_END_CHARS:]):
         return True
     return _AFTER_REFERENCE.match(rest) is not None and _BEFORE_REFERENCE.search(above[-OPEN_END_CHARS:]) is not None
+
+
+def starts_point(line: str) -> bool:
+    """Return whether a line starts with a bullet or with a label such as "(a)"."""
+    return _POINT.match(line) is not None
+
+
+def starts_field(line: str) -> bool:
+    """Return whether a line starts with a label or a run-in heading: "Wards affected: All", "Precept – It was"."""
+    return _FIELD.match(line) is not None
 
 
 def starts_with_year(text: str) -> bool:

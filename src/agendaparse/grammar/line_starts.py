@@ -1,10 +1,10 @@
-"""What the first words of a line show: a point of a list, a field, or a sentence of its own."""
+"""What the first words of a line show: a number, a task, or a sentence of its own."""
 
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
-from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase, leaves_phrase_open
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase, leaves_phrase_open, starts_field
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
@@ -18,16 +18,7 @@ _SUBJECT_AND_VERB = regex.compile(
 )
 _TASK = regex.compile(r"(?P<owner>\p{Lu}[\p{L}'’-]+(?: \p{Lu}[\p{L}'’-]+)?) to (?!the\b|be\b)\p{Ll}")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
-_POINT = regex.compile(
-    r"""[^\p{L}\d£(\[“‘"'&]                     # a bullet or a rule
-      | \(? (?:\p{L}|[ivx]+|\d{1,2}) \ ?\)      # "(a)", "iv)"
-      | (?:\p{Ll}|[ivx]+) \. (?:\s|$)           # "a."
-      | [b-z]\s | a\ (?:To|That)\b              # "b To approve"
-    """,
-    regex.VERBOSE,
-)
 _NUMBER = regex.compile(r"(?:\p{Lu}{1,5}[./]?)?\d")
-_FIELD = regex.compile(r"\p{Lu}[^\s:,.]*(?: [^\s:,.]+){0,4}(?::(?!\d)| [-–—] )")
 _OPENING = regex.compile(
     r"""(?: An? | All | He | I | It | No | She | That | The | There | These | They | This | We | You
           | After | Although | As | At | During | Following | For | However | If | In | On | To | When | Please
@@ -49,19 +40,9 @@ _SENTENCE_CASE = regex.compile(  # but not the words that have a capital anywher
 )
 
 
-def starts_point(line: str) -> bool:
-    """Return whether a line starts with a bullet or with a label such as "(a)"."""
-    return _POINT.match(line) is not None
-
-
 def starts_with_number(line: str) -> bool:
     """Return whether a line starts with what may be the number of an item: "12", "4.1", "FC12/30"."""
     return _NUMBER.match(line) is not None
-
-
-def starts_field(line: str) -> bool:
-    """Return whether a line starts with a label or a run-in heading: "Wards affected: All", "Precept – It was"."""
-    return _FIELD.match(line) is not None
 
 
 def starts_with_title(line: str) -> bool:

@@ -10,11 +10,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import repeat
 
 from agendaparse.document import Block, Line, Run, Segment
-from agendaparse.grammar.running_text import CONTEXT_LINES
+from agendaparse.grammar.line_breaks import CONTEXT_LINES
 from agendaparse.grammar.text_widths import margin_windows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.bottom_aligned import with_numbers_at_top
-from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
+from agendaparse.layout.continuation import (
+    completes_broken_word,
+    continued_paragraph,
+    is_next_line,
+    paragraph_continued_by_words,
+)
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.margins import Margins, baseline_of, size_of
@@ -22,6 +27,7 @@ from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
+from agendaparse.layout.wording import RunsOn
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_consecutive
 
@@ -32,7 +38,12 @@ def blocks_of(runs: Iterable[Run], page: int) -> list[Block]:
 
 
 def blocks_from_lines(
-    lines: Sequence[Line], page: int, column: Sequence[Line] = (), *, is_page: bool = False, may_be_typed: bool = False
+    lines: Sequence[Line],
+    page: int,
+    column: Sequence[Line] = (),
+    *,
+    is_page: bool = False,
+    runs_on: RunsOn | None = None,
 ) -> list[Block]:
     """Group lines into paragraphs, from top to bottom and from left to right.
 
@@ -41,7 +52,7 @@ def blocks_from_lines(
         page: The PDF page they are on.
         column: Other lines between the same margins, which show where the right margin is.
         is_page: Whether the lines had the width of the page, and not only of a column or cell.
-        may_be_typed: Whether the lines of that page may have been broken by hand.
+        runs_on: The test of the words at a line end, if the lines of that page may have been broken by hand.
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
@@ -49,10 +60,12 @@ def blocks_from_lines(
         lines = with_numbers_at_top(lines)
     paragraphs: list[OpenParagraph] = []
     still_open: list[OpenParagraph] = []
-    for row, (line, margins) in enumerate(_with_margins(lines, column, is_page, may_be_typed)):
+    for row, (line, margins) in enumerate(_with_margins(lines, column, is_page, may_be_typed=runs_on is not None)):
         started: list[OpenParagraph] = []  # on this line
         for candidate in _candidates(line, lines[row + 1 : row + CONTEXT_LINES], still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)
+            if paragraph is None and runs_on is not None and not started:
+                paragraph = paragraph_continued_by_words(candidate, still_open, margins, runs_on)
             if paragraph is None:
                 started.append(_start(candidate, started, still_open))
             else:

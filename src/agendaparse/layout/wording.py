@@ -9,6 +9,8 @@ from agendaparse.document import Item
 from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedTable
 
+RunsOn = Callable[[Sequence[str], Sequence[str]], bool]
+
 
 def _never(_: str) -> bool:
     return False
@@ -40,6 +42,7 @@ class Wording(NamedTuple):
         is_unit: Whether it gives the unit of a column, such as "£000".
         is_status: Whether it is a status and nothing else.
         is_value: Whether it is a status that is never a header.
+        runs_on: Whether a sentence or a list continues from some lines into the next ones.
     """
 
     split_lines: Callable[[Item], list[Item]] = lambda item: [item]
@@ -62,6 +65,7 @@ class Wording(NamedTuple):
     is_unit: Callable[[str], bool] = _never
     is_status: Callable[[str], bool] = _never
     is_value: Callable[[str], bool] = _never
+    runs_on: RunsOn = lambda _earlier, _later: False
 
 
 NO_WORDING = Wording()

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase, needs_next_word
-from agendaparse.grammar.line_starts import has_own_verb, starts_afresh, starts_field, starts_with_title
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase, needs_next_word, starts_field
+from agendaparse.grammar.line_starts import has_own_verb, starts_afresh, starts_with_title
 from agendaparse.grammar.names.cells import has_office_after_name
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.titles import ANY_TITLE

@@ -28,6 +28,7 @@ from agendaparse.extractors.minutes.attendance.sentences import MENTIONS_ATTENDA
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE
+from agendaparse.grammar.line_breaks import CONTEXT_LINES
 from agendaparse.grammar.names.attendees import is_confirmed, is_formal, people_listed
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.job_titles import names_organisation
@@ -42,7 +43,7 @@ from agendaparse.grammar.names.parse import (
 )
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, CLLRS, VICE
-from agendaparse.grammar.running_text import CONTEXT_LINES, runs_on
+from agendaparse.grammar.running_text import runs_on
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
