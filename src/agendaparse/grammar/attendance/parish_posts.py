@@ -5,13 +5,9 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
-from agendaparse.grammar.names.words import ORGANISATIONS, SERVICE_POST
+from agendaparse.grammar.names.words import NON_PARISH_WORK, ORGANISATIONS, PARISH_POSTS, SERVICE_POST
 from agendaparse.grammar.text import lower_case_words
 
-_OWN_POSTS = frozenset(  # whatever work they name: "Tree Warden"
-    """accountant administrator apprentice attendant bookkeeper caretaker gardener groundsman keeper recorder secretary
-    swyddog taker treasurer warden""".split()
-)
 _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
     """accounts admin administration administrative allotment allotments amenities assets bookings burial cemetery
     centre ceo chief civic committee communication communications community council democratic deputy environment
@@ -19,7 +15,6 @@ _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
     office operations parish park parks pavilion play project projects proper recreation services spaces sports support
     village youth""".split()
 )
-_OUTSIDE_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
 PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
 _RANK_ALONE = regex.compile(SERVICE_POST)  # "Officer" or "Director" suggests no other employer
@@ -37,14 +32,14 @@ def is_visitors_post(post: str, council: str) -> bool:
         return False
     title, *further_parts = _BEFORE_EMPLOYER.split(post)
     words = set(lower_case_words(post))
-    if words & (_OUTSIDE_WORK | _OTHER_EMPLOYERS) or PRINCIPAL_INITIALS.search(post):
+    if words & (NON_PARISH_WORK | _OTHER_EMPLOYERS) or PRINCIPAL_INITIALS.search(post):
         return True
     if any(map(_names_employer, further_parts)):
         return True
     council_words = set(lower_case_words(council))
     if "town" in council_words or title.lower().endswith("assistant"):  # but not "Assistant Sales Manager"
         return False
-    return words.isdisjoint(_OWN_POSTS | _OWN_WORK | council_words)
+    return words.isdisjoint(PARISH_POSTS | _OWN_WORK | council_words)
 
 
 def _names_employer(part: str) -> bool:

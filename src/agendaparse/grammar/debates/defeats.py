@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST
+from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST, LOST_WORDS
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
 
@@ -28,7 +28,7 @@ _DEFEAT = regex.compile(
 _PLAIN_ENDING = regex.compile(  # after "was lost": nothing, a count or a second clause, but not "by Cllr Ash"
     r"$|\s?[^\w\s]|\s(?:and|as|because)\b|\s(?:by\s)?\d|[\w\s'’]{1,40}\b(?:votes?|against)\b"
 )
-_KEY_WORDS = ("not ", "lost", "defeated", "negatived", "voted", "fell", "failed", "unsuccessful", "rejected", "turned")
+_KEY_WORDS = ("not ", *LOST_WORDS)
 _SINGLES_OUT = regex.compile(r"\b(?:one of|the (?:following|first|second|third|last))\b", regex.IGNORECASE)
 _VOTE = regex.compile(rf"\b(?:{DEFEATED}|fell|votes?|against)\b", regex.IGNORECASE)
 

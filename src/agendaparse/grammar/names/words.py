@@ -172,6 +172,11 @@ STAFF_POSTS = frozenset(post for post in JOB_WORDS - _OTHER_SENSES if POST_KINDS
 STAFF_POST = any_title_case(STAFF_POSTS)  # the word alone shows an employee
 HONORARY = any_title_case(("secretary", "treasurer"))  # a member may hold these
 CONTACT_POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")  # take enquiries
+PARISH_POSTS = frozenset(  # a small council's own, whatever work they name: "Tree Warden"
+    """accountant administrator apprentice attendant bookkeeper caretaker gardener groundsman keeper recorder secretary
+    swyddog taker treasurer warden""".split()
+)
+NON_PARISH_WORK = frozenset("architect bursar consultant engineer headteacher highways planner teacher".split())
 SERVICE_POST = any_title_case(("director", "manager", "officer"))  # the name of a service may follow these
 SENIOR_POST = any_title_case(("chief", "director", "head", "executive", "commissioner", "manager", "lead"))
 PROPER_OFFICER = r"(?:clerk|(?:proper|monitoring)\s+officer|chief\s+executive|director|head\s+of|general\s+counsel)"
