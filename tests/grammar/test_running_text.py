@@ -112,6 +112,8 @@ SEPARATE = {
     "places": "Harnwell, Ambry / Marlbeck, Quay",
     "label after a list": "Cllrs Ash, Elm, / Officers: Oak",
     "heading after a list": "Cllrs Ash, Elm, / Substitutes",
+    "side of a vote": "Mr Ash MBE, Mr Elm / Against (5)",
+    "side of a vote after a comma": "Mr Ash, Mr Elm, / Abstain (0)",
     "party after a list": "Cllrs Mary Fir and Box / Labour",
     "sentence after a list": "Cllrs Ash, Elm, / Residents were welcomed",
     "date after a list": "Cllrs Ash, Elm, / Friday, 24 May 2030",

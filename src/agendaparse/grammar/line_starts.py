@@ -24,6 +24,7 @@ _OPENING = regex.compile(
           | After | Although | As | At | During | Following | For | However | If | In | On | To | When | Please
         ) \b (?! (?<=\p{Lu}) (?:\.|\ \p{Lu}) )              # but not the initial in "A. Ash" or "I Elm"
       | (?: Next | None | Nothing | Reasons? | Report\ (?:of|by|attached) | Unanimous\w* | Verbal | Welcome ) \b
+      | (?=\p{Lu}) (?i:against|abstain\w*|abstentions?) \b  # the next side of a recorded vote
       | Members \b (?! ['’.] | \ that\b )                   # but not "told / Members that"
       | (?!Limited|United) \p{Lu}\p{Ll}{3,}ed (?: \.?$ | \ \p{Ll} )   # "Deferred to June"
       | (?i: action (?!\ plan\b) | agreed | approved | carried | noted | proposed | recommend\w* | resolved | seconded
