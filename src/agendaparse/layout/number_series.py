@@ -14,6 +14,7 @@ from agendaparse.document import Block, Item
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.labels import split_label
 
 _NUMBER = regex.compile(r"([0-9]{1,3}) (?=\S)")
@@ -58,11 +59,12 @@ def _entries_by_style(items: Sequence[Item]) -> list[list[_Entry]]:
         if not isinstance(item, Block):
             continue
         text = item.text if item.bullet else item.full_text
-        if (number := _NUMBER.match(text)) is None:
+        number = _NUMBER.match(text)
+        if number is None or (value := parse_int(number[1])) is None:
             continue
         is_clear = split_label(text)[0] == number[1] or _ONE_BEFORE_PLURAL.match(text) is not None
         is_introduced = at > 0 and items[at - 1].text.endswith(":")
-        entry = _Entry(at, int(number[1]), text[number.end() :], is_clear, is_introduced)
+        entry = _Entry(at, value, text[number.end() :], is_clear, is_introduced)
         indent = round(item.left) if item.lines else item.level
         styles[item.kind == "heading", item.bullet, indent].append(entry)
     return list(styles.values())
