@@ -330,7 +330,7 @@ def test_a_listed_heading_below_a_full_line_starts_an_item():
     canvas = Canvas(None)
     page = canvas.beginText(72, 760)
     full = f"{TALK} It will do so again in the spring."
-    wrapped = f"{full[:-1]},\n{full.lower()}"  # shows the margin
+    wrapped = f"{full[:-1]},\n" + f"{full[:-1].lower()},\n" * 3 + full.lower()  # shows the margin
     page.textLines(minutes(f"{wrapped}\n{full}\nOpen Door: a resident spoke.").replace("#", ""))
     canvas.drawText(page)
     pack = agendaparse.parse(canvas.getpdfdata(), profile={"headings": ["Open Door"]})
