@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import gc
+import os
 import tempfile
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -105,7 +107,7 @@ def _configure_hypothesis(*, seeded: bool) -> None:
 
 
 def _count_ocr_pages() -> None:
-    """Record each page that Tesseract reads, in one file for all processes of a run."""
+    """Record the test file for each page that Tesseract reads, in one file for all processes of a run."""
     try:
         from agendaparse.readers.scan.tesseract import Tesseract
     except ImportError:  # the OCR extra is not installed
@@ -114,8 +116,9 @@ def _count_ocr_pages() -> None:
 
     def counting(self, pictures, shape, dpi):
         if shape == "page":
-            with _ocr_counter().open("ab") as counter:
-                counter.write(b"." * len(pictures))
+            test_file = os.environ.get("PYTEST_CURRENT_TEST", "collection").partition("::")[0]
+            with _ocr_counter().open("a", encoding="utf8") as counter:
+                counter.write(f"{test_file}\n" * len(pictures))
         return read(self, pictures, shape, dpi)
 
     Tesseract.read = counting
@@ -124,7 +127,7 @@ def _count_ocr_pages() -> None:
 def pytest_sessionfinish(session: pytest.Session) -> None:
     """Fail a run that recognised too many pages."""
     gc.freeze()  # pytest and Python would otherwise scan all cached results several times before they exit
-    if not hasattr(session.config, "workerinput") and _ocr_pages() >= MAX_OCR_PAGES:
+    if not hasattr(session.config, "workerinput") and _ocr_pages().total() >= MAX_OCR_PAGES:
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
 
@@ -133,7 +136,9 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     from tests.gate.papers import missing_papers_notice
 
     if pages := _ocr_pages():
-        terminalreporter.write_line(f"OCR: {pages} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")
+        terminalreporter.write_line(f"OCR: {pages.total()} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")
+        for test_file, count in pages.most_common():
+            terminalreporter.write_line(f"{count:6} {test_file}")
     reasons = {report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())}
     if reasons:
         terminalreporter.write_line(f"Skipped: {'; '.join(sorted(reasons))}")
@@ -145,8 +150,11 @@ def _ocr_counter() -> Path:
     return run_cache.folder() / "ocr-pages"
 
 
-def _ocr_pages() -> int:
-    return _ocr_counter().stat().st_size if _ocr_counter().exists() else 0
+def _ocr_pages() -> Counter[str]:
+    """The number of pages that each test file has recognised."""
+    if not _ocr_counter().exists():
+        return Counter()
+    return Counter(_ocr_counter().read_text("utf8").splitlines())
 
 
 @pytest.fixture(scope="session")

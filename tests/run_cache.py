@@ -8,8 +8,10 @@ from __future__ import annotations
 import hashlib
 import os
 import pickle
+import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TypeVar
 
@@ -27,10 +29,25 @@ def shared(key: object, compute: Callable[[], T]) -> T:
     if (root := folder()) is None:
         return compute()
     path = root / hashlib.sha256(repr(key).encode()).hexdigest()
-    if path.exists():
-        return pickle.loads(path.read_bytes())
-    result = compute()
-    with tempfile.NamedTemporaryFile(dir=root, delete=False) as file:
-        pickle.dump(result, file)
-    os.replace(file.name, path)
-    return result
+    with _locked(path.with_suffix(".lock")):
+        if path.exists():
+            return pickle.loads(path.read_bytes())
+        result = compute()
+        with tempfile.NamedTemporaryFile(dir=root, delete=False) as file:
+            pickle.dump(result, file)
+        os.replace(file.name, path)
+        return result
+
+
+@contextmanager
+def _locked(path: Path) -> Iterator[None]:
+    """Wait for any other process that is computing the same result. On Windows, both compute it.
+
+    Two workers that go through the same papers soon reach the same one, and would then both parse all the rest.
+    """
+    with path.open("wb") as file:
+        if sys.platform != "win32":
+            import fcntl
+
+            fcntl.lockf(file, fcntl.LOCK_EX)
+        yield
