@@ -13,6 +13,7 @@ from itertools import chain
 from typing import Final, NamedTuple
 
 from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.copies import MIN_SAME_TEXT, changes_between, find_copies, name_of
@@ -21,6 +22,7 @@ from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack
 
 MIN_TEXT_CHARS: Final = 500  # of a file without business; two maps may print only the same copyright notice
+MIN_NEW_WORDS: Final = 2  # in a sentence that a PDF lacks; one word may be misread
 MAX_HEADING_CHARS: Final = 100
 TITLE_LINES: Final = 3  # in a converted text, the cells of a table may follow these as lines
 
@@ -90,7 +92,7 @@ def periods_in(pack: AgendaPack, heading_lines: int | None = None) -> set[object
 
 
 def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
-    """Whether a file has the words of a PDF, and no other title, date, period, sum, decision or status.
+    """Whether a file has the words of a PDF, and no other title, sentence, date, period, sum, decision or status.
 
     A converter keeps page numbers and running heads, and reorders tables, so the two texts are seldom equal.
     """
@@ -100,7 +102,8 @@ def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
     if len(words) - len(added) < MIN_SAME_TEXT * len(words):
         return False
     letters = "".join(original_words)  # a converter may split or join words
-    if any(word not in letters for word in added & _words_in_titles(file.pack)):
+    new_words = {word for word in added if word.isalpha() and word not in letters}  # a number may be a page's
+    if new_words & _words_in_titles(file.pack) or _has_new_sentence(text, new_words):
         return False
     if not set(sums_in(text)).issubset(sums_in(original)):
         return False
@@ -114,10 +117,18 @@ def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
 
 
 def _words_in_titles(pack: AgendaPack) -> set[str]:
-    """The words in the titles of a file's records, without numbers, which may be those of pages."""
+    """The words in the titles of a file's records."""
     titles = [item.title for minutes in pack.minutes for item in minutes.items]
     titles += [record.title for kind in ("agenda", "reports", "rag_tables") for record in getattr(pack, kind)]
-    return {word for title in titles if title for word in folded_words(title) if word.isalpha()}
+    return {word for title in titles if title for word in folded_words(title)}
+
+
+def _has_new_sentence(text: str, new_words: set[str]) -> bool:
+    """Whether a sentence has several of the new words. A running head has no full stop."""
+    if len(new_words) < MIN_NEW_WORDS:
+        return False
+    whole = (sentence for line in text.splitlines() for _, sentence in sentences(line) if sentence.endswith("."))
+    return any(len(new_words.intersection(folded_words(sentence))) >= MIN_NEW_WORDS for sentence in whole)
 
 
 def identity_of(file: MeetingFile) -> Hashable:

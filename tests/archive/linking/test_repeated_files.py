@@ -61,6 +61,17 @@ CASES = {
     "text of another report": ([("a.pdf", paper("Farm")), ("a.md", paper("Wood"))], [0, 1], False),
     "text of another tracker": ([("a.pdf", tracker("Buses")), ("a.md", tracker("Trams", "Red"))], [0, 1], False),
     "text with one more sum": ([("a.pdf", paper("Pump")), ("a.md", paper("Pump") + "\nAnd £70.")], [0, 1], True),
+    "text with one more sentence": (
+        [("a.pdf", paper("Tarn")), ("a.md", paper("Tarn").replace("options.", "options. The tenant objects."))],
+        [0, 1], True,
+    ),
+    "converted, with a misread word": (
+        [("a.pdf", paper("Mere")), ("a.md", paper("Mere").replace("options", "optlons"))], [0], False,
+    ),
+    "text of another council": (
+        [("a.pdf", report("Fees", "fees rise")), ("a.md", report("Fees", "fees rise").replace("Elmbury", "Ashwick"))],
+        [0, 1], False,
+    ),
     "converted, with a split word": ([("a.pdf", paper("Towpath")), ("a.md", paper("Tow path") + "\nCopy")], [0], False),
     "converted, another status": ([("a.pdf", tracker("Ports")), ("a.md", tracker("Ports", "Red"))], [0, 1], True),
 }  # fmt: skip

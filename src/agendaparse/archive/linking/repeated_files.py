@@ -217,6 +217,9 @@ class _Family:
             return
         pdfs.sort(key=lambda pack: -len(self._parsed[pack].replaces))
         for pack, pdf in product(self._loaded(others), self._loaded(pdfs)):
+            councils = {self._rows[pack]["council"], self._rows[pdf]["council"]} - {None}
+            if len(councils) > 1:
+                continue
             file = self._files[pack]
             if self._are_kept(pack) and not file.pack.corrections and is_conversion(file, self._files[pdf]):
                 self._repeats[pack] = Repeat(pdf)
