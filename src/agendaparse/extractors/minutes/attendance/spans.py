@@ -24,7 +24,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.running_text import runs_on
-from agendaparse.layout.plain_text import is_on_grid
 
 COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
 PARAGRAPH_GAP = 0.7  # line heights of gap above a row that starts a new paragraph
@@ -118,7 +117,7 @@ def _is_rest_of_row(above: Sequence[ListSpan], below: Sequence[ListSpan]) -> boo
     """Whether two rows are lines of one paragraph, and a list or sentence runs from one into the other."""
     if len(above) != 1 or len(below) != 1 or above[0].sources[0] is not below[0].sources[0]:
         return False
-    if any(is_on_grid(line.segments[0]) for line in above[0].sources[0].lines[:1]):
+    if above[0].sources[0].is_plain_text:
         return False  # typed text is unwrapped already, and that of a PDF library may interleave columns
     return runs_on([above[0].text], [below[0].text])
 
