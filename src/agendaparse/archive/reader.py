@@ -436,4 +436,4 @@ class Archive(ArchiveResult):
         added = self.tables["files"].where(status="parsed").filter(pc.field("added") >= began)
         fresh = added.to_arrow("pack")["pack"].drop_null().combine_chunks()
         only = {"added": pc.field("added") >= began, "pack": pc.field("pack").isin(fresh)}
-        return Tables(self._catalogue, only, known_records(self.tables, began))
+        return Tables(self._catalogue, only, known_records(self.tables, set(fresh.to_pylist())))

@@ -9,6 +9,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Final
 
+from agendaparse.version import CORRECTED
+
 if TYPE_CHECKING:
     from agendaparse.archive.storage.folder import Store
     from agendaparse.batch.model import ModelSetup
@@ -22,7 +24,6 @@ ANSWERS_FOLDER: Final = "answers"
 """The folder of an archive that holds a language model's answers."""
 MODELLED: Final = "+model-"
 """Precedes the digest of the model's options in `files.version`, once every request for the file has been answered."""
-CORRECTED: Final = "+corrected-"
 PROFILED: Final = "+profile-"
 """Precedes the digest of the profile in `files.version`."""
 KILLED: Final = frozenset({"timeout", "memory", "crashed"})

@@ -20,11 +20,12 @@ from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
-from agendaparse.batch.jobs import CORRECTED, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
+from agendaparse.batch.jobs import MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.locations import is_gone, outermost
 from agendaparse.batch.unfinished import is_partial
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
+from agendaparse.version import CORRECTED
 
 _COLUMNS = (
     "id",

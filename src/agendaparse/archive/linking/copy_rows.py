@@ -19,6 +19,7 @@ from agendaparse.models import AgendaPack, Where
 from agendaparse.models.common import Model, line_columns
 from agendaparse.models.texts import texts_in
 from agendaparse.utils.grouping import group_by
+from agendaparse.version import CORRECTED
 
 MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key")
 EDITIONS: Final = "/editions/"
@@ -80,7 +81,7 @@ def hidden_corrections(
     load: Callable[[StoredFile], AgendaPack | None],
 ) -> Iterator[Row]:
     """Yield a warning for each current record that lacks a value which the user corrected in its copy."""
-    corrected = [copy for copy in copies if "+corrected" in (files[copy["pack"]].row["version"] or "")]
+    corrected = [copy for copy in copies if CORRECTED in (files[copy["pack"]].row["version"] or "")]
     records = _top_records(catalogue, {copy["to_pack"] for copy in corrected})
     for (pack, to_pack), rows in group_by(corrected, lambda copy: (copy["pack"], copy["to_pack"])).items():
         hidden, current = load(files[pack]), load(files[to_pack])

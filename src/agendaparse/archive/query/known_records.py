@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-import datetime as dt
 import re
 from collections import defaultdict
-from collections.abc import Collection
-
-import pyarrow.compute as pc
+from collections.abc import Collection, Container
 
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, grouped
 
 
-def known_records(tables: Readers, began: dt.datetime) -> set[str]:
-    """Return the ids of the records that were added since a time, and repeat an earlier one without a change."""
-    added = tables["files"].where(status="parsed").filter(pc.field("added") >= began)
-    fresh = {row["pack"] for row in added.rows("pack")}
+def known_records(tables: Readers, fresh: Container[str]) -> set[str]:
+    """Return the ids of the records in newly added packs that repeat an earlier record without a change."""
     copies = [row for row in tables["copies"].rows() if not row["differs"]]
     known: set[str] = set()
     uncertain: list[tuple[str, set[str]]] = []  # a new record, and the earlier ones that it may repeat

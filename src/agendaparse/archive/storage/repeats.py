@@ -15,6 +15,7 @@ import pyarrow as pa
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
+from agendaparse.version import CORRECTED
 
 _FILE_COLUMNS: Final = ("id", "pack", "status", "recorded", "version")
 _LINKING_TABLES: Final = ("copies", "items", "links", "persons")  # in chunks of their own, apart from the papers
@@ -100,7 +101,7 @@ def _add_papers(repeats: Repeats, catalogue: Catalogue) -> None:
 def _preference(file: dict[str, Any]) -> tuple[bool, bool, float, str]:
     """A result outranks a failure, and a corrected one any other. A later chunk need not have the later result."""
     recorded = file["recorded"].timestamp() if file["recorded"] else 0.0
-    return file["status"] == "parsed", "+corrected" in (file["version"] or ""), recorded, file["chunk"]
+    return file["status"] == "parsed", CORRECTED in (file["version"] or ""), recorded, file["chunk"]
 
 
 def _add_linked_rows(repeats: Repeats, catalogue: Catalogue, table: str) -> None:
