@@ -78,11 +78,9 @@ def test_prose_has_no_typed_columns(page):
         pytest.param(SHORT.replace("\n", "\n\n"), "Weed the path", "green", id="empty lines"),
         pytest.param(f"{SHORT}\nL3 Mow Mill Green Amber", "Mow Mill Green", "amber", id="a colour in the title"),
         pytest.param(f"{SHORT}\nL3 Dredge Not started", "Dredge", "not_started", id="words"),
-        pytest.param(f"{SHORT}\nL3 Dredge Amber/Green", "Dredge", "amber", id="two colours with a slash"),
-        pytest.param(f"{SHORT}\nL3 Dredge Red-Amber", "Dredge", "amber", id="two colours with a hyphen"),
-        pytest.param(f"{SHORT}\nL3 Dredge N/A", "Dredge", None, id="not rated"),
         pytest.param(f"{SHORT}\nThe plan is reviewed monthly.", "Weed the path", "green", id="above a sentence"),
         pytest.param(f"{SHORT}\n4. Finance", "Weed the path", "green", id="above a heading"),
+        pytest.param(f"{SHORT}\n\n4. Legal implications N/A", "Weed the path", "green", id="above an empty field"),
         pytest.param("No. Project RAG Comment\n1 Weir Red\n2 Lock Green On track", "Lock", "green", id="a comment"),
     ],
 )
@@ -101,6 +99,7 @@ def test_single_spaces(source, title, status):
         pytest.param(f"{SHORT}\n\nand the verge", id="wrapped after an empty line"),
         pytest.param(f"{SHORT}\n\nBridges\nL3 Paint Red", id="more rows"),
         pytest.param(f"{SHORT}\nL3 Mow the Green", id="half a title"),
+        pytest.param(f"{SHORT}\nL3 Dredge Amber/Green", id="a status between two colours"),
         pytest.param(SHORT.replace("Status", "Status Comment") + " Was Red", id="two colours"),
     ],
 )

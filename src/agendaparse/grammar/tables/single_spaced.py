@@ -31,7 +31,6 @@ _HEADER = regex.compile(
 )
 _DELIMITERS = ":;,|-–—"
 _REFERENCE = regex.compile(rf"(?:{REFERENCE.pattern})(?= )")
-_STATUS_WORD = regex.compile(r"\p{L}+(?:[/-]\p{L}+)?")  # "Green", "Amber/Green" or "N/A", but not "Green,"
 _NEW_PARAGRAPH = regex.compile(
     r"""  \d{1,3} \. [\d.]* \ \p{Lu}    # "4. Finance"
         | \p{Lu} [\p{L} ]{1,30} :       # "Recommendation:"
@@ -131,7 +130,7 @@ def _count_status_words(words: Sequence[str]) -> int:
     if not words[0][0].isupper():
         return 0
     for count in range(1, len(words) + 1):
-        if _STATUS_WORD.fullmatch(words[count - 1]) and read_status(" ".join(words[:count]), leading=False):
+        if words[count - 1].isalpha() and read_status(" ".join(words[:count]), leading=False):
             return count
     return 0
 
