@@ -72,13 +72,13 @@ class _ArchiveScope:
         self.db = index.db
         self.size = index.tables.catalogue.rows("paragraphs")
         self.copies = frozenset(index.tables["copies"].to_arrow("id")["id"].to_pylist())
-        self.known = set() if filters.added is None else known_records(index.tables, filters.added)
         of_files = index.tables["copies"].where(whole_file=True).rows("pack", "to_pack", "differs")
         self.originals = {row["pack"]: row for row in of_files}
         self.files = files_by_pack(index.tables["files"].rows(*FILE_COLUMNS))
         recent = None if filters.added is None else pc.field("added") >= filters.added
         self._files = index.tables["files"].filter(recent)
         added = None if recent is None else {row["pack"] for row in self._files.where(status="parsed").rows("pack")}
+        self.known = set() if added is None else known_records(index.tables, added)
         names = [name_patterns(filters.council), name_patterns(filters.committee)]
 
         @cache
