@@ -66,7 +66,7 @@ CASES = {
         [0, 1], True,
     ),
     "converted, with a misread word": (
-        [("a.pdf", paper("Mere")), ("a.md", paper("Mere").replace("options", "optlons"))], [0], False,
+        [("a.pdf", paper("Mere")), ("a.md", paper("Mere").replace("options", "optlons") + "\nCopy")], [0], False,
     ),
     "text of another council": (
         [("a.pdf", report("Fees", "fees rise")), ("a.md", report("Fees", "fees rise").replace("Elmbury", "Ashwick"))],
