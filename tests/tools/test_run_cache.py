@@ -1,12 +1,10 @@
 """The processes of a test run compute a shared result once."""
 
 import multiprocessing
-import sys
 import time
 
-import pytest
-
 from tests import run_cache
+from tests.systems import not_on_windows
 
 
 def ask(start, log):
@@ -20,7 +18,7 @@ def ask(start, log):
     assert run_cache.shared(log, compute) == 7
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="the lock needs POSIX")
+@not_on_windows("has no POSIX file locks")
 def test_two_processes_that_ask_at_once_compute_once(tmp_path):
     context = multiprocessing.get_context("spawn")
     start, log = context.Barrier(2), tmp_path / "log"
