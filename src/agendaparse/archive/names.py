@@ -43,6 +43,7 @@ _WHOLE_COUNCIL = frozenset(
 """Normalised names for a meeting of the whole council."""
 
 _UPPER_CASE_WORD = regex.compile(r"\p{Lu}{6,}")  # too long to be initials
+# Inside a place name: "Oakby-On-Sea", "Oakby Under Edge", but not "The Oaks".
 _LINKING_WORD = regex.compile(r"(?<=[\s-])(?:Cum|Le|On|Under|Upon|In|The|Of|And|Next)(?=[\s-])")
 _AMPERSAND = regex.compile(r" & ?|& |(?<=\p{Ll})&")  # not that between initials: "O&S"
 _KIND_OF_COUNCIL = regex.compile(rf" (?:(?:{'|'.join(COUNCIL_KINDS)}) )?council$", regex.IGNORECASE)

@@ -39,6 +39,7 @@ _OFFICER_ROLES: Final = frozenset({"officer", "contact"})
 _AWAY: Final = frozenset({"apologies", "absent"})
 _ROSTER_TABLES: Final = frozenset({"attendance", "members"})
 _MINUTED_TABLES: Final = frozenset({"motions", "votes", "declarations"})
+# The initials after the first: the "B" of "A B Ash", "A. B. Ash" or "A.B. Ash".
 _LATER_INITIALS: Final = regex.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
 _FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
 

@@ -74,7 +74,11 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing, match
 
 
 def _take_items_of_appendices(papers: Sequence[Paper]) -> None:
-    """Give a report the item of the appendix after it, if no earlier paper has that. Its own stamp was lost."""
+    """Give a report without an agenda item the item of the appendix that follows it.
+
+    A report before an appendix stamped "Agenda Item 7" has probably lost its own stamp, so it gets item 7. It does not
+    if an earlier paper already has item 7, because the appendix may belong to that paper.
+    """
     taken: set[str | None] = set()
     for paper, following in pairwise(papers):
         if (paper.kind, following.kind) == ("report", "appendix") and following.agenda_item not in taken:
@@ -112,7 +116,11 @@ def _fill_gap(papers: Sequence[Paper], item: str, title: str) -> None:
 
 
 def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
-    """Whether a paper without an item has that of the one before. With its own title block, only marks show that."""
+    """Whether a paper without an agenda item belongs to the item of the previous paper.
+
+    "Appendix B" does, and so does a letter after a report. A second report may be on the next item, so it shares the
+    item only if it has a bookmark, or if the pack stamps its items and would have stamped a new one.
+    """
     if paper.bookmarked and fold(paper.title or "") in ("blank", "blank page") and not paper.pages[0].items:
         return False  # a filler that was bound in like a paper
     is_enclosure = (

@@ -53,7 +53,7 @@ _TITLE_START = regex.compile(  # what may follow a number that layout did not ta
 )
 _INITIAL = regex.compile(r"([IVX]\.)\s+(?=\p{Lu})")
 _INITIAL_LETTER = regex.compile(r"(?P<label>(?P<value>\p{Lu})\.)\s+(?=\S)")
-_LINE_LABEL = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
+_LINE_LABEL = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")  # "4 Finance", "b) Grants", but not "4 500"
 _FIRST_POINT = regex.compile(r"(\(?a[.)])\s+(?=\S)")
 
 

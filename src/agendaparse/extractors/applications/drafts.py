@@ -51,6 +51,8 @@ from agendaparse.grammar.text import contains_any
 _BEFORE_VERDICT = regex.compile(
     r" (?=NO (?:OBJECTION|COMMENT|DECISION))|(?:\.| [-–]) (?=(?i:no (?:objection|comment)|objection))"
 )
+# The proposal in a sentence: "The application was for a new porch", "The proposal seeks consent for a new porch",
+# "an application by Ash Ltd to vary a licence".
 _APPLIED_FOR = regex.compile(
     r"""\b(?:application|proposal)(?:\ before\ \w+|\ \w+/\S+|,\ which|\ (?:by|from)(?:\ (?!for\b)[\w&'’.]+){1,6})?
         \ (?:(?:was|is)\ for\b|for\b|(?:sought|seeks)(?:\ \w+){0,3}\ for\b|(?=to\ (?:renew|vary|review|transfer)\b)):?

@@ -34,6 +34,8 @@ _BEFORE_REFERENCE = regex.compile(
     """,
     regex.IX,
 )
+# A verb that makes a line prose: "The agent spoke", "Members unanimously refused". A description of works may have
+# "oak to be felled" or "new felt roof".
 NARRATIVE = regex.compile(
     rf"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
           | advised|asked|explained|gave|said|wished|commented|discussed|felt(?!\ (?:flat\ )?roof)

@@ -41,7 +41,14 @@ class LeadSeparator:
     """Separates the names in the cells of one table."""
 
     def __init__(self, columns: Sequence[Sequence[Cell]]) -> None:
-        """Take the cells of its columns of leads and partners."""
+        """Split each cell at the line breaks that wrapping does not explain, and collect the names that result.
+
+        "Parks" above "Fire Service" is two names if "Fire" would have fitted after "Parks". The widest line in the
+        column's cells of the same width shows how much fits.
+
+        Args:
+            columns: The cells of each column that names leads or partners.
+        """
         self._parts: dict[str, list[list[str]]] = {}
         equally_wide = (cells for column in columns for cells in group_by(column, _width_class).values())
         for cells in equally_wide:

@@ -47,8 +47,13 @@ _NO_ADDRESS = regex.compile(
     regex.IX,
 )
 _ADDRESS_IN_WORKS = regex.compile(
-    r"""(?: \b(?:at|property\ of)\  | (?<=\p{Ll},?\ )(?=\d{1,3}[a-z]?\ ) | ,\ (?=(?:\p{Lu}\w++\ ?){2,5}$) )
-        (?P<address> [\p{Lu}\d][\w'’-]*+ (?:,?\ [\p{Lu}\d][\w'’-]*+(?!/)){1,12} )""",
+    r"""
+    (?: \b(?:at|property\ of)\                    # "New porch at Rose Cottage"
+      | (?<=\p{Ll},?\ )(?=\d{1,3}[a-z]?\ )        # "New porch 4 Mill Lane"
+      | ,\ (?=(?:\p{Lu}\w++\ ?){2,5}$) )          # "New porch, Rose Cottage", at the end
+    (?P<address> [\p{Lu}\d][\w'’-]*+
+        (?:,?\ [\p{Lu}\d][\w'’-]*+(?!/)){1,12} )  # a reference is no part of it: not "at Appeal 24/0123"
+    """,
     regex.VERBOSE,
 )
 _ANY_WORKS = regex.compile(  # words that would describe every application

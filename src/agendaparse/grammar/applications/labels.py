@@ -47,6 +47,8 @@ _LABELS: dict[Field, str] = {
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
 _LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", regex.IX)
+# "Proposal - New porch" at the start of a line. Later, a label needs a capital and a colon:
+# "4 Mill Lane Proposal: New porch", but not "a revised proposal: new porch".
 _INLINE_LABEL = regex.compile(
     rf"(?:^(?:{_ANY_LABEL})\s*{LABEL_END}|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}){COLON})", regex.IX
 )

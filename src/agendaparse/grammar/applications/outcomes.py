@@ -76,6 +76,8 @@ _OTHER_THING = r"""
     (?: authority | powers? | delegation | dispensation | recommendations? | minutes | report | objections?
       | (?:reasons?|grounds?|wording)(?=\ (?:for|of)\ (?:\w+\ ){0,3}(?:refus|defer)) | refusal | deferral
       | representations? | motion | amendment | request\ (?:to|for\ an?)\ (?:defer|adjourn|speak)\w* )\b"""
+# A subject that is not the application: "that delegated authority", "the motion to refuse". After a preposition the
+# noun is not the subject: "the application in the report".
 _OTHER_SUBJECT = regex.compile(
     rf"(?:^|\b(?:that|and)\ |,\ )(?:(?!(?:to|in|with|as|of|on|for|under|\w+ing)\ )[\w'’]+\ ){{0,3}}{_OTHER_THING}"
     r"(?:\ (?:to|of|for|from|by|in)\b(?:(?!\ and\ |\ be\ )[^,]){0,80})?$",
@@ -160,6 +162,7 @@ _THIS_APPLICATION = regex.compile(  # as the subject of a narrative
     (?:application|item|permission|consent|licen[cs]e|consideration)\b""",
     regex.IX,
 )
+# "previously refused", "at its June meeting", "refused in 2019", but not the reference in "application 2019/0123".
 _HISTORY = regex.compile(
     r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", regex.IX
 )

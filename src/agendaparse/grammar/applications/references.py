@@ -37,7 +37,12 @@ _TYPED = regex.compile(
 _CODE = regex.compile(r"(?:(?:[A-Z]{1,5}+(?![A-Z])|\d++)[ ./-]{0,3}+){1,6}")
 _DIGITS = regex.compile(r"\d+")
 _THREE_DIGITS = regex.compile(r"\d[^\s\d]{0,40}+\d[^\s\d]{0,40}+\d")  # in one word: a cheap test before `_TOKEN`
-_WORD_WITH_DIGIT = regex.compile(r"(?<![A-Z/])[A-Z/]*+\d(?:[A-Z\d/_-]|\.(?=\d)|(?<=/) | (?=/))*+")
+_WORD_WITH_DIGIT = regex.compile(
+    r"(?<![A-Z/])[A-Z/]*+\d"  # up to the first digit: "DC/2"
+    r"(?:[A-Z\d/_-]"  # "DC/24/0123/FUL"
+    r"|\.(?=\d)"  # "24.0123", but not the full stop of "24/0123."
+    r"|(?<=/) | (?=/))*+"  # a stray space beside a slash: "24/ 0123", "24 /0123"
+)
 _OTHER_CASE = regex.compile(r"APP/[A-Z]\d{4}/|(?:^|/)ENF\w?(?:$|/)")
 _LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
 LEAD_IN = r"""(?:

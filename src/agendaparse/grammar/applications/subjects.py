@@ -16,6 +16,7 @@ from agendaparse.utils.grouping import join_consecutive
 _POSTCODE = regex.compile(rf"{POSTCODE.pattern}|\b(?:[NS][EW]?|[EW]C?)\d{{1,2}}$")  # or a London district: "SE1"
 _STREET_WORD = regex.any_of(STREET_WORDS)
 _BEFORE_WORKS = r"^(?:internal|external|associated|tree)\ "  # "Internal Works" is no factory, unlike "Gas Works"
+# Capitalised: "Rose Cottage", "Gas Works", but not "new barn" or "Tree Works".
 _PLACE_WORD = regex.compile(
     rf"""\b(?=\p{{Lu}})(?i:
         {_STREET_WORD}|st|green|end|view|rise|gate|estate|farm|cottages?|house|hall|lodge|barns?|mill|school|college
@@ -86,6 +87,7 @@ _STRUCTURE = regex.compile(  # works, unless it is in the name of a place: "Stab
             | gates|steps|pool|tennis\ court|access|driveway|caravans?|mast|canopy )\b""",
     regex.IX,
 )
+# The gap after the site in "4 Mill Lane, erection of", "4 Mill Lane for the erection of" or "4 Mill Lane Erection of".
 _PROPOSAL_AFTER_SITE = regex.compile(
     rf"(?:[,;]\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX
 )

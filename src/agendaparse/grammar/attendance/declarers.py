@@ -45,6 +45,7 @@ _LIST = regex.compile(
     """
 )
 _PART_OF_LIST = regex.compile(r"\p{Lu}\S*+(?:\s\S++)*+")  # up to the spaces that replace a note
+# The next word of a longer name: "Ash Grove", but not "Ash. The" or "Ash Councillor".
 _CAPITALISED_NEXT = regex.compile(rf"(?<!\.) (?!{ANY_TITLE}\b)\p{{Lu}}\p{{Ll}}")
 _PLURAL_TITLE = regex.compile(f"{CLLRS}|Messrs|Mesdames")
 _SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")

@@ -83,6 +83,7 @@ _ITEM_NUMBERS = regex.compile(
     ){{0,20}}
     (?P<agenda> \s o[nf]\sthe\sagenda )?"""
 )
+# An item's number without the word "item": "7 - Allotments", "7 re allotments", but not "7 Mill Lane".
 _LEADING_NUMBER = regex.compile(rf"(?ix) {_NO}? (?=\d) (?P<number>{_NUMBER}) (?= \.?$ | \s[-–—(] | \sre\b )")
 _NUMBER_HEADER = regex.compile(r"(?i)\b(?:min(?:ute)?|agenda|e?item|cofnod)(?=s?\b)")
 _CASE_NUMBER = regex.compile(r"\w+/\w+/")  # in a column headed "Item", an application

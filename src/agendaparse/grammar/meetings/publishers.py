@@ -58,6 +58,7 @@ _GOVERNING_BOARD = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NAME_AND_ADDRESS = regex.compile(r"(?P<name>[^,:]{3,80}?\s(?i:council)),?\s(?P<address>[\p{Lu}\d].{5,150})")
+# The space before the title in "Oakby Parish Council Draft Minutes of", but not in "approved the minutes of".
 _BEFORE_MINUTES_TITLE = regex.compile(r" (?=\p{Lu})(?=(?i:(?:draft |(?:un)?(?:approved|confirmed) )?minutes of\b))")
 _PARTS = regex.compile(r"\s+[-–—|]\s+")
 

@@ -34,6 +34,7 @@ _LABEL = regex.compile(
     regex.IX,
 )
 _SIGNED_WITH_BLANK = regex.compile(rf"{_SIGNED}[^._…]{{0,80}}{_BLANK.pattern}(?:{_DATED}.{{0,60}})?", regex.IGNORECASE)
+# Dots between two texts: "Chair ...... Ann Ash", but not "Signed ...... Chair" or "Chair ______ Ann Ash".
 _LEADER = regex.compile(rf"(?!{_SIGNED})(?P<date>{_DATED})?[^._…]+(?!_){_BLANK.pattern}[^._…]+", regex.IGNORECASE)
 _PART_OF_BLANK_DATE = regex.compile(r"\b(?:this|day of|(?:19|20)\d\d)\b")  # "this ____ day of ______ 2030"
 

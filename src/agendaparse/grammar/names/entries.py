@@ -32,9 +32,12 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
     (?P<initials> (?:{HONORIFIC}\s)? \p{{Lu}} (?:\.?\s?\p{{Lu}}){{0,2}} \.? )
     (?P<rest> (?: \s*[(\t].* | \s[-–].* | ,\s.* )? )"""
 )
+# The gap between two names whose initials come last: "Ash, A. Elm, B.", "Ash, A.J. and Elm, B.".
 _AFTER_INITIALS = regex.compile(r"[;,]?\s(?<=,\s?(?:\p{Lu}\.?\s?){1,3}[;,]?\s)(?:and\s)?(?=\p{L}[\p{L}'’])")
 _ENTRY_BREAK = regex.compile(
-    rf"[;\n]\s*|\s(?<=\sWard\s)(?=\p{{Lu}}\S*\s\p{{Lu}})|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)"
+    r"[;\n]\s*"  # "Ann Ash; Bob Elm"
+    r"|\s(?<=\sWard\s)(?=\p{Lu}\S*\s\p{Lu})"  # "North Ward Bob Elm", but not "North Ward Member"
+    rf"|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)"  # "Ann Ash Cllr Elm", but not "County Cllr Elm"
 )
 _PLAIN_SURNAME = "Ash"  # stands in for an unusual name while the brackets and posts after it are read
 _LAST_WORD_OF_ENTRY = regex.compile(r"\p{Lu}\p{Ll}++(?=\.?$|\s*[(,;\t]|\s(?:[-–&]|and)\s)")

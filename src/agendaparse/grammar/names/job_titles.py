@@ -41,6 +41,7 @@ ATTENDING: regex.Pattern[str] = regex.compile(
 """A note on how or how long somebody attended: "via Teams", "until item 6"."""
 _KEY_AND_POST = regex.compile(rf"\(\p{{Lu}}[\p{{L}}.]{{0,5}}\)\s+(?i:{STAFF_POST}|{VICE}?{CHAIR})\b.{{0,40}}$")
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
+# The shape of one person's post: "locum clerk", but not "the clerk" or the plural "planning officers".
 _LOWER_CASE_POST = regex.compile(r"(?!(?:an?|the|one|no|plus|with)\s)(?:[\p{Ll}-]+\s){0,4}(?P<noun>\p{Ll}+)(?<!s)")
 _INITIAL = regex.compile(r"\p{Lu}\.")
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")

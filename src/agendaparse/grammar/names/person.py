@@ -168,9 +168,10 @@ _CHARTERED = r"(?:FC|MCI|MRC|FRC)\p{Lu}{1,2}"  # a fellow or member of a charter
 _QUALIFICATION = regex.compile(f"{_DEGREE}|{_CHARTERED}")
 _CAPITALS = regex.compile(r"\p{Lu}{3,5}")
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
+# A word, or the initials that are joined to one: "A.J.Ash" gives two tokens, but the degree "B.Sc" gives one.
 _NAME_TOKEN = regex.compile(rf"(?!{_DEGREE})(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")
 _NAME_START = regex.compile(rf"\p{{Lu}}|{NAME_PREFIX}|{_DOUBLE_F}")
-_JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
+_JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")  # "Clerk/RFO", "Ash-Clerk", but not "Co-opted"
 _POST_WORD = regex.compile(r"co-\p{L}+|\p{L}+(?:-bearer)?")
 _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)
 _POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"

@@ -39,6 +39,7 @@ _ANY = "|".join(KINDS.values())
 _PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for kind, pattern in KINDS.items()}
 _SUFFIX = r"(?:\s+(?:no|number|address|is|on))?"
 _LABEL = rf"(?:please\s+)?(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?){_SUFFIX}"
+# A label anywhere in a line, with its punctuation: "Contact Officer:", "Tel. 01632", but not the end of "Hotel:".
 LABEL = regex.compile(
     rf"(?<![\p{{L}}\-@.]){_LABEL}(?:\s+details)?\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*", regex.IX
 )

@@ -79,6 +79,7 @@ _ELSEWHERE = regex.compile(
     )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+# The position before "Appendix 2 - Map" or "Appendix B: Costs", but not before the mention "Appendix 2 shows".
 _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
 
 

@@ -68,6 +68,7 @@ _MENTIONS_MONEY = regex.compile(
                  | outturn | estimate | precept | loan | (?: over | under ) spend )s?\b"""
 )
 _MEASURE = r"f\.?t\.?e | headcount | ratio | tax\ ?base | metres | sq\.?\ ?(?:m|ft) | m² | km | hectares | tonnes | yrs"
+# "Headcount", "Pupil numbers"; and "New homes" as the whole header, but not "New homes bonus".
 _MEASURE_HEADER = regex.compile(
     rf"""(?ix) \b(?: {_MEASURE} | height | length | width | depth | distance | population
                   | visit(?:or)?s | rate\b | (?<=\w\ ) numbers | in\ post | wte )s?(?!\w)
@@ -96,6 +97,7 @@ _LABEL_UNIT = regex.compile(
     """,
     regex.IX,
 )
+# A unit other than pounds: "Cost (€)", "Rate (p)", "p/kWh", "in pence". An amount is no unit: "$5", "50 pence".
 _OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
 _PAYEE_HEADER = regex.compile(
     r"""\b (?: payees? | paid\s+to (?!\s+date) | payable\s+to | creditors?  # "Paid to", not "Paid to date"
@@ -108,6 +110,7 @@ _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
                  | proposed | forecast | weekly | per \s (?: week | hour | head ) )\b"""
 )
+# "Budget", "Actual", "Last year", but not "Budget code" or "Actual cost", which lists of payments have too.
 _BUDGET_HEADER = regex.compile(
     r"""(?ix) \b(?: budget (?!\ (?: code | line | head | ref | remaining | balance )) | budgeted | estimated? | planned
                  | revised | out-?turn | projected | variance | actual (?!\ cost) | to\ date | ytd | q1
@@ -115,6 +118,7 @@ _BUDGET_HEADER = regex.compile(
 )
 _ACTUAL_HEADER = regex.compile(r"(?i)actuals?(?: (?:amount|paid|spend))?[ £()]*")
 _TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount(?! spent)|paid|payment|vat|to$)\b|{_FIRM_HEADER.pattern}")
+# "2024/25", "24-25", but not a part of the date "12/05/2024".
 _FINANCIAL_YEAR = regex.compile(r"(?<![\d/-])(?:20)?\d\d[/–-](?:20)?\d\d(?![\d/-])")
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")

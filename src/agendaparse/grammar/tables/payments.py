@@ -72,6 +72,8 @@ _SUBJECT_STEMS = (  # each match has one, and most paragraphs none
     "withheld approved invoice balance reconcil reserve bills debit disburse spend expen accounts outgoing tali talu "
     "funds savings"
 ).split()
+# "payment in lieu", "developer payments", "commuted sums". The council itself pays in "in lieu of holiday",
+# "paid to the developer" and "paid from commuted sums".
 _OTHER_PAYER = regex.compile(
     r"""(?ix) \b(?: in\ lieu\b (?! .{0,30} \b(?: meeting | holiday | leave | notice ) )
     | (?<! \b(?: to | web | website )\ (?: the\  )? ) (?: developer | applicant\b )
@@ -247,6 +249,7 @@ _HEADING_END = regex.compile(r"(?r):[-–]?|(?<=^(?i:payments|receipts|income|ex
 _STARTS_RECEIPTS = regex.compile(r"(?i)(?:receipts|income(?!\ tax))\b")
 _BREAK = regex.compile(r"(?r)\t|\ [-–]\ |(?<=\p{Ll}{4})[.;]\ ")
 _END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$|\G [Pp]roposed")
+# Where prose may resume after a payment: "for mowing. Both", "for mowing The Clerk", but not "for St. Mary's".
 _NEXT_SENTENCE = regex.compile(rf"(?<=^|[\d)]|\p{{Ll}}{{4}})\. \p{{Lu}}| (?=(?:The|It|These|Members|{PAYEE_CLLR}) )")
 _LEADER = regex.compile(r"[.…_]{3,}")
 _WORD = regex.compile(r"\p{L}")

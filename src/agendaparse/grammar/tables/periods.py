@@ -84,7 +84,7 @@ _QUARTER = regex.compile(
     regex.VERBOSE,
 )
 _CALENDAR = regex.compile(rf"\b{MONTH}|\b{YEAR}\b|\b\d\d/\d\d\b")
-_FULL_YEAR = regex.compile(rf"(?<!\d){YEAR}(?!\d)")
+_FULL_YEAR = regex.compile(rf"(?<!\d){YEAR}(?!\d)")  # "FY2024", but not "120245"
 _NUMBER_OR_SCORE = regex.compile(r"(?!(?:199|20[0-5])\d$)[\d,]+|\d\d?[/–-]\d\d?|\d{1,3} \(\d+\)")
 _NUMERIC_DATE = regex.compile(r"\d\d?(?:[/-](?:\d\d?|\p{L}{3})[/-](?:20)?|\.\d\d?\.20|(?<=\d\d)\.[01]\d\.)\d\d")
 _OTHER_WORDS = regex.compile(r"\b(?!(?:to|of|for)\b)\p{L}", regex.IGNORECASE)

@@ -166,6 +166,7 @@ _RISK_CHANGE = regex.compile(
 )
 _MAX_LENGTH = 60  # characters of a status or direction
 _FIRST_WORD = regex.compile(r"\p{L}+|\p{N}")
+# A whole word: "red", but not "deferred" or "red2".
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
 _CHANGE = regex.compile(
     rf"""(?P<now>{RAG_NAME})\ \((?:was\ |previously\ |q[1-4]:?\ )?(?P<before>{RAG_NAME})\)     # Green (Amber)

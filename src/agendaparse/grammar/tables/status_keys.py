@@ -25,6 +25,7 @@ _KEY_COLOURS = frozenset({*COLOUR_WORDS, "purple"})
 _PUNCTUATION = str.maketrans(dict.fromkeys("-–—=:;,.|/()[]'\"‘“", " "))
 _MEANS = r"(?: (?:circle|star|triangle|square|dot|tick))? ?(?:[-–—=:]|means|indicates|denotes|shows) ?"
 _COLOUR_ENTRY = regex.compile(rf"({_COLOUR}){_MEANS}(.+?)(?=[;|]|\.\s|{_COLOUR}{_MEANS}|$)", regex.IGNORECASE)
+# One entry of a key, up to the next: "G = on track A = at risk", but not "N/A = not due".
 _LETTER_ENTRY = regex.compile(r"(?<![\w/])([A-Z\d]) ?= ?(\p{L}[^=;|]*?)(?=[;|]|\.\s|\b[A-Z\d] ?=|$)")
 _LEADING_COLOUR = regex.compile(rf"^\W*({_COLOUR})|\(({_COLOUR})\)")
 _AIM = r"(?:the\ |its\ )?(?:\w+\ )?(?:target|track|schedule|plan|profile)"

@@ -11,14 +11,14 @@ MIN_SPLIT_CAPITALS = 2
 
 _MAC_SPACE = regex.compile(r"\t[\r\n] \xa0")  # each space in a PDF from Word for Mac
 _TABBED_PROSE = regex.compile(r"\t(?:the|of|and|to|that|be|was)\t\p{L}++\t\p{Ll}")
-_TAB_BETWEEN_WORDS = regex.compile(r"(?<=\S)\t(?=\S)")
+_TAB_BETWEEN_WORDS = regex.compile(r"(?<=\S)\t(?=\S)")  # "the\tClerk", but not the indent of "\tClerk"
 _WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+(?=(?P<last_word>\p{L}\S*+ ?$)?)")
 _RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
 _RAISED_ABOVE = regex.compile(
     rf"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
         (?P<start> .{{0,200}}? ) \b(?P<day>\d{{1,2}}) \ {{1,4}}+ (?={CAPITALISED_MONTH})"""
 )
-_RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
+_RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")  # the first space of "4 th June"
 _SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=(?P<rest>\p{Ll}{2,}+))")
 
 

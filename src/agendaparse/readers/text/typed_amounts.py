@@ -19,7 +19,9 @@ MAX_ROW_STEP_LINES = 4  # from one amount of a list to the next
 MIN_ALIGNED_ROWS = 3  # for layout to find a table
 MIN_HEADER_CELLS = 3  # for layout to find a table by its header
 
+# A tab or wide space between cells: "Mowing\t£40".
 _GAP = regex.compile(rf"(?<=\S)(?: *+\t\s*+| {{{COLUMN_GAP_CHARS},}}+)(?=\S)")
+# An amount that fills a later cell: "Mowing\t£40", "Refund\t12.50 CR", but not "Mowing\t£40 a month" or "Cheque\t101".
 _AMOUNT_CELL = regex.compile(
     r"""(?x) (?<= \t | \ {3} ) [-(]? (?: £\ ?[\d,]{1,12} (?:\.\d\d)? | [\d,]{1,12}\.\d\d ) \)? (?: \ ?CR )?
         (?= \t | \ {3} | \ *+$ )"""

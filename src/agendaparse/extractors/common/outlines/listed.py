@@ -20,6 +20,8 @@ _ANY_NUMBER = regex.compile(  # "7-A.", "Topic 2:". The title after it confirms 
     r"""(?x) (?P<words> (?:\p{L}{1,20}\ ){1,2} )? \(?
     (?P<value> [\p{L}./-]{0,12} \d (?:[\w./-]{0,20}\w)? (?:[./]\ \d{1,3})? ) [.:)]? (?:\ [-–—])? \ """
 )
+# What may follow a whole title: ": To note", " - To note", " (Pages 3-8)", but not the rest of a number or a word, as
+# in ".5" or "-up".
 _TITLE_END = regex.compile(r"\s*(?:$|[:;…–—]|\.(?!\d)|-(?!\w)|\s-|\((?i:pages?|(?:agenda )?item) \d)")
 _CLOSING_MARKS = ")]’”'\"?!"
 

@@ -92,11 +92,15 @@ _AND_THE_FOLLOWING = regex.compile(
 _BEFORE_LAST_LABEL = regex.compile(  # "Cllrs Ash, Elm and Fir In Attendance"
     r"\s(?=(?:In|IN|Also|ALSO)\s(?i:(?:in\s)?attendance|present)$)(?<=\s(?:and|&)(?:\s\p{Lu}[\p{L}'’.\-]*){1,4}\s)"
 )
+# The gap before a status that starts another list on the same line.
 _STATUS_IN_LIST = regex.compile(
-    r"""(?x) (?: [,;] \s (?=(?i:apologies|absent|in\sattendance)\b)
-    | \s (?<=\p{Lu}[\p{L}'’-]+\)?\s|\)\s) (?<!Also\s|ALSO\s)
-      (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
-    ) (?![^()]{0,200}+\))"""
+    r"""(?x)
+    (?: [,;] \s (?=(?i:apologies|absent|in\sattendance)\b)  # "Ann Ash, apologies Bob Elm"
+      | \s (?<=\p{Lu}[\p{L}'’-]+\)?\s|\)\s)                 # "Ann Ash Absent Bob Elm", "(Chair) Absent Bob Elm"
+        (?<!Also\s|ALSO\s)                                  # not "Also In Attendance"
+        (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
+    ) (?![^()]{0,200}+\))                                   # not in brackets: "Ann Ash (Chair, absent for item 4)"
+    """
 )
 _TITLE_WITHOUT_SPACE = regex.compile(rf"(?={CLLR}|Mrs?\b)(?<=\p{{Ll}}{{3}})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)

@@ -68,10 +68,11 @@ _NOT_ABSENCE = regex.compile(
     """
 )
 _CLAUSE_BREAK = regex.compile(
-    r"""(?ix) ; (?! \s* (?:and\s+)? (?-i:\p{Lu}) )
-    | [,;]? \s+ (?:and|with|but|whilst|while) \s+
+    r"""(?ix) ; (?! \s* (?:and\s+)? (?-i:\p{Lu}) )  # "Cllr Ash; these were accepted", but not "Ash; and Elm"
+    | [,;]? \s+ (?:and|with|but|whilst|while) \s+   # "Cllr Ash, with apologies", "Cllr Ash and for lateness"
       (?= (?:an\s+)?apolog | (?:\p{L}+\s+)? for \s+ (?:late|leaving|arriving|absence) )
-    | ,\s+ (?=apolog)"""
+    | ,\s+ (?=apolog)                               # "Cllr Ash was ill, apologies accepted"
+    """
 )
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
     r"(?:;|,\s+and|,?\s+but)\s+(?<=(?i:apolog).*)"
@@ -81,6 +82,8 @@ _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm att
     r"|(?:[,;]|,?\s(?:and|but))\s(?=no\sapolog)"
     r"|(?:,|,?\sand)\s(?=(?:\p{Lu}\S{1,30}\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)(?<=apologi[sz]ed.{0,300})"
 )
+# The words before the absentees: "Apologies were received from", "approved the absence of Cllr Ash",
+# "leave of absence was granted to Cllr Ash". They do not end at "Apologies for absence from the meeting".
 _FROM = regex.compile(
     r"""(?ix) (?: (?:apolog(?:y|ies)|regrets|ymddiheuriad(?:au)?) \b [^.:]{0,80}?
                | apologi[sz]ed \s+ (?=for\s+the\s+absence\s+of) | ^ for \s+ absence \b [^.:]{0,30}? )
@@ -111,6 +114,7 @@ _SENT_APOLOGIES = regex.compile(
     """,
     regex.VERBOSE,
 )
+# The first lower-case word after the names: "Cllr Ash sent", but none in "Cllrs Ash and van Elm (on leave)".
 _FIRST_VERB = regex.compile(r"\s(?!(?:and|van|von|der)\s)\p{Ll}{2,}\b(?![^()]{0,80}+\))")
 _REASON_FOR_ABSENCE = regex.compile(
     r"""(?x) \s (?: who | apologi[sz]ed | (?:was|were|is|are|had|has|could) \b .{0,80}? \b

@@ -31,6 +31,8 @@ _ELECTED = regex.compile(
 )
 _DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", regex.IX)
 _AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", regex.IX)
+# "Cllr Ash took the chair", "the chair was taken by Cllr Ash", "Cllr Ash vacated the chair". "Cllr Ash in the chair"
+# must end the text, unlike "noted in the Chair's report".
 _CHANGE_OF_CHAIR = regex.compile(
     r"""\b(?: (?:took(?:\sover)?|assumed|resumed|returned\sto|(?<=\s)in(?=\sthe\schair\W*$))\sthe\schair\b
             | took\sover\sas\schair | chaired\s(?:this|the\s(?:rest|remainder))\b
