@@ -26,7 +26,7 @@ _CLASSIFICATIONS = frozenset(
 )
 _WORDING_FIELDS = ("text", "title", "interest", "person")
 _PAGE_NUMBER = re.compile(r"\bpage \d+(?: of \d+)?", re.IGNORECASE)
-_SPACE_BETWEEN_LETTERS = re.compile(r"(?<!\d) (?!\d)")
+_SPACE_BETWEEN_LETTERS = re.compile(r"(?<!\d) (?!\d)")  # "car park", but not "item 4" or "1 2"
 _CLAUSE_LABEL = re.compile(r"(?:^|(?<=[.:;)] )|(?<=[;,] and ))\(?(?:\d{1,2}|[a-z]|[ivx]+)[.)](?= )")  # "; (b) that"
 
 

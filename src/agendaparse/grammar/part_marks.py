@@ -69,6 +69,8 @@ _MEMBERS = regex.compile(
 )
 _LIST_LABEL = regex.compile(rf"{_START}.{{1,40}}?(?:{_AFTER_LABEL}|\ (?=(?i:{ANY_TITLE})\b))")
 _WORD = r"\p{Lu}[\p{L}'’.-]{0,30}+"
+# A possible name in a list: "Ann Ash (Chair)", "Ann Ash and others", or one word after a separator, as in "Ash, Elm".
+# Not "Ann Ash spoke".
 _NAME = regex.compile(rf"\b(?:{_WORD} ){{1,3}}{_WORD}(?= ?[,;(\[|\t&–-]| and | {ANY_TITLE}|$)|(?<=, | and ){_WORD}")
 _TITLED = regex.compile(rf"(?i){ANY_TITLE}\b")
 _SENTENCE = regex.compile(r"\b\p{Ll}+ \p{Ll}")
@@ -109,10 +111,14 @@ _REQUEST = regex.compile(
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
 _STATUS = regex.compile(
-    rf"""(?=[RAGOCrag])(?<![\w/]|\brated\ )(?:
-        (?:{RAG_NAME.title()}|{RAG_NAME.upper()}|(?=[OA])(?i:{PROGRESS_TERM}))
-            (?![\w/'’]|\ ?=|\ \p{{Ll}}|\ (?:Belt|Party|Group))
-      | (?<=[\t:|–-]\ ?|^)(?:{RAG_NAME}|[RAG]|Completed?)(?=\t|\ \||$)
+    rf"""
+    (?=[RAGOCrag])                                          # a cheap test before the words
+    (?<![\w/]|\brated\ )                                    # not "Red/Amber" or "rated Green"
+    (?: (?:{RAG_NAME.title()}|{RAG_NAME.upper()}            # "Amber", "AMBER"
+          |(?=[OA])(?i:{PROGRESS_TERM}))                    # "On track"
+        (?![\w/'’]|\ ?=|\ \p{{Ll}}|\ (?:Belt|Party|Group))  # not "Red = late", "Green waste" or "Green Belt"
+      | (?<=[\t:|–-]\ ?|^)                                  # only as a whole cell or value:
+        (?:{RAG_NAME}|[RAG]|Completed?)(?=\t|\ \||$)        # "Status: amber", "Roof | G | May", "Roof - Complete"
     )""",
     regex.VERBOSE,
 )

@@ -12,6 +12,8 @@ from agendaparse.grammar.text import fold
 
 T = TypeVar("T")
 
+# A word, or punctuation that separates phrases. The marks in "roads. parks" and "roads - parks" are tokens, but those
+# in "3.5" and "co-op" are not.
 _TOKEN = re.compile(r"\w+|[^\w\s,'/&).-]|\.(?=\s)|(?<=\s)-(?=\s)")
 _SENTENCE_MARKS = frozenset(".:")
 

@@ -87,6 +87,7 @@ _UNUSUAL_CHARACTER = re.compile("[^ -~£‘’“”–—•…]")  # a text wi
 _SURROGATE = regex.compile("[\ud800-\udfff]")
 _LIGATURE = regex.compile("[" + "".join(LIGATURES) + "]")
 _CAPITALS = "[\u014c\u01af\u021a\u0147]"  # also in names ("\u014ctaki"), but not after lower case
+# "meeƟng" for "meeting" and "draŌ" for "draft", but not the name "Ōtaki".
 _MISMAPPED_LIGATURES = regex.compile(
     rf"[\u019f\u01a9\u01ab\u019e\u0138]|(?<=\p{{Ll}}){_CAPITALS}|(?<=\p{{L}}){_CAPITALS}(?=\p{{Ll}})"
 )

@@ -38,6 +38,7 @@ _PERIOD = regex.compile(  # "may" and "mar" are also words, so a month needs a y
     regex.VERBOSE,
 )
 _NUMBER_OF = re.compile(r"\bno\.? of\b")
+# The ending of "libraries", "recycling" or "visits", but not of "access" or of a short word such as "is".
 _SUFFIX = re.compile(rf"(?<=[a-z]{{{MIN_STEM_CHARS}}})(?:ie[sd]|ings?|e[sd]|(?<!s)s|e|ys?)$")
 _SMALL_WORDS = frozenset(
     """a all an and are as at be been by for from has have in is of on or our s that the their to total was were which

@@ -34,11 +34,13 @@ MENTION_CHARS = 120  # on each side of "Appendix B" in running text
 _WORK_PLAN_TITLES = ("Work Programme", "Work Plan", "Forward Plan")
 _APPLICATION_TITLES = ("Planning Applications", "Applications for Determination", "Development Management")
 _LABEL_TEXT = r"(?:\d{1,2}[a-z]?|[a-z]|[ivx]{2,4})\b"
+# "Appendix B", "App. 2", "report_app2", but not "apps".
 _LABEL = regex.compile(
     rf"(?<![a-z])(?:{APPENDIX}|{APPENDICES}|app(?:x|\b|(?=\d))\.?)[\s_-]*({_LABEL_TEXT})", regex.IGNORECASE
 )
 _OF_OTHER_DOCUMENT = regex.compile(r"\s+(?:of|to)\s+the\s+(?!report\b)", regex.IGNORECASE)  # "of the Constitution"
 _LIST_LABEL = regex.compile(rf"\(?({_LABEL_TEXT}) ?[-–.):]\s", regex.IGNORECASE)  # "1. Map", "B: Map"
+# "report_appendixb", "budget app 2", but not "annexation" or "whatsapp 2".
 _IN_FILE_NAME = regex.compile(rf"(?<![a-z])(?:{APPENDIX}(?![a-z]{{2}})|{APPENDICES}|appx? ?(?:\d{{1,2}}|[a-z])\b)")
 _AND_APPENDIX = regex.compile(
     rf"\b(?:and|with|inc|incl|including|report) (?:{APPENDIX}|{APPENDICES})", regex.IGNORECASE

@@ -31,6 +31,7 @@ _PAPER_WORDS = frozenset(
 _SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
 KINDS_OF_BODY = frozenset((*BODY_NOUNS, "assembly", "group", "scrutiny")) - {"council", "forum"}  # "Public Forum"
 _BODY_WORDS = frozenset({"committee", "full", "meeting"})
+# The letter or numeral in "planning committee b" or "licensing panel (ii)", but not in "a committee".
 _LETTER_OF_BODY = regex.compile(r"(?<=\s['\"(]?)(?:[a-h]|i{1,3})(?=['\")]?(?:$|\s))")
 _NOUN_OF_BODY = regex.compile(rf"\b(?:sub|group|{MEETING_NOUN})\b", regex.IGNORECASE)
 _JOINED_WORDS = regex.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"

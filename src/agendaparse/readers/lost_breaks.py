@@ -28,6 +28,7 @@ _LINE_START = regex.compile(
       | \|\s?\|\s?[-\w] )                                                        # the next row of a table""",
     regex.VERBOSE,
 )
+# A possible item number inside a line: "were noted. 4. Finance", but not "for 4 weeks".
 _NUMBERED = regex.compile(r"(?<=\s)([0-9]{1,3})[.)]?\s(?=\p{Lu})")
 _OPENS_CLAUSES = regex.compile(r"\W*+(?:(?:it (?:is|was) )?(?:recommend|resol[uv])|1[.)]? that\b)", regex.I)
 _HTML_OR_PICTURE = regex.compile(r"<(?:table|tr|td|div|p|ul|ol|img)\b|.{0,200}(?:<br|;base64,)")

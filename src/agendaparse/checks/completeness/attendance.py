@@ -50,6 +50,7 @@ _CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sente
 _TITLE_OR_LIST = regex.compile(rf"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|{CLLRS}|apolog)")
 _WITHOUT_ATTENDANCE = regex.compile(r"decision|\b(?:extract|excerpt)s?\b")
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
+# Two words that are a whole entry: "Officers: Ann Ash (Clerk)", but not a part of "Head of Legal Services".
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
 )

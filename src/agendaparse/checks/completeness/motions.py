@@ -55,6 +55,7 @@ _IMPERSONAL = regex.compile(
 _SECONDER_IN_BRACKETS = regex.compile(r"(?<=\p{L}\ )\(second(?:er|ed)?\)", regex.IGNORECASE)  # A. Brook (second)
 _NAMED_MOVER = regex.compile(r"\b(?i:proposed|moved):?\ (?:\p{Ll}{2}\ )?\p{Lu}")  # proposed by Brook
 _CHAIR_LABEL = regex.compile(r"\bin\ the\ chair\b", regex.IGNORECASE)
+# "CARRIED" in capitals, or "the motion was carried"; not "the proposal was carried out".
 _OUTCOME = regex.compile(
     rf"""
       \b(?=\p{{Lu}}{{2}}){PLAIN_OUTCOME}\b

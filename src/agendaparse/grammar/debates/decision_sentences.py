@@ -66,6 +66,8 @@ _MANNER = r"""
     (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
                  | by\ (?:(?!to\ \D|that\b)[\w'’]+\ ?){1,7}(?<!\ ) ) (?!\w) ){0,3} [\s,]*"""
 _STATE = "(?:was|were|is|are|had|has|have|appears|seems|requires)"
+# What follows a verb such as "agreed": nothing new (" to this."), a view (" with the Clerk") or a clause
+# (" that it be let", " the fee was too high"). No group matches an object or a task (" to buy a bench").
 _COMPLEMENT = regex.compile(
     rf"""{_MANNER}
     (?: (?P<none> (?:(?:to|of|with)\ )?(?:(?:this|these|it)(?:\ \w+)?|the\ (?:motion|proposal|suggestion|above))?\W*$
@@ -81,15 +83,19 @@ _PARTICIPLE = r"(?:\w+ly\ )?(?:\w+(?:ed|en|wn|ght)|made|sent|set|sold|paid|held|
 _FORECAST = r"""  # after "would", it says what is likely, and not what anyone is to do
     (?: be | have | need | cause | encourage | help | benefit | result | harm | expect | depend
       | probably | possibly | necessarily )\b"""
+# A clause's verb. A `directive` says what is to be done; the others state a fact or a view.
 _CLAUSE_VERB = regex.compile(
     rf"""\b(?:
-        (?P<directive> should(?!\ there) | shall | must
-          | (?<!\b(?:[cw]ould|will|can|may|might|to|not|should\ there)\ )be
-          | (?:is|are|was|were|clerk)\ to | need\w*\ to\ be | (?:is|are)\ \w+ed
-          | (?:would|will)(?:\ not|\ also|\ now)?+
+        (?P<directive> should(?!\ there) | shall | must     # "the Clerk should write", but not "should there be"
+          | (?<!\b(?:[cw]ould|will|can|may|might|to|not|should\ there)\ )be  # "the pier be let", not "likely to be"
+          | (?:is|are|was|were|clerk)\ to                   # "the Clerk is to write"
+          | need\w*\ to\ be                                 # "the gate needs to be painted"
+          | (?:is|are)\ \w+ed                               # "the fee is waived"
+          | (?:would|will)(?:\ not|\ also|\ now)?+          # "a letter will be sent", "she would write"
             \ (?:be\ {_PARTICIPLE}|(?!{_FORECAST})) )
-      | {_STATE} | did | does | would | will | could | can | may | might | needs?
-      | (?<!\b(?:the|an?)\ )(?-i:\p{{Ll}}{{3,}}ed)(?<!eed)
+      | {_STATE} | did | does                               # "the fee was too high"
+      | would | will | could | can | may | might | needs?   # "a sign would help"
+      | (?<!\b(?:the|an?)\ )(?-i:\p{{Ll}}{{3,}}ed)(?<!eed)  # "the roof leaked", but not "the revised speed limit"
     )\b""",
     regex.IX,
 )
@@ -136,6 +142,7 @@ _AT_COUNCIL = regex.compile(
     regex.IX,
 )
 _AGAINST = regex.compile(r" (?:\w+ly )?against ")
+# "Several members", "Two members", but not "All members", "Committee members" or "After discussion members".
 _SOME_MEMBERS = regex.compile(rf"(?i)\b(?!(?:the|all|{MEETING_NOUN}) )\w+(?<!discussion|debate) members$")
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
 _FOR_BUSINESS = regex.compile(
@@ -148,6 +155,8 @@ _INTENTION = regex.compile(  # after "it was agreed that", enough to show that m
             | no\ (?:further|action|object\w+|comment\w*) )\b""",
     regex.VERBOSE,
 )
+# A reason or a remark after the main clause: "was unsafe because it is cracked", "was unsafe; it is cracked". Not if
+# another clause follows: "was unsafe when wet and should be closed".
 _AFTER_VIEW = regex.compile(r"; it .*|(?<=\w )(?:when|because|since) (?:(?! and | but | so )[^,;])*$")
 _PERMISSION = regex.compile(r"(?i)(?<!grant )\b(?:applications?|permission|consent|appeal|planning$)\b")
 _APPRAISED = regex.compile(r"\b(?:is|was|be) \w+(?<!ed) that\b.*")  # "was desirable that it could be"

@@ -32,29 +32,52 @@ _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE_START = (
     r"(?:^|(?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|rai|s[:eu]|ta|wis|wou))"  # a cheap test before the cues
 )
+# Each group is named after the person's role and the `CueForm`.
 _CUE = regex.compile(
     rf"""
     \m {_CUE_START}
-    (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
-                         | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)\s?[.;,]) )
-      | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )
-      | (?P<seconder_label> seconder | eilydd | (?-i:S)(?=:)(?<=\b(?-i:P):.{{3,40}})
-                          | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
-      | (?P<seconder_participle> seconding )
-      | (?P<seconder_synonym> (?:second|sec|2nd)(?=[.:\s(–-]{{1,4}}(?-i:\p{{Lu}})) | supported(?=\sby\b) )
-      | (?P<mover_verb> moved | motioned | (?:counter[\s-]?)?pro-?posed | nominated | cynigiwyd | cynigiodd
-                      | (?:moves|proposes)(?=\s(?:(?:that|to|the)\b|(?-i:\p{{Lu}}))) )
-      | (?P<mover_label> proposer | mover | prop | cynigydd | (?-i:P)(?=:.{{3,40}}\b(?-i:S):) )
-      | (?P<mover_participle> (?<=\b(?:in|formally)\s)(?:moving|proposing)(?=\s(?:the|it|h\w\w|their)\s) )
-      | (?P<mover_offer> {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
-      | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
-                         | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
-      | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b)
-                      | {_NOUN}(?<=['’]s?\s{_NOUN}){NO_SECONDER_NEARBY} )
-      | (?P<mover_pair> ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )
+    (?: (?P<seconder_verb>
+            seconded | 2nded | eiliwyd | eiliodd                          # "Cllr Elm seconded"
+          | seconds (?= \s(?:the|this|it)\b                               # "seconds the motion"
+              | (?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)\s?[.;,] ) )          # "Cllr Elm seconds.", but not "ten seconds."
+      | (?P<seconder_offer>
+            {_WILLING}\sto\ssecond                                        # "was happy to second"
+          | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )  # "gave a second.", not "gave a second talk"
+      | (?P<seconder_label>
+            seconder | eilydd                                             # "Seconder: Cllr Elm"
+          | (?-i:S)(?=:)(?<=\b(?-i:P):.{{3,40}})                          # the S of "P: Ash S: Elm"
+          | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )  # "2nd: Elm", "a second from Cllr Elm"
+      | (?P<seconder_participle> seconding )                              # "with Cllr Elm seconding"
+      | (?P<seconder_synonym>
+            (?:second|sec|2nd)(?=[.:\s(–-]{{1,4}}(?-i:\p{{Lu}}))          # "Sec. Cllr Elm", but not "second quote"
+          | supported(?=\sby\b) )                                         # "supported by Cllr Elm"
+      | (?P<mover_verb>
+            moved | motioned | (?:counter[\s-]?)?pro-?posed               # "Cllr Ash moved"
+          | nominated | cynigiwyd | cynigiodd                             # "Cllr Ash nominated Cllr Oak"
+          | (?:moves|proposes)(?=\s(?:(?:that|to|the)\b|(?-i:\p{{Lu}}))) )  # "moves that", but not "moves slowly"
+      | (?P<mover_label>
+            proposer | mover | prop | cynigydd                            # "Proposer: Cllr Ash"
+          | (?-i:P)(?=:.{{3,40}}\b(?-i:S):) )                             # the P of "P: Ash S: Elm"
+      | (?P<mover_participle>
+            (?<=\b(?:in|formally)\s)(?:moving|proposing)                  # "In moving the motion"
+            (?=\s(?:the|it|h\w\w|their)\s) )                              # not "in moving forward"
+      | (?P<mover_offer>
+            {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )   # "wished to move", not "wished to move on"
+      | (?P<mover_synonym>
+            {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)            # "tabled an amendment", not "tabled a map"
+          | {_SUBMITTED}                                                  # "A motion on parking was tabled"
+            (?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
+      | (?P<mover_noun>
+            {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})                # "On the motion of Cllr Ash"
+            (?=\s(?:of|by|from)\b)                                        # not "spoke on the motion"
+          | {_NOUN}(?<=['’]s?\s{_NOUN}){NO_SECONDER_NEARBY} )             # "Cllr Ash's motion found no seconder"
+      | (?P<mover_pair>
+            ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )    # "Amendment 1 (Cllrs Ash and Elm)"
     )\b""",
     regex.IX,
 )
+# "motion of Cllr Ash", "approved by Cllr Ash", "requested an amendment", but not "accepted the post" or
+# "requested a map".
 _STAND_IN = regex.compile(
     rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
              | (?P<mover_synonym>approved|accepted(?!\s\w+\s(?:nomination|position|post)\b)|adopted|recommended
@@ -72,13 +95,16 @@ _ARTICLE = regex.compile(  # makes an adjective of the verb: "the proposed decis
 _AGENT_NEXT = regex.compile(r"\s?:|\sby\b", regex.IX)
 _OTHER_SENSE = regex.compile(
     r"""
-      moved \s (?: on | onto | into | away | out | forward | back | up | down | off | closer | house | here | there
-                 | from(?!\sthe\schair) | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b
-    | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda
-    | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol) \w{2,20}\s
-      (?:to\sthe(?!\svote)|from|into|back|off)\b
-    | moved \s a\spoint\sof\sorder
-    | seconded \s (?:to\s(?:(?:the|an?)\b|(?-i:\p{Lu}\p{Ll}))|from\s(?!the\schair))
+      moved \s (?: on | onto | into | away | out | forward | back   # "moved on"
+                 | up | down | off | closer | house | here | there  # "moved house"
+                 | from(?!\sthe\schair)                             # "moved from reserves", not "moved from the Chair"
+                 | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b  # "moved to item 5", not "moved to refuse"
+    | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda               # "moved item 5 up the agenda"
+    | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol)  # not "moved an amendment to the plan"
+      \w{2,20}\s (?:to\sthe(?!\svote)|from|into|back|off)\b         # "moved the bench to the green"
+    | moved \s a\spoint\sof\sorder                                  # "moved a point of order"
+    | seconded \s (?: to\s(?:(?:the|an?)\b|(?-i:\p{Lu}\p{Ll}))      # "seconded to Housing", not "seconded to refuse"
+                    | from\s(?!the\schair) )                        # "seconded from the police"
     """,
     regex.IX,
 )

@@ -48,7 +48,9 @@ _MEMBER_POST = rf"""  # "the Lord Mayor", "the Cabinet Member for Parks and Leis
 _POST = regex.compile(_MEMBER_POST, regex.VERBOSE)
 _POST_AT_END = regex.compile(rf"\b{_MEMBER_POST}$", regex.VERBOSE)
 _OFFICE_BEFORE_NAME = regex.compile(rf"{_MEMBER_POST}(?:\s*\(|,\s*)$", regex.VERBOSE)
+# An office of this meeting: "the Chair", "the Chair of the Council", but not "the Chair of Finance".
 _OFFICE = regex.compile(rf"{OFFICE}(?!\s+(?:of|for)\b(?!\sthe\s(?:[Cc]ouncil|[Mm]eeting)\b))")
+# "Then the Chair", but not the end of a longer title: "Finance Chair", "ex-Chair".
 _OFFICE_AT_END = regex.compile(rf"(?<![\p{{L}}-]|\p{{Lu}}\p{{Ll}}+\s(?<!The\s)){OFFICE}$")
 _WORD = r"(?:\p{Lu}\.\s?){0,3}\p{Lu}[\p{L}'’-]{0,30}+"
 _CAPITALISED = rf"{_WORD}(?:\s{PARTICLE}{{0,2}}{_WORD}){{0,4}}"
@@ -63,6 +65,8 @@ _BETWEEN_MOVERS = regex.compile(r"[,/&]|\band\b|\s[-–—]\s")
 
 # The words between a cue and its person.
 _ADVERB = r"(?:\w{2,20}ly(?<!\b(?-i:\p{Lu})\w*)|then|also|further|had|has|therefore|thereafter|thereupon|first|now)"
+# The words between a cue and its person: "moved formally by Cllr Ash", "motion of Cllr Ash",
+# "motion in the name of Cllr Ash" and, with a lost space, "moved byCllr Ash". Not "mover of the plan".
 _BY = regex.compile(
     rf"""[\s:,]*+ (?:{_ADVERB}\s|(?:was\s)?made\s|standing\s|for\s(?:adoption|approval)\s)?
     (?:by|from|gan|(?<=(?:motion|amendment|proposal|proposition|nomination)\s)of|in\sthe\snames?\sof)

@@ -19,6 +19,8 @@ NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
+# "that the question be now put", "to suspend standing orders", "that the motion be debated", "to adjourn". But not
+# putting business off: "that the motion be debated at Cabinet", "to adjourn the application".
 _CONDUCT_OF_DEBATE = regex.compile(
     r"""\b(?: (?:question|motion|vote)\ be\ (?:now\ )?put | (?:move|proceed|go)\w*\ (?:straight\ )?to\ (?:the|a)\ vote
             | be\ put\ to\ the\ vote | (?:debate|discuss|take|vote\ on)\ the\ (?:motion|amendment)

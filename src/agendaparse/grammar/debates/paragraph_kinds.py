@@ -47,13 +47,16 @@ _ONLY_VERB = regex.compile(
 _OPENING_ADVERB = regex.compile(r"^(?:also|further|unanimously)\s+", regex.IGNORECASE)
 _PAST_TENSE = regex.compile(
     r"""
-    \m(?=\p{Ll}{3})(?<!\b(?:that|which|who|as)\s)
-    (?: was|were|had|said|spoke|came|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded
-      | queried|informed
-      | reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
-      | returned(?=\s+to\s+the\s+(?:meeting|room|[Cc]hamber|[Cc]hair)\b)
-      | (?=\p{Ll}++(?<=ed)) (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
-        (?=\s+(?:that|the|a|an|his|her|their)\b)
+    \m(?=\p{Ll}{3})(?<!\b(?:that|which|who|as)\s)                       # not in a relative clause: "those who spoke"
+    (?: was|were|had|said|spoke|came|left|took|gave|felt                # "Cllr Ash spoke"
+      | thanked|asked|advised|explained|stated|replied|responded        # "The Clerk replied"
+      | queried|informed|reminded|commented|joined|withdrew|drew        # "Cllr Ash withdrew"
+      | heard|undertook|wished|arrived|adjourned|ended|abstained|voted  # "The meeting ended"
+      | returned                                                        # "returned to the room"
+        (?=\s+to\s+the\s+(?:meeting|room|[Cc]hamber|[Cc]hair)\b)        # not "returned to the reserves"
+      | (?=\p{Ll}++(?<=ed)) (?<=\p{L}\s)                                # any other verb: "The Clerk outlined the plan"
+        (?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s)     # not "be granted a lease"
+        \p{Ll}+ed (?=\s+(?:that|the|a|an|his|her|their)\b)              # not "works listed below"
     )\b""",
     regex.VERBOSE,
 )

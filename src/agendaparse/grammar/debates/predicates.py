@@ -130,10 +130,16 @@ _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
 _CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", regex.IX)
 _SUBORDINATOR = regex.compile(
-    r"""\b(?: (?<!\b(?:after|following)\ )which | who | whom | where | when | why | how | what | because | although
-            | whilst | (?<!\ba\ )while | whereby | since(?=\ (?:it|the\ council|they)\b)
-            | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
-            | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b[^,]*$)""",
+    r"""
+    \b(?: (?<!\b(?:after|following)\ )which                           # "the plan which", but not "after which"
+        | who | whom | where | when | why | how | what                # "asked when"
+        | because | although | whilst                                 # "because it rained"
+        | (?<!\ba\ )while | whereby                                   # "while he spoke", but not "after a while"
+        | since(?=\ (?:it|the\ council|they)\b)                       # "since it rained", but not "since May"
+        | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)  # "said that it", but not "on that basis"
+        | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b                    # "as it " just before the verb; not "as Chair"
+    | ^\W*as\b(?=\ (?:the|it|this)\b[^,]*$)                           # "As the Council", but not "As it was late, we"
+    """,
     regex.IX,
 )
 SPEECH_VERB: str = r"""
@@ -142,6 +148,7 @@ SPEECH_VERB: str = r"""
       | warned | (?<!\b(?:some|much|careful)\ )thought
       | (?:noted|confirmed|added|asked|indicated)(?=\ (?:\w+\ ){0,2}(?:that|whether|if|why)\b) )"""
 """A verb that introduces what somebody said or thought, as a verbose pattern."""
+# "said", "stressed that", "confirmed it", but not "approved the plan".
 _REPORTING = regex.compile(
     rf"""\b(?: {SPEECH_VERB} | (?:\w{{2,20}}(?:ed|ing)|heard|notes?)(?=,?\ that\b|:)
              | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",

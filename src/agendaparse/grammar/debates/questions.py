@@ -22,14 +22,21 @@ _STEMS = (  # one of these is in every name for a question
 )  # fmt: skip
 _QUESTION = regex.compile(
     r"""
-    \b(?: (?P<amendment> (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)(?<!without\s)
-              (?<!\b(?:defeat|loss|withdrawal)\sof\sthe\s)
-              (?: amendment | (?<=\b(?:both|all)\s(?:\w+\s){0,2})amendments | gwelliant | addendum
-                | counter[\s-]?(?:motion|proposal) ) )
-        | (?P<substantive> substantive(?!\s+recommendation) )
-        | (?P<procedural> (?:procedur(?:al|e)|closure)\s+motion | motion\s+(?:of|for)\s+closure | the\s+closure )
-        | (?P<original> (?:original|main|initial|substantive)\s+(?:motion|recommendations?|propos(?:al|ition)) )
-        | (?P<motion> motion | recommendations? | proposal | proposition | resolution | cynnig )
+    \b(?: (?P<amendment>
+              (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)  # not "with one small amendment"
+              (?<!without\s)                                      # not "without amendment"
+              (?<!\b(?:defeat|loss|withdrawal)\sof\sthe\s)        # not "the defeat of the amendment"
+              (?: amendment                                       # "the amendment"
+                | (?<=\b(?:both|all)\s(?:\w+\s){0,2})amendments   # "both amendments", but not "minor amendments"
+                | gwelliant | addendum                            # "the addendum"
+                | counter[\s-]?(?:motion|proposal) ) )            # "a counter-proposal"
+        | (?P<substantive> substantive(?!\s+recommendation) )     # "the substantive motion"
+        | (?P<procedural> (?:procedur(?:al|e)|closure)\s+motion   # "a procedural motion"
+            | motion\s+(?:of|for)\s+closure | the\s+closure )     # "a motion for closure"
+        | (?P<original> (?:original|main|initial|substantive)\s+  # "the original motion"
+              (?:motion|recommendations?|propos(?:al|ition)) )    # "the substantive recommendation"
+        | (?P<motion> motion | recommendations? | proposal        # "the proposal"
+            | proposition | resolution | cynnig )
     )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -99,18 +99,24 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
     regex.IX,
 )
 _NO_SECONDER = regex.compile(NO_SECONDER, regex.IX)
+# The gap before a clause about another vote.
 _CLAUSE_BREAK = regex.compile(
     rf"""
       (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
-      (?=the\s+(?:\w+\s+)?{_QUESTION}\b | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put | the\s+\w+\s+(?:then\s+)?put\b
-        | (?:\w+\s+){{0,3}}voted\s+on\s+the\s)
-    | (?<=substantive\smotion),?\s+(?:which|and)\s+(?=(?:this\s+|it\s+)?was\s)
+      (?= the\s+(?:\w+\s+)?{_QUESTION}\b             # "was lost and the motion", but not "was put and lost"
+        | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put  # "was lost, so on being put"
+        | the\s+\w+\s+(?:then\s+)?put\b              # "was lost and the Mayor put"
+        | (?:\w+\s+){{0,3}}voted\s+on\s+the\s)       # "was lost and members voted on the motion"
+    | (?<=substantive\smotion),?\s+(?:which|and)\s+  # "became the substantive motion, which was carried"
+      (?=(?:this\s+|it\s+)?was\s)
     """,
     regex.IX,
 )
 _BACKGROUND = regex.compile(  # "Following debate on the amendment, ..."
     r"(?:following|after)\s+(?![^,]*\bvote\b)[^,]{3,90},\s*|as\s+[^,]*\bhad\b[^,]*,\s*", regex.IGNORECASE
 )
+# "went to a vote", "put to the meeting", "the motion was put", "on being put", but not "put to members that" or
+# "the motion was put forward".
 _PUT = regex.compile(
     rf"""
       \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
@@ -123,9 +129,12 @@ _PUT = regex.compile(
 )
 _VOTE_TAKEN = regex.compile(
     rf"""
-      \b(?<!\bno\s)vot(?:e|es|ing)\s+(?:was|were|being|having\s+been|results?|took\s+place)\b(?!\s+(?:not|requested|called))
-    | \b(?:vote|voting|voted)\s+(?:up)?on\s+(?:\w+\s+){{0,2}}{_QUESTION}
-    | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?(?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)
+      \b(?<!\bno\s)vot(?:e|es|ing)\s+                                     # "A vote was taken", not "no vote was taken"
+      (?:was|were|being|having\s+been|results?|took\s+place)\b
+      (?!\s+(?:not|requested|called))                                     # not "a vote was requested"
+    | \b(?:vote|voting|voted)\s+(?:up)?on\s+(?:\w+\s+){{0,2}}{_QUESTION}  # "voted on the motion"
+    | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?                     # "on a show of hands"
+      (?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)             # not "after a vote of thanks"
     | \bthere\s+voted\b | \bvoted\s+as\s+follows | \bcasting\s+vote
     """,
     regex.IX,
@@ -202,6 +211,9 @@ _NO = r"""(?<!\b(?:no|none|not|nobody|nil|0|one|without|any)\s(?:\w+\s)?)
     (?: (?P<side> against(?:\swas)? | opposed | opposition | (?<=voted\s)no )
       | oppose | declined? | turned\sdown | refused? | object(?:ed|ion)? | reject
       | not\sto\s(?:support|accept|approve)(?=\sthe\s(?:motion|amendment)) )\b"""
+# "unanimously opposed", "refused unanimously", but not "unanimous, with none against". `on_question` matches if the
+# motion is the object, or nothing is: it does in "unanimously opposed the motion", but not in
+# "unanimously opposed the offer".
 _UNANIMOUS_NO = regex.compile(
     rf"""
     \b(?: (?<= \bunanimous(?:ly)? \W{{1,3}} (?:\w+\s){{0,3}} ) {_NO}

@@ -29,6 +29,7 @@ _MEETING_NAME = regex.compile(
     """,
     regex.IX,
 )
+# "The Cabinet Member for Roads and Parks", "Cllr Ash, Leader", but not "the Leader's report".
 _POST_IN_SENTENCE = regex.compile(
     rf"""
     (?: ^ | \b[Tt]he\s | (?<=,\s) ) (?P<post>{_POST}) (?![\w'’])

@@ -11,6 +11,7 @@ from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.streets import STREET_WORDS
 
+# "had contacted Highways", "has written", but not "has been" or "it had failed".
 _EARLIER_DEED = regex.compile(
     rf"(?<!\b(?:it|this)\s) \b (?:ha[ds]|have) \s {ADVERB} (?: {PAST_VERB} | (?!been)\w+en\b )", regex.VERBOSE
 )

@@ -37,7 +37,7 @@ _NAMES_LAST = regex.compile(  # as many words as may be names and posts
           (?! The | {ANY_CLLR} | {POST} ) )? ){{1,22}}""",
     regex.VERBOSE,
 )
-_WORD_START = regex.compile(r"(?<![\w'’])(?<!\w-)\p{L}")
+_WORD_START = regex.compile(r"(?<![\w'’])(?<!\w-)\p{L}")  # only the first letter of "Vice-Chair" or "O'Neill"
 _AFTER_DECISION = regex.compile(
     r"""(?r) \b (?: agreed | ^to\sagree(?=\sthat) | resolved | decided | all\sin\sfavour )
       (?: \sunanimously | \sby\sall )?

@@ -10,6 +10,8 @@ _HYPOTHESIS = regex.compile(  # before "would": "If the wall fell, | officers wo
     (?: if | should | where | in\sthe\sevent | under\sth(?:e|is) | generally | normally | typically | usually ) \b""",
     regex.IX,
 )
+# Words after which a task is only an idea: "asked if", "suggested", "if the hall were", "proposed that". Not
+# "the proposed path", or a question that has ended: "Asked what came next, the Clerk".
 SUPPOSED = regex.compile(
     r"""\b (?: whether | (?:asked|enquired|wondered)\s(?:if|when|how) | suggest(?:ed|ion) | hoped? | hopeful | felt
              | asked \s what (?![^,]*,) | thought | assumed | expected | if \s (?:\w+\s){1,4} were

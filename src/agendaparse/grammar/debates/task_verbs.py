@@ -123,6 +123,8 @@ _SPEAKS = regex.compile(  # "The Chair asked the Director to respond"
     regex.VERBOSE,
 )
 _AGREED = regex.compile(r"\b(?:agreed|resolved)\b", regex.IGNORECASE)
+# Signs that a task is done after the meeting: "at the next meeting", "within two weeks", "in writing",
+# "once it arrives", "raise it with Highways". Not "once again", "problems with parking" or "with regard to".
 _LATER = regex.compile(
     r"""\b (?: next \s (?:\w+\s)? meeting | (?: future | further ) \s (?:\w+\s)? (?: meeting | report ) s?
              | (?:to|for) \s (?:the|its) \s \p{Lu}\w+ \s meeting | (?:after|outside(?:\sof)?) \s the \s meeting

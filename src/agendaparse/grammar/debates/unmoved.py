@@ -9,6 +9,8 @@ from agendaparse.grammar.debates.outcome_words import OUTCOME, PLAIN_OUTCOME
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.sentences import last_sentence
 
+# The question that a result is about: "The amendment was lost". Its `wording` is "to defer" in
+# "A motion to defer was lost", and it has none in "An amendment to the motion was lost".
 _QUESTION = regex.compile(
     rf"""
     (?: ^\W* | ,\s | \b(?:vote|declared|against|for|favou?r\sof|{OUTCOME})\s )

@@ -26,6 +26,7 @@ OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESID
 OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader")
 """One of these is in every office, in lower case: a cheap test before the pattern."""
 
+# An office that is a whole entry: "the Mayor, Ash and Elm", but not one before its holder: "the Mayor, Councillor Ash".
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*{CLLR}\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
 _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"

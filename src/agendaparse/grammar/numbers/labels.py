@@ -104,8 +104,13 @@ class Label:
 
 
 _BULLET = regex.compile(
-    rf"""\s*(?: (?P<mark>\p{{Co}}+(?=\s|\p{{L}}|$)|[{regex.escape(BULLETS)}](?=\s|$)|o(?=\s+\S))\s*
-              | (?P<mark>[{DASH_BULLETS}])(?:\s+(?!\d+\s*[-–—]?\s*$)|$) )""",
+    rf"""\s*
+    (?: (?P<mark> \p{{Co}}+(?=\s|\p{{L}}|$)          # a symbol font's private-use character, such as U+F0B7
+                | [{regex.escape(BULLETS)}](?=\s|$)  # "• Grants", but not "*Ann Ash"
+                | o(?=\s+\S) ) \s*                   # "o Grants", but not "open spaces"
+      | (?P<mark>[{DASH_BULLETS}])                   # "- Grants"
+        (?:\s+(?!\d+\s*[-–—]?\s*$)|$)                # not "-40" or the page number "- 4 -"
+    )""",
     regex.VERBOSE,
 )
 _FIRST_TOKEN = regex.compile(  # the text that may be a label; it ends at a space or where a word starts

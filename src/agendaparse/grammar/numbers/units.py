@@ -48,6 +48,7 @@ _BARE_SCALE = rf"""
     | (?<= {_HEADER_START} (?: \w{{1,20}}\  )? | \d\  ) (?P<scale> {_SCALE_IN_FULL} ) s $    # "Net cost millions"
     | (?: ^ | [(‘’'] | (?<! \b\d{{1,3}} | , )\  ) (?P<scale> 000 ) (?: ['’]?s )? \b     # "Cost '000"
 """
+# "£m", "£'000", "%", but not the rounding in "to the nearest £000".
 _UNITS = regex.compile(rf"(?ix) (?= [£%ghmbpt] ) (?<! nearest\  ) (?: {_UNIT} )")
 _BARE_SCALES = regex.compile(rf"(?ix) {_BARE_SCALE}")
 _UNIT_LINE = regex.compile(

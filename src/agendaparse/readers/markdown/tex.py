@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 
-_FORMULA = regex.compile(r"(?<![\\\w$])\$(?!\s)(?P<tex>[^$\n]{1,80})(?<![\s\\])\$(?![\d$])")
+_FORMULA = regex.compile(
+    r"(?<![\\\w$])\$(?!\s)"  # the opening sign, but not that of "US$5" or "$ 5"
+    r"(?P<tex>[^$\n]{1,80})"  # "$4^{th}$"
+    r"(?<![\s\\])\$(?![\d$])"  # the closing sign, but not a second price: "$5 or $6", "$5-$6"
+)
 _FONT_COMMAND = regex.compile(r"\\(?:text(?:bf|it|rm)?|math(?:bf|it|rm))\s?\{([^{}]*)\}|\\rm ?")
 _SCRIPT = regex.compile(r"(?P<mark>[_^])(?:\{(?P<text>[^{}]*)\}|(?P<text>\w))")
 _SYMBOLS = {r"\pounds": "£", r"\%": "%", r"\&": "&amp;", r"\times": "×", r"\pm": "±", r"\,": " ", "{,}": ","}

@@ -34,7 +34,7 @@ TypedSpaces = dict[int, int]
 """How many spaces are in each gap of a line that has several, by the index of the next character."""
 
 _NUMBER = re.compile(r"[-+£(]*\s?\d[\d,.]*[%)]?(?!\S)")
-_INNER_SPACE = re.compile(r"(?<=\S)\s+(?=\S)")
+_INNER_SPACE = re.compile(r"(?<=\S)\s+(?=\S)")  # "Ann Ash", but not the ends of " Ann "
 
 
 class _Gap(NamedTuple):

@@ -21,10 +21,12 @@ MAJORITY = 0.75  # share of a glyph's votes that one reading needs
 _FIRST_PLACEHOLDER = 0x10FE00
 _WIDTH_STEPS = 100
 _PLACEHOLDER = re.compile("[\U0010fe00-\U0010feff]")
+# An unmapped glyph, shown here as "?", in a word: "mee?ng", "dra?", "?me", but not the bullet of "? Grants".
 _BESIDE_A_LETTER = re.compile(f"(?<=[A-Za-z]){UNKNOWN}(?=[a-z\\W]|$)|{UNKNOWN}(?=[a-z])")
 
 # Calibri's glyph numbers, read as code points.
 _CALIBRI = {"Ɵ": "ti", "Ʃ": "tt", "ƫ": "tti", "Ō": "ft", "ƞ": "tf"}
+# "meeƟng", "draŌ", "Ɵme", but not the name "Ōtaki".
 _CALIBRI_GLYPH = re.compile("(?<=[A-Za-z])[ƟƩƫƞ]|(?<=[a-z])Ō|[ƟƩƫ](?=[a-z])")
 _ANY_GLYPH = re.compile(f"[{''.join(_CALIBRI)}\U0010fe00-\U0010feff]")
 

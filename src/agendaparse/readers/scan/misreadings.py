@@ -73,6 +73,7 @@ _WRONG_POUND_SIGN = r"""
       \d{2,3} , \d{3}                                                       # a grant of 87,250
     | \d{2,3} , \d{3} \s (?: be | for | towards | plus | to\sthe )          # it counts nothing: 87,250 be paid
 """
+# A word with a misread character: "ViIIage", "f48.50", but not a part of an address such as "lnfo@example.org".
 _OUT_OF_PLACE = regex.compile(
     rf"(?<![^\s(]) (?: {_DIGIT_IN_WORD} | {_LETTER_IN_NUMBER} | {_WRONG_LETTER} | {_WRONG_POUND_SIGN} ) \b (?![@/])",
     regex.VERBOSE,
