@@ -16,7 +16,7 @@ from agendaparse.errors import SourceError
 if TYPE_CHECKING:
     from agendaparse.archive.storage.folder import Store
 
-_VERSION: Final = 9
+_VERSION: Final = 10
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.
@@ -84,9 +84,10 @@ def open_index(path: Path) -> sqlite3.Connection:
     if not _is_writable(path):
         return _connect("")  # a temporary database, which lasts until it is closed
     path.parent.mkdir(parents=True, exist_ok=True)
-    for earlier in path.parent.glob(path.name.replace(_NAME, f"search-[0-{_VERSION - 1}][-.]*sqlite*")):
-        with suppress(OSError):  # it may be in use
-            earlier.unlink()
+    for version in range(_VERSION):
+        for earlier in path.parent.glob(path.name.replace(_NAME, f"search-{version}[-.]*sqlite*")):
+            with suppress(OSError):  # it may be in use
+                earlier.unlink()
     try:
         return _connect(path)
     except sqlite3.DatabaseError:

@@ -282,6 +282,8 @@ def _joined_with_neighbours(typed: Sequence[_Typed], at: int, vocabulary: Vocabu
 
 def _may_join(words: Sequence[str]) -> bool:
     """Whether joining words would leave their numbers as they are, or they are the halves of a postcode."""
+    if "and" in words:  # "H&S" is not "hands"
+        return False
     if POSTCODE.fullmatch(" ".join(words).upper()):
         return True
     return all(first[-1].isalpha() or second[0].isalpha() for first, second in pairwise(words))

@@ -36,6 +36,7 @@ _WORD = regex.compile(
       (?: (?<=£\d{1,3}) (?P<fraction>[¼½¾]) )?
       (?: (?=[-\ ]?(?P<scale>[mb])illion) | (?P<suffix>[\p{L}\d]*) )        # 5 million, 5k, 21st
     | \p{L} [\p{L}\p{M}\d]* (?: ['’‘`] \p{L}+ )*                            # A419, Mary's, O'Neill
+    | &                                                                     # the word "and"
     """
 )
 _PUNCTUATION = regex.compile(r"(?<=s)['`]s$|[^\p{L}\p{M}\d.£]")
@@ -88,6 +89,8 @@ def _words_of(segment: str) -> tuple[tuple[str, int, int], ...]:
 def _normal_form(found: regex.Match[str]) -> str:
     """A word in lower case without accents or an apostrophe, or a number without commas or zero pence."""
     text = found[0]
+    if text == "&":
+        return "and"
     if number := found["number"]:
         suffix = {"m": "m", "b": "bn"}.get((found["scale"] or "").lower()) or found["suffix"]
         is_count = _COUNT.match(found.string, found.end() - len(",000"))
