@@ -1,4 +1,4 @@
-"""Two surnames that may be one person get a warning, and a profile joins them."""
+"""Two names that may be one person get a warning, and a profile joins them."""
 
 import datetime as dt
 
@@ -39,6 +39,15 @@ PAPERS = {
         ([["Ann Ash"], ["Bo Ash-Oak"]], None),
         ([["Mr Bond"], ["Mrs Bonde"]], None),
         ([["Hall"], ["Hill"]], None),
+        ([["Michael Ash"], ["Mike Ash"]], "a form of the other"),
+        ([["Mr Dan Ash"], ["Daniel J Ash"]], "a form of the other"),
+        ([["Lynda Ash"], ["Linda Ash"]], "first names differ by a letter"),
+        ([["Michael Ash", "Mike Ash"]], None),
+        ([["Michael Ash"], ["Mike Elm"]], None),
+        ([["Mary Ash"], ["Mark Ash"]], None),
+        ([["Mr Paul Ash"], ["Mrs Paula Ash"]], None),
+        ([["M Ash"], ["Mike Ash"]], None),
+        ([["Mike J Ash"], ["Mike T Ash"]], None),
     ],
 )
 def test_warnings(lists, why):

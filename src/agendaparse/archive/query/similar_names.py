@@ -1,6 +1,6 @@
-"""Warn of people with different surnames who may be one: a misprint, an added surname or a change of name.
+"""Warn of people who may be one: a misprint, a short first name, an added surname or a change of name.
 
-Linking resolves one surname at a time and never merges these. Only a profile can say that they are one person.
+Linking never merges these. Only a profile can say that they are one person.
 """
 
 from __future__ import annotations
@@ -15,11 +15,12 @@ from typing import Final
 
 from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.archive.query.rows import Row
+from agendaparse.grammar.names.first_names import are_forms_of_one_name
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.text import fold, folded_words
 
-MIN_MISPRINT_LETTERS = 5  # of the longer surname; "Hall" and "Hill" are just two names
+MIN_MISPRINT_LETTERS = 5  # of the longer name; "Hall" and "Hill" are just two names
 MAX_HANDOVER: Final = dt.timedelta(days=100)  # from the last list with one name to the first with the other
 
 LIST_COLUMNS: Final = ("person_id", "meeting", "meeting_date", "status")
@@ -47,13 +48,17 @@ class _Person:
         return next((word for word in folded_words(self.given) if word not in HONORIFICS), "")
 
     @cached_property
+    def honorific(self) -> str:
+        return next((word for word in folded_words(self.given) if word in HONORIFICS), "")
+
+    @cached_property
     def span(self) -> tuple[dt.date, dt.date] | None:
         dates = [date for date in self.meetings.values() if date]
         return (min(dates), max(dates)) if dates else None
 
 
 def with_similar_names(persons: Sequence[Row], attendance: Sequence[Row]) -> list[Row]:
-    """Return the rows of `persons`, with a warning for each member who may be a person of another surname."""
+    """Return the rows of `persons`, with a warning for each member who may be a person of another name."""
     listed: dict[str, dict[str, dt.date | None]] = defaultdict(dict)
     for row in (row for row in attendance if row["status"] in MEMBER_STATUSES):
         listed[row["person_id"]][row["meeting"]] = row["meeting_date"]
@@ -78,7 +83,7 @@ def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
                 groups[key].append(index)
     for first, second in sorted({pair for group in groups.values() for pair in combinations(group, 2)}):
         person, other = people[first], people[second]
-        if person.surname != other.surname and (person.meetings or other.meetings):
+        if person.meetings or other.meetings:
             yield person, other
 
 
@@ -89,6 +94,8 @@ def _shortened(word: str) -> set[str]:
 
 def _likeness(person: _Person, other: _Person, council: Sequence[_Person]) -> str | None:
     """Why two people may be one, or None."""
+    if person.surname == other.surname:
+        return _likeness_of_first_names(person, other)
     agreement = same_person(f"{person.given} Ash".strip(), f"{other.given} Ash".strip())
     if agreement is None:
         return None
@@ -97,12 +104,29 @@ def _likeness(person: _Person, other: _Person, council: Sequence[_Person]) -> st
         for a, b in ((person, other), (other, person))
     ):
         return "one surname is part of the other"
-    is_long = max(len(person.surname), len(other.surname)) >= MIN_MISPRINT_LETTERS
-    if is_long and not _shortened(person.surname).isdisjoint(_shortened(other.surname)):
+    if _differ_by_a_letter(person.surname, other.surname):
         return "the surnames differ by a letter"
     if len(person.first_name) > 1 and person.first_name == other.first_name and _is_handover(person, other, council):
         return "one name replaces the other"
     return None
+
+
+def _likeness_of_first_names(person: _Person, other: _Person) -> str | None:
+    """Why two people with one surname may be one: "Mike" and "Michael", or "Linda" and "Lynda"."""
+    if person.first_name == other.first_name:  # linking has already decided, and warned if it was unsure
+        return None
+    if same_person(f"{person.honorific} Ash".strip(), f"{other.honorific} Ash".strip()) is None:  # Mr Paul, Mrs Paula
+        return None
+    if are_forms_of_one_name(person.first_name, other.first_name):
+        return "one first name is a form of the other"
+    if _differ_by_a_letter(person.first_name, other.first_name):
+        return "the first names differ by a letter"
+    return None
+
+
+def _differ_by_a_letter(name: str, other: str) -> bool:
+    is_long = max(len(name), len(other)) >= MIN_MISPRINT_LETTERS
+    return is_long and not _shortened(name).isdisjoint(_shortened(other))
 
 
 def _is_handover(person: _Person, other: _Person, council: Sequence[_Person]) -> bool:
