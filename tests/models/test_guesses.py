@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse import Archive
+from agendaparse import Archive, parse
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.models.guesses import TABLES_OF_PACK
@@ -43,3 +43,8 @@ def test_an_archive_points_to_its_table():
 
 def test_each_suggested_table_exists():
     assert TABLES.keys() >= TABLES_OF_PACK
+
+
+def test_text_for_parse_names_parse_text():
+    with pytest.raises(TypeError, match=r"call parse_text\(text\)"):
+        parse(text="Members: Cllr Ash")

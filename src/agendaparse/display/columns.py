@@ -9,7 +9,7 @@ from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 
-from agendaparse.models import Model, Person, ReportParagraph, Vote, VoteSide
+from agendaparse.models import MinuteItem, Model, Person, Report, ReportParagraph, Vote, VoteSide
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import field_types
 from agendaparse.models.parents import InMinute
@@ -18,6 +18,7 @@ _INTERNAL = frozenset({"id", "pack", "sha256", "record", "record_table", "declar
 _INTERNAL_SUFFIXES = ("_id", "_key")
 _DERIVED = {"title": str, "text": str, "snippet": str, "due_date": dt.date}  # columns, even if they are not fields
 _NAMING = ("full_text", "title", "heading", "text", "person", "name", "message")  # the first with a value is used
+_NOT_SHOWN = frozenset({(MinuteItem, "text"), (Report, "text")})  # properties that only repeat other columns
 
 
 class Column(NamedTuple):
@@ -54,7 +55,7 @@ def columns_of(kind: type) -> tuple[Column, ...]:
     """The columns of a flat table: nested models are spread over several, and derived values follow."""
     columns = {column.name: column for field in fields_of(kind) for column in _spread(field)}
     for name, value_type in _DERIVED.items():
-        if hasattr(kind, name):
+        if hasattr(kind, name) and (kind, name) not in _NOT_SHOWN:
             columns.setdefault(name, Column(name, (name,), value_type))
     return tuple(columns.values())
 
@@ -107,7 +108,8 @@ def one_line(value: object) -> str:
     kind: Any = type(value)
     if not isinstance(value, Displayed) or kind.__str__ is not Displayed.__str__:
         return str(value)
-    name = next(filter(None, (getattr(value, attribute, None) for attribute in _NAMING)), None)
+    attributes = (attribute for attribute in _NAMING if (kind, attribute) not in _NOT_SHOWN)
+    name = next(filter(None, (getattr(value, attribute, None) for attribute in attributes)), None)
     if name:
         return one_line(name)
     texts = (

@@ -64,3 +64,8 @@ class Member(Record):
         default=None, description="Ward or division as printed, if a heading or the word itself shows that it is one."
     )
     where: Evidence = ()
+
+    @property
+    def name(self) -> str:
+        """The name as printed, without "Cllr": short for `person.name`."""
+        return self.person.name

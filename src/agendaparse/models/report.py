@@ -21,6 +21,7 @@ from agendaparse.models.common import (
     best_match,
 )
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
+from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
 from agendaparse.utils.arguments import checks_types
 
@@ -163,6 +164,15 @@ class Report(MarkdownMixin, Record, WithRecordTuples):
         "marks itself public; otherwise null.",
     )
     where: Evidence = ()
+
+    @property
+    def text(self) -> str:
+        """Its summary, recommendations, reason, decision, body and implications as plain text.
+
+        `to_markdown` also has its title block, tables and closing lists. For every word in the printed order, use the
+        `text` of its section in `AgendaPack.sections`.
+        """
+        return "\n\n".join(report_passages(self))
 
     @checks_types()
     def section(self, heading: str) -> Part | None:

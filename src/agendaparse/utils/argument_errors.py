@@ -52,6 +52,9 @@ _SYNONYMS: Final = (
 )
 """Our names for an argument, followed by those of other libraries."""
 
+_OTHER_CALLS: Final = {("parse", "text"): "For a string of text, call parse_text(text)."}
+"""A function and an argument that it lacks → the call that takes such a value."""
+
 
 def describe_values(annotation: object) -> str:
     """The values of a type in words: `Literal["auto"] | bool` gives "'auto', True or False"."""
@@ -80,10 +83,12 @@ def _alternatives(annotation: Any) -> Iterator[str]:
         yield _CLASSES.get(origin.__name__, f"one {origin.__name__}")
 
 
-def suggest_argument(typed: str, known: Sequence[str]) -> str:
-    """Name the argument that was probably meant, if any, and list them all."""
+def suggest_argument(function: str, typed: str, known: Sequence[str]) -> str:
+    """Name the function that was probably meant. Otherwise name the nearest argument, if any, and list them all."""
     from difflib import get_close_matches
 
+    if call := _OTHER_CALLS.get((function, typed)):
+        return call
     synonyms = [name for group in _SYNONYMS if typed in group for name in group if name in known]
     nearest = synonyms or get_close_matches(typed.lower(), known, n=1, cutoff=0.7)
     listed = f"Its arguments are: {', '.join(known)}." if known else "It has no arguments."

@@ -96,7 +96,8 @@ def describe_unknown(function: Callable[..., object], names: Iterable[str]) -> s
     known = _argument_names(inspect.unwrap(function))
     for name in names:
         if name not in known:
-            return f"{function.__name__}() got an unexpected keyword argument {name!r}. {suggest_argument(name, known)}"
+            advice = suggest_argument(function.__name__, name, known)
+            return f"{function.__name__}() got an unexpected keyword argument {name!r}. {advice}"
     return None
 
 

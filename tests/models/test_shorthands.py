@@ -1,0 +1,74 @@
+"""`name` and `text` are properties, so they are in neither the JSON nor the frames."""
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.display.columns import columns_of, one_line
+
+
+def test_a_member_and_an_attendee_have_a_name():
+    person = m.Person(name="Ann Ash", office="Cllr")
+    for record in (m.Member(person=person), m.Attendance(person=person, status="present")):
+        assert record.name == "Ann Ash"
+        assert "name" not in record.model_dump()
+
+
+def test_the_text_of_a_minute_has_its_paragraphs_with_their_numbers():
+    paragraphs = (m.MinuteParagraph(label="4.1", text="The pier leaks."), m.MinuteParagraph(text="Resolved: To wait."))
+    assert m.MinuteItem(title="Pier", paragraphs=paragraphs).text == "4.1 The pier leaks.\n\nResolved: To wait."
+    assert m.MinuteItem(title="Pier").text == ""
+
+
+def test_the_text_of_a_report_includes_what_has_a_field_of_its_own():
+    paragraph = m.ReportParagraph(number="1.1", text="It needs:", bullets=("planks", "nails"))
+    report = m.Report(
+        title="Pier",
+        executive_summary="The pier leaks.",
+        recommendations=(m.Recommendation(lead_in="Members are asked to:", text="mend it."),),
+        reason_for_recommendation="Safety.",
+        decision="To mend it in May.",
+        content=(m.Part(number="1", heading="Background", paragraphs=(paragraph,)),),
+        implications=(m.Implication(kind="Financial", text="None."), m.Implication(kind="Legal", text="None.")),
+    )
+    assert report.text.split("\n\n") == [
+        "The pier leaks.",
+        "Members are asked to: mend it.",
+        "Safety.",
+        "To mend it in May.",
+        "1 Background",
+        "1.1 It needs:\n• planks\n• nails",
+        "Financial\nNone.",
+        "Legal\nNone.",
+    ]
+
+
+def test_the_text_of_a_report_does_not_repeat_its_body():
+    (report,) = agendaparse.extract_reports(
+        text="Report: Pier\nAuthor: Town Clerk\n\n1. Summary\n\n1.1 The pier leaks.\n\n1.2 It is old.\n\n"
+        "2. Recommendation\n\n2.1 That it be mended.\n\n3. Financial Implications\n\n3.1 Planks cost £400.\n"
+    )
+    assert report.executive_summary
+    assert report.implications
+    assert [report.text.count(word) for word in ("leaks", "mended", "£400")] == [1, 1, 1]
+
+
+@pytest.mark.parametrize("kind", [m.MinuteItem, m.Report])
+def test_the_text_is_no_column(kind):
+    assert "text" not in [column.name for column in columns_of(kind)]
+    assert "text" not in kind().model_dump()
+
+
+def test_a_cell_still_gives_the_number_of_an_untitled_minute():
+    item = m.MinuteItem(number="4", paragraphs=(m.MinuteParagraph(text="The pier leaks."),))
+    assert one_line(item).startswith("number: 4")
+
+
+def test_an_implication_comes_once_although_only_the_body_has_its_labels():
+    opening = "The harbour order gives the council a duty to:"
+    paragraphs = (m.ReportParagraph(text=opening), m.ReportParagraph(number="a", text="light the pier."))
+    report = m.Report(
+        content=(m.Part(heading="Legal", paragraphs=paragraphs),),
+        implications=(m.Implication(kind="Legal", text=f"{opening} light the pier."),),
+    )
+    assert report.text.count("light the pier") == 1
