@@ -19,7 +19,7 @@ PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.tx
 UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
 
 .PHONY: check demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
-.PHONY: accuracy archives compare floors train schema bench tables
+.PHONY: test-reference accuracy archives compare floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -39,6 +39,11 @@ check: lint types
 # `ARGS=--explore` gives the property tests new random examples.
 test-more: $(VENV)/installed-dev
 	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)
+
+# The main facts of Sevenoaks' pack of 10 December 2019, which is not in the repository.
+test-reference: $(VENV)/installed-test
+	$(if $(PACK),,$(error Name the text of the pack: make test-reference PACK=path/to/pack.md))
+	$(BIN)/pytest --verbose --tb=short tests/test_reference_pack.py --reference-pack="$(PACK)"
 
 # The tests that measure time, which other work on the machine can distort.
 test-timing: $(VENV)/installed-check

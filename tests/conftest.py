@@ -25,6 +25,7 @@ CRASH_LOG = crashes.CrashLog()
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="leave out the slow tests, as a bare `pytest` does")
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
+    parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/test_reference_pack.py checks")
 
 
 def pytest_report_header(config: pytest.Config) -> str | None:

@@ -45,12 +45,15 @@ SLOW_PATHS = (
     "profiles", "readers/test_copied_pages.py", "readers/test_mail.py", "robustness", "split", "test_users_files.py",
     # These read the same words in many places, or from several formats.
     "extractors/test_wording_in_every_format.py", "grammar/test_word_lists.py",
+    # This needs a real paper. `make test-reference` runs it on a given path.
+    "test_reference_pack.py",
     # This reads the whole source. `make check` runs it too.
     "test_architecture.py",
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
-    "invariance/test_line_ends.py",
+    "invariance/test_line_ends.py", "archive/linking/test_repeated_files.py", "split/test_background_papers.py",
+    "archive/query/test_ampersands.py", "archive/query/test_similar_names.py",
     "archive/linking/test_whole_sites.py", "archive/query/test_counts.py", "archive/query/test_queries.py",
     "archive/linking/test_rival_agendas.py", "archive/storage/test_damage.py", "archive/test_agenda_applications.py",
     "archive/query/test_repeated_payments.py", "batch/test_run.py", "display/test_dashboards.py",
