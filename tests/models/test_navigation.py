@@ -73,3 +73,16 @@ def test_separate_files_are_linked_when_they_are_merged(files):
     assert pack.appendices_of(report) == (appendix,)
     assert "The wall is cracked." in papers.to_markdown()
     assert [one.metadata["item_number"] for one in pack.chunks() if "buttresses" in one.text] == ["3"]
+
+
+def test_a_sub_item_does_not_get_the_papers_of_the_next():
+    pack = m.AgendaPack(
+        source=m.Source(sha256="0" * 64),
+        agenda=(
+            m.AgendaItem(number="7", title="Finance"),
+            m.AgendaItem(number="a", title="Budget", level=1),
+            m.AgendaItem(number="b", title="Fees", level=1),
+        ),
+        reports=(m.Report(agenda_item="7a", title="Budget"), m.Report(agenda_item="7b", title="Fees")),
+    )
+    assert [paper.title for paper in pack.papers_for("7a").reports] == ["Budget"]

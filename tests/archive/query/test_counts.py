@@ -21,26 +21,30 @@ def with_entries(entries, council=PARISH):
 @pytest.mark.parametrize(
     ("entries", "years"),
     [
-        ([f"{AWAY}Tom Reed (Clerk)"], []),
-        ([f"{AWAY}Tom Reed (Parks Manager)"], []),
-        ([f"{AWAY}County Councillor Tom Reed"], []),
-        ([f"{AWAY}D/Cllr Tom Reed"], []),
-        ([f"{AWAY}Tom Reed", f"{VISITING}Tom Reed (Clerk)"], []),
-        ([f"{AWAY}Cllr Tom Reed", f"{VISITING}Cllr Tom Reed"], []),
-        ([f"{AWAY}Tom Reed MP"], []),
-        ([f"{AWAY}Sgt Tom Reed"], []),
-        ([" and County Councillor Tom Reed", *[f"{VISITING}Cllr Tom Reed"] * 2], []),
-        ([*[f"{VISITING}Tom Reed"] * 2, " and Tom Reed"], [2032]),
-        ([" and County Councillor Tom Reed"], []),
-        ([" and County Councillor Tom Reed (Chair)"], [2030]),
-        ([" and County Councillor Tom Reed", " and Tom Reed"], [2030, 2031]),
-        ([f"{AWAY}Tom Reed (Secretary)"], [2030]),
-        ([f"{AWAY}Cllr Tom Reed"], [2030]),
-        ([" and Tom Reed", f"{AWAY}County Councillor Tom Reed"], [2030, 2031]),
-        ([" and Tom Reed", f"{VISITING}Tom Reed (Clerk)"], [2030]),
+        pytest.param([f"{AWAY}Tom Reed (Clerk)"], [], id="absent clerk"),
+        pytest.param([f"{AWAY}Tom Reed (Parks Manager)"], [], id="absent officer"),
+        pytest.param([f"{AWAY}County Councillor Tom Reed"], [], id="absent county councillor"),
+        pytest.param([f"{AWAY}D/Cllr Tom Reed"], [], id="absent district councillor"),
+        pytest.param([f"{AWAY}Tom Reed", f"{VISITING}Tom Reed (Clerk)"], [], id="absent, then clerk"),
+        pytest.param([f"{AWAY}Cllr Tom Reed", f"{VISITING}Cllr Tom Reed"], [], id="absent, then visiting"),
+        pytest.param([f"{AWAY}Tom Reed MP"], [], id="absent MP"),
+        pytest.param([f"{AWAY}Sgt Tom Reed"], [], id="absent police officer"),
+        pytest.param([" and County Councillor Tom Reed", *[f"{VISITING}Cllr Tom Reed"] * 2], [], id="usually visiting"),
+        pytest.param([*[f"{VISITING}Tom Reed"] * 2, " and Tom Reed"], [2032], id="visitor who joins"),
+        pytest.param([" and County Councillor Tom Reed"], [], id="county councillor present"),
+        pytest.param([" and County Councillor Tom Reed (Chair)"], [2030], id="county councillor in the chair"),
+        pytest.param([" and County Councillor Tom Reed", " and Tom Reed"], [2030, 2031], id="member of both councils"),
+        pytest.param([f"{AWAY}Tom Reed (Secretary)"], [2030], id="absent secretary"),
+        pytest.param([f"{AWAY}Cllr Tom Reed"], [2030], id="absent councillor"),
+        pytest.param(
+            [" and Tom Reed", f"{AWAY}County Councillor Tom Reed"],
+            [2030, 2031],
+            id="member absent as county councillor",
+        ),
+        pytest.param([" and Tom Reed", f"{VISITING}Tom Reed (Clerk)"], [2030], id="member, then clerk"),
     ],
 )
-def test_an_apology_does_not_make_a_member(tmp_path, entries, years):
+def test_the_years_in_which_a_person_counts_as_a_member(tmp_path, entries, years):
     archive = archive_of(tmp_path, with_entries(entries))
     assert [row["year"] for row in archive.tables.attendance_rates.named("name", "Reed").rows()] == years
     (person,) = archive.person("Tom Reed")

@@ -245,3 +245,13 @@ def test_a_frame_with_a_dashboard_has_columns_of_text(before):
 def test_a_status_that_names_no_subject_is_the_overall_one(word):
     found, _ = read_tables(*tables(f"Project,{word} status,Cost status,Time status; Pier,#A,#R,#G; Pool,#G,#G,#R"))
     assert summary(found) == "Pier a arg, Pool g ggr"
+
+
+def test_one_empty_overall_rating_does_not_make_a_dashboard():
+    text = """| Project | Cost | Time | Overall RAG |
+|-|-|-|-|
+| Mend the pier | Red | Green | Amber |
+| Dredge the channel | Green | Green | Green |
+| Light the quay | Red | Red | Red |
+| Paint the buoys | Green | Amber | |"""
+    assert agendaparse.parse_text(text).rag_tables[0].aspects == ()

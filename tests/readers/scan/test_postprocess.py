@@ -89,3 +89,9 @@ def test_en_and_em_dashes_are_distinguished_by_width() -> None:
 )
 def test_quotation_marks_follow_the_style_of_the_page(recognised: tuple[str, ...], expected: list[str]) -> None:
     assert texts(correct_words(line(*recognised))) == expected
+
+
+def test_ocr_keeps_a_word_that_resembles_two_on_its_page():
+    read = [("fall", 95), ("fail", 95), ("fall", 60)]
+    words = [word(text, 200 * column, confidence=confidence) for column, (text, confidence) in enumerate(read)]
+    assert [corrected.text for corrected in correct_words(words)] == ["fall", "fail", "fall"]
