@@ -66,7 +66,11 @@ _OTHER_SUBJECT = regex.compile(  # "explained that the scheme was | new and woul
 
 
 def shares_subject(sentence: str, verb: Form, form: Form) -> bool:
-    """Whether nothing between the first verb and a second clause can be the subject of that clause."""
+    """Whether a later clause (`form`) has the same subject as the sentence's first verb.
+
+    It does in "The Clerk noted the damage and would write to Highways". It does not if the words between the two verbs
+    have another possible subject.
+    """
     between = sentence[verb.start : form.start]
     if _OTHER_PERSON.search(between) or EARLIER_OR_QUOTED.search(between):
         return False

@@ -36,7 +36,10 @@ EARLIER_OR_QUOTED = regex.compile(
 
 
 def is_stated(before: str, form: Form) -> bool:
-    """Whether the words before an owner leave the task a fact of this meeting, and not an idea or a quotation."""
+    """Whether a task was set at this meeting, and not only suggested or quoted, judging by the words before its owner.
+
+    "The Clerk would write" is a task after "It was agreed that", but not after "It was hoped that".
+    """
     if EARLIER_OR_QUOTED.search(before):
         return False
     if form.kind is FormKind.INFINITIVE and before.endswith(", "):

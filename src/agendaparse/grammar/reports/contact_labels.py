@@ -130,7 +130,10 @@ def is_field_label(text: str) -> bool:
 
 
 def officer_label_end(text: str) -> int:
-    """The end of a leading label that `LABEL` lacks, but that reports use for a contact or that has a post; or 0."""
+    """The offset after a leading label for an officer that `LABEL` does not match; 0 if there is none.
+
+    The label is a report's field for its contact or author, or it contains a post, as in "Project Manager: Ann Ash".
+    """
     label, colon, value = text.partition(":")
     if not value or len(label) > _MAX_TEAM_CHARS or LABEL.search(label + colon) or names_other_people(text):
         return 0

@@ -461,7 +461,7 @@ class _MoneyColumns:
         return _compares_amounts(headers) or any(map(self._heads_budget, headers))
 
     def _heads_budget(self, header: str) -> bool:
-        """Whether a header is that of plans or of a year's sums. A table that is called payments may name its year."""
+        """Whether a header is that of a budget column: "Estimate", "£'000", or "2024/25" unless over payments."""
         if self.subject != "payments" and _FINANCIAL_YEAR.search(header):
             return True
         return bool(_BUDGET_HEADER.search(header) or scales_in(header))

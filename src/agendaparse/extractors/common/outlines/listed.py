@@ -33,7 +33,10 @@ def listed_title_end(block: Block, titles: Entries = HEADINGS) -> int:
 
 
 def _is_set_off(block: Block, end: int) -> bool:
-    """Whether punctuation, other type or a new line follows. An emphasised title may wrap."""
+    """Whether the title that ends at an offset is separated from the rest of its block, as in "Grants: To note".
+
+    Punctuation, a change of style or a line break separates it. A break in emphasised text may only be a wrap.
+    """
     title = block.text[:end]
     if _TITLE_END.match(block.text, end) or title == block.lead.rstrip():
         return True
