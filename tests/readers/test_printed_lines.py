@@ -50,3 +50,23 @@ def test_a_sentence_above_a_rule_is_not_a_heading() -> None:
 def test_plain_text_is_rejoined_too() -> None:
     pages = lay_out(read_text("\n\n".join([*PROSE, FULL, "2031."]))).pages
     assert [item.text for page in pages for item in page.items] == [" ".join(PROSE), f"{FULL} 2031."]
+
+
+@pytest.mark.parametrize(
+    ("passage", "count"),
+    [
+        pytest.param("Background\nThe roof leaks.", 2, id="a plain heading"),
+        pytest.param(f"{FULL}\nWeather: Fine", 2, id="any field"),
+        pytest.param("**Review of Harbour Dues and Mooring Fees in the Estuary**\nAnn Ash", 2, id="a bold title"),
+        pytest.param("\n".join([*PROSE[:2], FULL.lower(), "Recommendation to Harbour", "Board: Sell."]), 2, id="label"),
+        pytest.param("**Recommendation to Harbour Advisory  \nBoard:** That it be sold.", 1, id="a hard break in it"),
+        pytest.param("**Harbour Board  \nPresent:** Cllr Ash", 2, id="a hard break above a label"),
+        pytest.param(f"{FULL}.\nIt was noted.", 1, id="a stop at the margin"),
+        pytest.param("Review of Harbour Dues and Mooring Fees in the Lower\nEstuary", 1, id="a wrapped title"),
+        pytest.param("**Review of Harbour Dues and Mooring Fees in the Lower**\n**Estuary**", 1, id="the same in bold"),
+        pytest.param("Mill Lane,\nMarlbeck", 1, id="a comma"),
+        pytest.param("It costs approx.\nten pounds.", 1, id="lower case"),
+    ],
+)
+def test_a_short_passage_of_markdown_is_divided_like_plain_text(passage: str, count: int) -> None:
+    assert len(texts(f"# Pier\n\n{passage}")[1:]) == count
