@@ -26,6 +26,7 @@ from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_pack,
 from agendaparse.pipeline.later_packs import find_second_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
+from agendaparse.pipeline.typed_labels import with_typed_labels
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split import (
     Paper,
@@ -186,7 +187,9 @@ def check_pack(stages: Stages) -> Stages:
         from agendaparse.matching.deferrals import with_deferrals  # an agenda loads no rules for minutes
 
         pack = ctx.guarded(with_deferrals, pack) or pack
-    return stages._replace(pack=checked(pack, stages.labelled, ctx, is_excerpt=stages.layout.source.is_excerpt))
+    source = stages.layout.source
+    pack = checked(pack, stages.labelled, ctx, is_excerpt=source.is_excerpt)
+    return stages._replace(pack=with_typed_labels(pack, source.typed_labels))
 
 
 def context_of(layout: DocumentLayout) -> Context:

@@ -15,6 +15,7 @@ from agendaparse.display.tracing import has_boxes
 from agendaparse.document import Block, Box, DocumentLayout, Item, Page, SourceLine, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
+from agendaparse.document.typed_labels import as_typed, labels_on
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS, Source
@@ -60,7 +61,9 @@ def _pages_of_text(layout: DocumentLayout, unclaimed: set[int]) -> list[dict[str
             side.append((None, furniture.text, "furniture", *_number_and_lines(lines, layout), {}))
         for block, look in _with_looks(page.items, page.number):
             state = "unclaimed" if id(block) in unclaimed else "claimed"
-            blocks.append((None, _with_label(block), state, *_number_and_lines(source_lines_of([block]), layout), look))
+            number, cited = _number_and_lines(source_lines_of([block]), layout)
+            text = as_typed(_with_label(block), labels_on(layout.source.typed_labels, cited))
+            blocks.append((None, text, state, number, cited, look))
         blocks = [block for block in blocks + feet if block[1]]
         pages.append(_page(page.number, page.printed_number, 0, 0) | {"blocks": blocks})
     if layout.paged:
