@@ -98,6 +98,7 @@ def test_unknown_labels_and_lone_bullets(text, expected):
         pytest.param("Date: 6 May\nAuthor: Ann Ash\n\nMembers - Allowances", id="not the author's habit"),
         pytest.param("Subject:     Pier\n" + "It leaks.\n" * 50, id="too rare for a habit"),
         pytest.param("Date - 6 May\n\f", id="pages"),
+        pytest.param(" " * 30 + "Lead officer - Ann Ash", id="in a column"),
         pytest.param("Present:   Cllr Ash\n           Cllr Elm", id="hanging value"),
         pytest.param("Members:    Substitutes:", id="two columns"),
         pytest.param("Members agreed on the\ndate: 6 May", id="open sentence"),

@@ -22,6 +22,8 @@ def _restored(value: Any, labels: Sequence[TypedLabel], cited: Sequence[TypedLab
         return as_typed(value, cited) if ":" in value else value
     if isinstance(value, tuple):
         return tuple(_restored(element, labels, cited) for element in value)
+    if isinstance(value, dict):
+        return type(value)({key: _restored(held, labels, cited) for key, held in value.items()})
     if not isinstance(value, Model):
         return value
     if isinstance(value, Record):
