@@ -23,8 +23,19 @@ STARTS = {
     "particle in the last name": f"{APOLOGIES} de Vere / Cllr van Dam was also present.",
     "visitor with a post": f"{APOLOGIES} Elm / Mr. Orr of the Pier Trust (item 4) was also present.",
     "verb on the second line": f"{APOLOGIES} Elm / Cllrs Oak, Yew and / Fir were also present.",
+    "title on the second line": f"{APOLOGIES} Elm / Cllr Oak and / Mr. Fir were also present.",
+    "visitor without a title": "Apologies from Ann Ash / Inspector Orr was also present.",
 }
 NOT_SHOWN = {
+    "surname before a visitor": f"{APOLOGIES} Bo / Elm and Inspector Orr was also present.",
+    "visitor's name on two lines": "Apologies were noted. Police Inspector / Jo Orr was also present.",
+    "reported speech": "Cllr Ash declared in the debate he knew / Cllr Elm owned the pier.",
+    "common verb twice": "Cllr Ash was in the chair while / Cllr Elm was away.",
+    "statement after a stop": "Cllr Ash asked about the pier. / Cllr Elm asked about the quay.",
+    "numbered subject": "9. The Leader and Other Cabinet / Members asked about it.",
+    "numbered sentence": "9. Harbour Officers said Ward / Members had asked.",
+    "rest of a title": "9. Allowances for Independent / Members",
+    "name in a subject": "9. Harnwell Town Council and Wealdshire / Police have met.",
     "title before a name": "Question from Councillor / Ash was answered.",
     "label after an article": "Members read the / Recommendation to Cabinet",
     "label after a colon": "Members were asked to read this paper: / Executive Summary",
@@ -47,8 +58,9 @@ NOT_SHOWN = {
 def test_each_rule_decides_its_example(rule):
     lines = rule.value.split(" / ")
     earlier, later, wrapping = lines[-2:-1], lines[-1:], Wrapping(lines)
-    assert (deciding_rule(earlier, later) or deciding_rule(earlier, later, wrapping)) is rule
-    assert starts_paragraph(earlier, later, wrapping) == isinstance(rule, Start)
+    measured = {"looks_wrapped": True} if rule is Join.FULL_LINE else {}
+    assert (deciding_rule(earlier, later) or deciding_rule(earlier, later, wrapping, **measured)) is rule
+    assert starts_paragraph(earlier, later, wrapping, **measured) == isinstance(rule, Start)
 
 
 @pytest.mark.parametrize("case", STARTS | NOT_SHOWN)

@@ -19,6 +19,8 @@ class Start(Enum):
     REPORT_LABEL = "Report of the Chief Officer for the Coast / Status For Decision"
     SECTION_HEADING = "That the pier be closed for the winter / Introduction and Background"
     SENTENCE_AFTER_ATTENDEES = "Apologies were received from Cllr Ash / Cllr Elm was also present."
+    SENTENCE_UNDER_TITLE = "9. Repairs to the Pier and the Slipway / Members asked about the cost."
+    NEXT_STATEMENT = "Cllr Ash declared an interest in item 4 / Cllr Elm declared an interest in item 5."
     # By the form of the lines
     UNUSUAL_LENGTH = "Works this year / new ladders"
     ROWS = "Acme Landscapes for grass cutting in June £450 / hire of the hall £25"
@@ -41,7 +43,7 @@ class Start(Enum):
 
 @unique
 class Join(Enum):
-    """Why a line of typed text continues the one above."""
+    """Why a line continues the one above."""
 
     WORDS_RUN_ON = "That a grant be made not exceeding / £25,000."
     MID_PHRASE = "Review of the Housing Allocations Policy / for the coast"
@@ -52,6 +54,7 @@ class Join(Enum):
     RUNNING_PROSE = "Money remains. Then the Head of Housing and Legal / Services said so."
     REST_OF_NAME = "2. To approve the new draft of the Medium Term / Financial Strategy."
     REST_OF_SENTENCE = "Officers recommend a new lease for the Sailing / Club."
+    FULL_LINE = "3. Review of the Housing Allocations Policy and of the Tenancy / Strategy"  # as layout measures it
 
 
 Rule = Start | Join

@@ -11,6 +11,7 @@ from agendaparse.document.rows import group_into_columns, in_one_column
 from agendaparse.extractors.minutes.attendance.list_lines import is_staff_label, is_unknown_label
 from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.break_rules import Start
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.boundaries import MIN_SORTED
 from agendaparse.grammar.names.cells import (
@@ -37,6 +38,7 @@ from agendaparse.grammar.names.person import (
     post_kind,
 )
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC, NOBLE_HONORIFIC
+from agendaparse.grammar.paragraph_starts import deciding_rule
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
@@ -232,13 +234,14 @@ def _join_wrapped(rows: Sequence[ListRow], columns: Sequence[ListSpan]) -> list[
     above: list[GridCell] = []
     for index, row in enumerate(rows):
         current: list[GridCell] = []
+        following = rows[index + 1 : index + 2]
         for span in row.spans:
             column = _column_of(span, columns, alone=len(row.spans) == 1)
             cell = _cell_above(above, column, first=not current, alone=len(row.spans) == 1)
             starts_entry = bool(current) and current[-1].row == index and is_name_cell(current[-1].span.text)
             if cell is not None and starts_entry and _is_post_beside(cell.span.text, current[-1].span.text):
                 cell = None  # the post of a new name does not continue the post of the last
-            if cell is not None and not row.spaced and _is_next_line(cell, span, full_names=full_names):
+            if cell is not None and not row.spaced and _is_next_line(cell, span, following, full_names=full_names):
                 cell.append(span, index)
             else:
                 cell = GridCell(span, index, index, column, span.right)
@@ -264,10 +267,13 @@ def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: b
     return in_column
 
 
-def _is_next_line(above: GridCell, below: ListSpan, *, full_names: bool) -> bool:
+def _is_next_line(above: GridCell, below: ListSpan, following: Sequence[ListRow], *, full_names: bool) -> bool:
     if below.mark or (above.span.complete and not below.text.startswith("(")):
         return False
-    return continues(above.span.text, below.text, full_names=full_names, had_room=above.had_room_for(below))
+    if not continues(above.span.text, below.text, full_names=full_names, had_room=above.had_room_for(below)):
+        return False
+    later = [below.text, *(row.text for row in following)]
+    return deciding_rule([above.span.text], later) is not Start.SENTENCE_AFTER_ATTENDEES
 
 
 def _uses_full_names(rows: Sequence[ListRow]) -> bool:

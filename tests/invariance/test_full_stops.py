@@ -1,0 +1,56 @@
+"""A paragraph ends at the same place without its full stop. "¶" marks that end, and " / " another line break."""
+
+import pytest
+
+from tests.invariance.typed_papers import paper_with
+from tests.invariance.wrapping import READERS, facts
+
+PRESENT = "Present: Cllr. Ash (Chairman) / Cllrs. Elm, Oak and Pine / "
+APOLOGY = f"{PRESENT}An apology for absence was received from Cllr. Yew¶"
+MANY = "Cllrs. Alder, Birchall, Hazel, Hornbeam, Larch"
+LONG = "That the plan for safer streets be adopted, and be reviewed with the police in each of the next years"
+PASSAGES = {
+    "visitor": ("attendance", f"{APOLOGY}Cllr. Fir was also present."),
+    "wrapped visitors": ("attendance", f"{APOLOGY}{MANY}, Maple, Rowan and / Fir were also present."),
+    "visitor without a title": ("attendance", f"{APOLOGY}Jo Fir (Police) was also present."),
+    "visitors after a full line": (
+        "attendance",
+        f"{PRESENT}Apologies for absence were received from {MANY} and Yew¶Cllrs. Fir and Box were also present.",
+    ),
+    "visitor after a label": ("attendance", f"{PRESENT}Apologies: Cllrs. Box and Yew¶Cllr. Fir was also present."),
+    "prose after apologies": (
+        "attendance",
+        f"{PRESENT}Apologies: Cllrs. Box and Yew¶Before the start, all stood in silence.",
+    ),
+    "declarations": (
+        "declaration",
+        "Cllr Ash declared a personal interest in item 2, as he and Cllr Oak each rent a garage in Mill Lane¶"
+        "Cllr Elm declared a pecuniary interest in item 3 and left the room.",
+    ),
+    "note after a sum": ("minute", "RESOLVED to grant the tenants' club £450¶Potholes in Quay Lane getting worse."),
+    "label after an aim": (
+        "recommendation",
+        "Summary: This report supports the Key Aim of safe and caring communities in the towns and in all the villages¶"
+        "Recommendation to Housing and Health Advisory Committee: That the plan be adopted.",
+    ),
+    "heading": ("recommendation", f"Recommendation: {LONG}¶Introduction and Background / 1 The plan is new."),
+}
+
+
+def without_stops(pack):
+    return [(path, value.replace(".", "")) for path, value in facts(pack)]
+
+
+@pytest.mark.parametrize("form", READERS)
+@pytest.mark.parametrize("case", PASSAGES)
+def test_a_missing_full_stop_changes_no_fact(case, form):
+    paper, read = paper_with(*PASSAGES[case]).replace(" / ", "\n"), READERS[form]
+    assert without_stops(read(paper.replace("¶", "\n"))) == without_stops(read(paper.replace("¶", ".\n")))
+
+
+@pytest.mark.parametrize("form", READERS)
+@pytest.mark.parametrize("below", ["Samples had improved.", "Members asked about the / cost.", "Cllr. Ash spoke."])
+def test_the_longest_line_may_be_a_heading(below, form):
+    title = "Report of the Chief Officer for the Environment on the Quality of Water in the Harbour and the River"
+    paper = paper_with("minute", "Noted.").replace("Lifts\n", f"{title}\n{below}").replace(" / ", "\n")
+    assert READERS[form](paper).minutes[0].items[2].title == title
