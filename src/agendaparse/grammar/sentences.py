@@ -10,8 +10,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
 
 _SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Prop|Chq?|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
+_SHORT_RANKS = r"Lt|Cdr|Sqn|Ldr|Wg|Flt"  # "Lt. Col. Ash"
 _NUMBER_OF = r"(?i:item|minute|motion|application)s?\snos?"
-_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|{_NUMBER_OF}|\p{{Lu}})"
+_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|{_SHORT_RANKS}|{_NUMBER_OF}|\p{{Lu}})"
 _END = rf"""
     (?=[.!?])
     (?<!{_ABBREVIATION} | [:;]\s\d(?=\.\s\p{{Lu}}[^;]{{3,200}};\s\d\.) | ;\s\d)  # "to buy: 1. A seat; 2. A bin"

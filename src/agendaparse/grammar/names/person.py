@@ -133,7 +133,8 @@ _WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
 INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
 """An initial with its stop, English or Welsh."""
 NAME_PREFIX = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
-_DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
+# "ffrench" or "ffrench-Ash" at the end of an entry; elsewhere it is a Welsh word
+_DOUBLE_F = r"ff\p{Ll}{3,}(?:-\p{Lu}\p{Ll}+)?(?=\s*(?:$|[,;.(\n\t]|and\b|&))"
 _INITIALS = rf"(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b(?!['’]))?(?!\p{{Ll}})"  # "A.B", but only "A." of "A.O'Dwyer"
 _TOKEN = rf"(?:{_INITIALS}|(?:{NAME_PREFIX})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
 PARTICLE = rf"(?:(?:{'|'.join(PARTICLES)})\s+)"

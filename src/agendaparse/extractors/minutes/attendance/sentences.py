@@ -266,6 +266,8 @@ def _add_people(
 def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, list[PersonText]] | None:
     """The status that a sentence gives, and to whom. Except for apologies, the people are before the verb."""
     apologises = _APOLOGY.search(sentence)
+    if apologises and _is_note_on_attendee(sentence):
+        apologises = None
     remotely = _ATTENDED.search(sentence) if _REMOTE.search(without_brackets(sentence)) else None
     verb = remotely or _ABSENT.search(sentence)
     kind: AttendanceKind = "virtual" if remotely else "absent"
@@ -285,6 +287,12 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
         return kind, people_listed(sentence[verb.end() :].strip())
     is_subject = kind == "absent"  # "As the Chair was absent, Cllr Ash presided"
     return kind, people_listed(subject) or find_people(subject if is_subject else sentence)
+
+
+def _is_note_on_attendee(sentence: str) -> bool:
+    """Whether an apology is only in brackets: "Cllrs Ash (apologies for lateness) and Elm were also present"."""
+    words = without_brackets(sentence)
+    return not _APOLOGY.search(words) and bool(_NOT_ABSENCE.search(sentence) and _ALSO_PRESENT.search(words))
 
 
 def _apologies_from(sentence: str) -> Iterator[PersonText]:
