@@ -35,6 +35,7 @@ from agendaparse.models import AttendanceStatus
 from agendaparse.utils.grouping import group_consecutive
 
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
+_WORD = regex.compile(r"\p{L}+")
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")
 _SURNAMES = regex.compile(rf"{_SURNAME.pattern}(?:(?:,?\s(?:and|&)|[,;])\s{_SURNAME.pattern})*+\.?")
 _MEMBERS_AND = regex.compile(rf"(?:\p{{L}}+\s)?(?:members|{CLLRS}|present|attendance)\s(?:and|&)\s", regex.IGNORECASE)
@@ -115,10 +116,12 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     entries = [
         Listed(person, _marked_kind(lines[0], kind, roster), _has_staff_label(person, lines)) for person, lines in found
     ]
-    for (person, lines), status in zip(found, statuses_of(entries, all_members=all_members), strict=True):
+    statuses = statuses_of(entries, all_members=all_members)
+    for (person, lines), own_lines, status in zip(found, _own_lines(found), statuses, strict=True):
         if status is None:
             continue
-        attendee = _attendee(person, lines, status, kind)
+        attendee = _attendee(person, own_lines or lines, status, kind)
+        attendee.starred = any(line.text.endswith("*") for line in own_lines)
         attendee.position = attendee.position or labelled_post
         if names.kind == "attending" and kind == "officer":  # the posts suggest officers, but the label allows anybody
             attendee.listed_as = "attending"
@@ -143,7 +146,8 @@ def _accepted_people(names: NameList, roster: Roster) -> list[ListedPerson]:
         split = without_descriptions(split, texts)
     found = _without_stray_words(split)
     people = [person for person, _ in found]
-    unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
+    groups = {id(lines): lines for _, lines in found}.values()
+    unused = {id(line) for line in names.lines} - {id(line) for lines in groups for line in lines}
     if is_plausible_list(people, texts, names.strays + len(unused)):
         return found
     roster.rejected += [person.name for person in people]
@@ -156,16 +160,35 @@ def _post_in_label(label: str) -> str | None:
     return " ".join(clerk["title"].split()) if clerk else None
 
 
+def _own_lines(found: Sequence[ListedPerson]) -> Iterator[Sequence[ListLine]]:
+    """For each person, the lines that name them. An index of words saves a search of the whole list for each."""
+    indexed: Sequence[ListLine] = ()
+    by_word: dict[str, list[ListLine]] = {}
+    for person, lines in found:
+        if len(lines) == 1:
+            yield lines
+            continue
+        if lines is not indexed:
+            indexed = lines
+            by_word = _lines_by_word(lines)
+        with_each_word = (by_word.get(word, []) for word in _WORD.findall(person.raw))
+        yield [line for line in min(with_each_word, key=len, default=[]) if person.raw in line.text]
+
+
+def _lines_by_word(lines: Sequence[ListLine]) -> dict[str, list[ListLine]]:
+    found: dict[str, list[ListLine]] = {}
+    for line in lines:
+        for word in set(_WORD.findall(line.text)):
+            found.setdefault(word, []).append(line)
+    return found
+
+
 def _attendee(
     person: PersonText, lines: Sequence[ListLine], status: AttendanceStatus, kind: AttendanceKind
 ) -> Attendee:
-    """The entry for a person, which cites only the lines that name them."""
-    own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
-    sources = [source for line in own or lines for source in line.block.sources]
+    sources = [source for line in lines for source in line.block.sources]
     role = _role_at_meeting(person, status, kind)
-    attendee = Attendee(person, status, role, post_of(person), person.substituting_for, sources, listed_as=kind)
-    attendee.starred = any(line.text.endswith("*") for line in own)
-    return attendee
+    return Attendee(person, status, role, post_of(person), person.substituting_for, sources, listed_as=kind)
 
 
 def _settle_role(attendee: Attendee, labelled_role: str | None, roster: Roster) -> None:
