@@ -1,0 +1,55 @@
+"""An unnumbered subheading stays in its minute, although no later number shows that it must."""
+
+import pytest
+
+from agendaparse import extract_minutes
+from agendaparse.extractors.minutes.headings import choice
+
+TOP = (
+    "Minutes of the meeting held on 4 May 2031|Present: Cllrs Ash (Chair), Elm and Oak|"
+    "## 7. Minutes|Resolved: That they be signed.|## 8. Fees|"
+)
+REPORT = "The Harbour Master gave the figures.|"
+DECISION = "Resolved: That the fees rise.|"
+NOTE = "|Members noted the likely effects.|"
+
+
+def titles(text):
+    [minutes] = extract_minutes(text=(TOP + text).replace("|", "\n\n"))
+    return [item.title for item in minutes.items]
+
+
+def favour(monkeypatch, text):
+    """Replace the fitted weights, so that just the headings of a text are likely."""
+    marked = tuple(line for line in text.split("|") if line.startswith("##"))
+
+    def chance(title):
+        return 0.9 if title and any(line.endswith(title) for line in marked) else 0.0
+
+    monkeypatch.setattr(choice, "score", lambda found: {c.heading.index: chance(c.heading.title) for c in found})
+
+
+def test_the_last_minute_keeps_its_subheading():
+    assert titles(f"{REPORT}## Public Sector Equality Duty{NOTE}{DECISION}") == ["Minutes", "Fees"]
+
+
+def test_a_subheading_does_not_replace_the_title_above_it(monkeypatch):
+    favour(monkeypatch, "## Minutes|## Visiting Yachts")
+    assert titles(f"## Visiting Yachts{NOTE}{DECISION}") == ["Minutes", "Fees"]
+
+
+@pytest.mark.parametrize(
+    ("text", "further"),
+    [
+        (f"{REPORT}## Visiting Yachts{NOTE}", ["Visiting Yachts"]),
+        (f"{REPORT}{DECISION}## Public Sector Equality Duty{NOTE}", []),
+        (f"{REPORT}## Visiting Yachts{NOTE}{DECISION}", []),
+        (f"{REPORT}{DECISION}## Visiting Yachts{NOTE}{DECISION}", ["Visiting Yachts"]),
+        (f"{REPORT}## Any Other Business{NOTE}{DECISION}", ["Any Other Business"]),
+        (f"{REPORT}## Visiting Yachts{NOTE}{DECISION}## 10. Buoys|{DECISION}", ["Visiting Yachts", "Buoys"]),
+        (f"{REPORT}## VISITING YACHTS{NOTE}{DECISION}", ["VISITING YACHTS"]),
+    ],
+)
+def test_only_separate_business_is_a_further_item(text, further, monkeypatch):
+    favour(monkeypatch, TOP + text)
+    assert titles(text) == ["Minutes", "Fees", *further]
