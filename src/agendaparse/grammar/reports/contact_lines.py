@@ -49,6 +49,9 @@ _MAX_EXTENSION_CHARS = 6
 _DIGITS = regex.compile(r"[\d ()+\-]{4,20}")
 _LOCAL_NUMBER = regex.compile(r"(?:^|[\s(/]{1,3})(?:x ?(?P<number>\d{3,6})|(?P<number>\d{3}[ \-]?\d{2,4}))\)?$")
 _LEADING_WORDS = regex.compile(r"^(?:and|or|&|name)\s+(?=(?-i:\p{Lu}))", regex.IGNORECASE)
+_BEFORE_EXTENSION = regex.compile(  # "Hope Street" in "Hope Street, Ext. 204"
+    r"\b\p{Lu}\p{L}++(?: \p{Lu}\p{L}++){1,3}(?=[ ,(–-]{1,3}(?i:ext(?:ension|n)?)\b)"
+)
 _FAX = regex.compile(r"\b(?:fax|facsimile)(?:\s+no)?\.?\s*:?\s*[\d ()+\-]{6,20}", regex.IGNORECASE)
 
 
@@ -353,7 +356,10 @@ class _ContactReader(Generic[T]):
             if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
                 return None, words
         is_labelled = names_contact(line.text) or (self.only_contacts and (line.kind == "name" or last is None))
-        return split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
+        name, role = split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
+        if is_labelled and not (name or role) and words in _BEFORE_EXTENSION.findall(line.text):
+            return words, None  # its place shows that it is a name, however it reads
+        return name, role
 
     def _set_name(self, name: str, line: ContactLine[T]) -> None:
         """Name the details directly above, or else start a contact."""

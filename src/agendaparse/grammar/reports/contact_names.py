@@ -10,12 +10,16 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import parse_people, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.posts import ADDRESS_END, has_job_word, is_name, split_name_and_post
+from agendaparse.grammar.names.titles import SHORT_TITLE
 from agendaparse.grammar.reports.contact_labels import has_label_word, is_team
 
 PUNCTUATION = " .:-–,;|•☎✆✉"
 _MAX_PERSON_CHARS = 150  # of a name with its post
 _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
-    r"\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$) | (?<=\p{L}{2})\.\s", regex.I | regex.VERBOSE
+    rf"""\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$)  # "Ann Ash on 01632 960111"
+       | (?<=\p{{L}}{{2}}) \.\s (?<!\b{SHORT_TITLE}\.\s)                # not within "Mrs. Ash"
+    """,
+    regex.IX,
 )
 _FIELD_BREAK = regex.compile(r"\s*[,:()]\s*|\s+[-–—/]\s+|/\s+")
 # Nouns that pass for names

@@ -47,6 +47,8 @@ _EXTENSION = regex.compile(
     r"""
     \b (?: ext (?:ension|n)? \b \.? ) (?: \s+ (?:no|number) \b \.? )?
     \s* [:.]? \s* (?P<number>\d{3,6}) \b  # "Ext. 204", "extension no: 4417"
+    | \b (?: extn? \b \.? | extension (?=\ \d\d\)?$) )
+      :? \ ? (?P<number>\d\d) \b (?! [\ ./-]\d )  # "Ext. 12", but not "the extension 12 metres long"
     """,
     regex.IX,
 )

@@ -20,6 +20,7 @@ from agendaparse.grammar.text import fold
 _MEMBER_POST = regex.compile(rf"(?:the )?(?:deputy )?(?:{CABINET_MEMBER}|leader)s?(?: for | of |$)", regex.I)
 _SENTENCE_END = regex.compile(r" \p{Ll}++\.$")
 _BEFORE_REPORT = regex.compile(r"(?ri)\b(?:the|annual|quarterly|monthly|interim)$")
+_SHORT_EXTENSION = regex.compile(r"\bx ?\d{3,6}\b")  # "x4410"
 _PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may continue the contact or the title above
 
 
@@ -46,7 +47,8 @@ def has_typical_value(label: LabelText) -> bool:
     """Whether the value shows that the words before it are a label, without a colon: "Portfolio Holder Cllr Ash"."""
     value = label.value
     if label.field == "status":
-        return line_kind(value) in ("status", "release")
+        gives_purpose = fold(label.label) == "status" and value.startswith("For ")  # "Status For Comment"
+        return gives_purpose or line_kind(value) in ("status", "release")
     if label.field == "key_decision":
         return is_option(value)
     if label.field == "title":
@@ -72,7 +74,9 @@ def is_officer_with_name(label: LabelText) -> bool:
 
 
 def _names_officer(text: str) -> bool:
-    return text[:1].isupper() and (starts_contact(text) or is_job_title(text) or bool(find_details(text)))
+    if not text[:1].isupper():
+        return False
+    return starts_contact(text) or is_job_title(text) or bool(find_details(text)) or bool(_SHORT_EXTENSION.search(text))
 
 
 def _is_name_with_details(text: str) -> bool:

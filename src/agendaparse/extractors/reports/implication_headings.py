@@ -1,0 +1,98 @@
+"""Find the subheadings under "Key Implications" where nothing emphasises them.
+
+Subheadings and their texts take turns there. So "Tourism" heads the line below it, whatever its topic, and "None" under
+"Financial" is text, although it is as short as a heading.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import takewhile
+
+from agendaparse.document import Block, Table
+from agendaparse.extractors.reports.flow_blocks import Flow, run_in_kind, section_kind_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.headings import resumes_body
+from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
+from agendaparse.grammar.sentences import has_finite_verb, is_finished, is_unfinished
+
+_TOPIC_KINDS = ("implication", "topic")
+_MAX_GROUP_WORDS = 4
+_MAX_TOPIC_WORDS = 8
+_PHRASE = regex.compile(r"\p{Lu}[^:;.£]*[\p{L})]")  # "Children and Young People"
+
+
+def mark_implication_headings(flow: Flow) -> None:
+    """Make headings of the plain subheadings in each list of implications, and text of the lines that they head."""
+    for index, group in enumerate(flow):
+        if isinstance(group, Block) and _heads_group(group):
+            items = list(takewhile(_may_be_in_group, (flow[at] for at in range(index + 1, len(flow)))))
+            for heading, text in _subheadings(items):
+                _make_heading(heading, group)
+                if text.is_plain_text:  # its reader may have taken it for a heading
+                    text.kind = "list_item" if text.label else "paragraph"
+                    text.bold = False
+
+
+def _heads_group(block: Block) -> bool:
+    return block.word_count <= _MAX_GROUP_WORDS and section_kind_of(block) == "implications"
+
+
+def _may_be_in_group(item: Block | Table) -> bool:
+    """Whether an item is neither emphasised nor the start of another usual part, such as "Appendices None"."""
+    if isinstance(item, Table):
+        return True
+    if item.sources[0].visibly_emphasised and not _says_nothing(item.text):  # "N/A" is in capitals
+        return False
+    return (section_kind_of(item) or run_in_kind(item)) in (None, *_TOPIC_KINDS)
+
+
+def _subheadings(items: Sequence[Block | Table]) -> Iterator[tuple[Block, Block]]:
+    """Each subheading with its first paragraph, as far as "Conclusions". There are none unless one comes first."""
+    last_text: Block | None = None
+    for above, line, below in zip([None, *items], items, items[1:], strict=False):
+        if line is last_text:
+            continue
+        is_after_text = not isinstance(above, Block) or _is_complete(above, is_first=above is last_text)
+        if is_after_text and isinstance(line, Block) and isinstance(below, Block) and _heads(line, below):
+            yield line, below
+            last_text = below
+        if last_text is None or resumes_body(line.text):
+            return
+
+
+def _is_complete(paragraph: Block, *, is_first: bool) -> bool:
+    """Whether a paragraph has ended. A later one without a full stop may be an entry of an unmarked list."""
+    return is_finished(paragraph.text) or ((is_first or paragraph.bullet) and not is_unfinished(paragraph.text))
+
+
+def _heads(line: Block, below: Block) -> bool:
+    return _is_subheading(line) and _is_text(below)
+
+
+def _is_subheading(line: Block) -> bool:
+    """Whether a line is a usual topic, or any few words that are no statement."""
+    if line.label or line.position.grid or line.position.follows_in_row or _says_nothing(line.text):
+        return False
+    if section_kind_of(line) in _TOPIC_KINDS:
+        return True
+    return line.word_count <= _MAX_TOPIC_WORDS and bool(_PHRASE.fullmatch(line.text)) and not has_finite_verb(line.text)
+
+
+def _is_text(line: Block) -> bool:
+    """Whether a line is a sentence or a note such as "Within budget", unlike a heading or a signatory's post."""
+    if line.position.follows_in_row or section_kind_of(line) is not None:
+        return False
+    return not _is_subheading(line) or line.text.rpartition(" ")[2].islower()
+
+
+def _says_nothing(text: str) -> bool:
+    return is_nil_value(text) or names_nobody(text)
+
+
+def _make_heading(line: Block, group: Block) -> None:
+    """In plain text, bold type is the reader's guess, which must not rank one subheading under another."""
+    line.kind = "heading"
+    if line.is_plain_text:
+        line.bold = group.bold
+        line.level = group.level
