@@ -27,6 +27,12 @@ STARTS = {
     "visitor without a title": "Apologies from Ann Ash / Inspector Orr was also present.",
 }
 NOT_SHOWN = {
+    "office before a semicolon": "The design was chosen by all Councillors; / Cllr Ash to order it.",
+    "name like a participle": "It was moved by Councillor / Mohammed and carried.",
+    "surname like a participle": f"{APOLOGIES} Ali / Mohammed and were noted.",
+    "office in apologies": "Apologies from Councillors / Ash and Elm were noted.",
+    "comma in a label": "Members then turned to the Annual / Report, submitted by Harbour Officer, Ann Ash",
+    "capitals before a date": "FLOOD REPORT TO HARNWELL / MAGNA PARISH COUNCIL - 4 May 2031",
     "surname before a visitor": f"{APOLOGIES} Bo / Elm and Inspector Orr was also present.",
     "visitor's name on two lines": "Apologies were noted. Police Inspector / Jo Orr was also present.",
     "reported speech": "Cllr Ash declared in the debate he knew / Cllr Elm owned the pier.",
