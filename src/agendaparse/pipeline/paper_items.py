@@ -16,7 +16,7 @@ from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.reports.appendices import names_addendum
-from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.field_lines import starts_report_field
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
 from agendaparse.grammar.text import folded_words
@@ -122,7 +122,7 @@ def _names_item(paper: described.Paper, match: Match) -> bool:
     """Whether a paper has more in common with an item than a few words: its number, or most of its title."""
     if not _BY_WORDS.issuperset(match.evidence):
         return True
-    titles = (title for title in paper.titles if not starts_field(title))
+    titles = (title for title in paper.titles if not starts_report_field(title))
     return any(similarity(terms_of(title), terms_of(match.item.title)) >= MIN_SIMILARITY for title in titles)
 
 

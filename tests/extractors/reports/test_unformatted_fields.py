@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse import parse_text
 from agendaparse.grammar.reports.contact_names import split_people
-from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.field_lines import starts_report_field
 
 
 def report(title="**MOORING FEES**", fields=""):
@@ -20,7 +20,7 @@ def report(title="**MOORING FEES**", fields=""):
     ["Status For Decision", "Key Decision No", "Contact Officer(s) Ida Reed", "Report of the Clerk", "Wards: All"],
 )
 def test_a_field(line):
-    assert starts_field(line)
+    assert starts_report_field(line)
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_a_field(line):
     ],
 )
 def test_no_field(line):
-    assert not starts_field(line)
+    assert not starts_report_field(line)
 
 
 @pytest.mark.parametrize("line_break", ["\n", "  \n", "\n\n"])

@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse import parse_text
 from agendaparse.grammar.reports.contacts import find_telephones
-from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.field_lines import starts_report_field
 from agendaparse.grammar.reports.headings import addressed_label
 from tests.extractors.reports import build
 
@@ -38,7 +38,7 @@ def test_the_title_may_follow_the_post(post):
     ],
 )
 def test_the_value_shows_a_label(line, expected):
-    assert starts_field(line) is expected
+    assert starts_report_field(line) is expected
 
 
 @pytest.mark.parametrize("name", ["Ida Reed", "E. Reed", "Mrs. I. Reed", "Hope Street", "Thi An Do"])

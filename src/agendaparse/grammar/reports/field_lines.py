@@ -24,7 +24,7 @@ _SHORT_EXTENSION = regex.compile(r"\bx ?\d{3,6}\b")  # "x4410"
 _PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may continue the contact or the title above
 
 
-def starts_field(line: str) -> bool:
+def starts_report_field(line: str) -> bool:
     """Whether a line is a known label with its value: "Status: Open", "Report of the Clerk", "Key Decision No"."""
     label = (read_key_decision_line(line) or read_label(line)) if line[:1].isupper() else None
     if label is None or not label.value or label.field in _PARTS_OF_FIELDS:
