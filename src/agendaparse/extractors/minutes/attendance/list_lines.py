@@ -248,7 +248,7 @@ def is_qualified_apology(names: str) -> bool:
     return MENTIONS_SUBSTITUTE.search(text) is not None and bool(find_substitutions(text).pairs)
 
 
-def is_narrated(text: str) -> bool:
+def reads_as_sentence(text: str) -> bool:
     """Whether a text has a word, outside brackets, that shows it to be a sentence."""
     return _VERB.search(without_brackets(text)) is not None
 
@@ -299,9 +299,9 @@ def is_list(text: str) -> bool:
     """Whether most of a text is the names of people."""
     if "\t" in separate_post(text) or INITIALLED.fullmatch(text):
         return True
-    if is_narrated(text):  # a remark on one person does not make a list a sentence
+    if reads_as_sentence(text):  # a remark on one person does not make a list a sentence
         people = people_listed(text) if text.count(",") > 1 and starts_with_name(text) else []
-        return is_mostly_names(text, people) and not is_narrated(WHO_CLAUSE.sub("", text[people[-1].end :]))
+        return is_mostly_names(text, people) and not reads_as_sentence(WHO_CLAUSE.sub("", text[people[-1].end :]))
     people = people_listed(text)
     if sum(" " in person.name for person in people) >= MIN_FULL_NAMES or is_mostly_names(text, people):
         return True  # the rest may be their departments
@@ -408,7 +408,12 @@ def _lists_those_present(sentence: str) -> bool:
 def _is_stop_in_list(text: str, end: int) -> bool:
     """Whether a full stop is printed for a comma or a colon: names follow it, and no "and" has closed the list."""
     rest = text[end : sentence_end(text, end)].strip()
-    if is_narrated(rest) or is_narrated(text[:end]) or attendance_label(rest) or CLOSED_LIST.search(text, 0, end):
+    if (
+        reads_as_sentence(rest)
+        or reads_as_sentence(text[:end])
+        or attendance_label(rest)
+        or CLOSED_LIST.search(text, 0, end)
+    ):
         return False
     if "," not in rest and _LOWER_CASE_WORD.search(without_brackets(rest)):
         return False

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence, Set
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.extractors.minutes.attendance.list_lines import ListLine, heads_non_attendees, is_narrated
+from agendaparse.extractors.minutes.attendance.list_lines import ListLine, heads_non_attendees, reads_as_sentence
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_status
@@ -89,7 +89,7 @@ def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
 
 
 def _is_status_alone(line: ListLine) -> bool:
-    is_label = line.label is not None and line.label[1] >= len(line.text) and not is_narrated(line.text)
+    is_label = line.label is not None and line.label[1] >= len(line.text) and not reads_as_sentence(line.text)
     return is_label and names_a_status(line.text)
 
 
@@ -167,7 +167,7 @@ def unaccounted_names(
             continue
         if line.label is None and heads_non_attendees(line.text):
             continue
-        if line.label is not None or line.is_names or not is_narrated(line.text):
+        if line.label is not None or line.is_names or not reads_as_sentence(line.text):
             found.extend(name for name in _name_like(text) if not _is_known(name, known_words, attendees))
     return list(dict.fromkeys(found))
 
