@@ -151,7 +151,9 @@ def _direction_column(columns: Sequence[RagColumn]) -> RagColumn | None:
 
 def _commentary_column(columns: Sequence[RagColumn]) -> RagColumn | None:
     """The commentary of the latest period, or else the longest."""
-    texts = [c for c in columns if c.is_text or (c.role == "commentary" and c.mostly(has_words))]
+    texts = [
+        c for c in columns if c.is_text or (c.role == "commentary" and (c.period or c.mostly(has_words)) and c.texts)
+    ]
     remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and _has_sentences(c)]
     if dated := [c for c in remarks if c.period]:
         return latest(dated)[0]

@@ -7,13 +7,14 @@ from itertools import dropwhile
 from math import inf
 
 from agendaparse.extractors.rag_tables.cells import arrow_in
-from agendaparse.extractors.rag_tables.columns import RagColumn
+from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, is_value
 from agendaparse.extractors.rag_tables.compound import header_parts
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
+from agendaparse.grammar.tables.indicator_values import is_sentence, states_progress
 from agendaparse.grammar.tables.rated_lists import REFERENCE
-from agendaparse.grammar.tables.status import GRADE_NAME, read_direction
+from agendaparse.grammar.tables.status import GRADE_NAME, has_words, read_direction, read_status
 from agendaparse.grammar.values import has_digits
 
 _TARGET_SYNONYM = regex.compile(
@@ -34,6 +35,9 @@ _NOT_A_RESULT = regex.compile(
 )
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
 _RATE = regex.compile(r"%|\d\.\d")  # as opposed to a score
+_NO_RESULT = regex.compile(
+    r"^not? |\b(?:data|annual(?:ly)?|indicator|measure)\b", regex.I
+)  # "Not due", "Awaiting data"
 _BARE_DATE = regex.compile(r"(?:date|dyddiad)\W*", regex.I)
 
 COLOURED_FIELDS = ("ref", "title", "due", "commentary")
@@ -42,12 +46,15 @@ COLOURED_FIELDS = ("ref", "title", "due", "commentary")
 
 def correct_roles(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], status: RagColumn) -> None:
     """Set each column's role from its own cells, and then those of result and target from each other's."""
+    has_targets = any(c.role == "target" and c.is_numeric and not (c.holds_times or c.is_text) for c in columns)
     for column in columns:
         if column in ratings and not _is_coloured_field(column):
             is_result = column.is_result or "actual" in column.header.lower()  # "Actual and RAG"
             column.role = "actual" if is_result and column.number_count else "status"
         elif column.role == "status" and column.lights and status.is_numeric:
             column.role = "other"  # another score
+        elif column.role == "period" and _holds_statements(column, has_targets=has_targets):
+            column.role = column.declared_role or "commentary"
         elif column.texts or column.holds_arrows:
             column.role = column.declared_role or _role_by_content(column)
     _pair_result_and_target(columns, status)
@@ -113,6 +120,27 @@ def _value_role(column: RagColumn) -> ColumnRole | None:
     return column.role
 
 
+def _holds_statements(column: RagColumn, *, has_targets: bool) -> bool:
+    """Whether a period's column is commentary although its cells may start with figures: "40 are in place".
+
+    Beside targets, it must be mostly sentences. Elsewhere "34 trained" is a comment too, and half are enough.
+    """
+    if has_targets:
+        return column.mostly(is_sentence)
+    statements = [text for text in column.texts if is_sentence(text) or states_progress(text) or _is_remark(text)]
+    figures = column.number_count - sum(map(is_value, statements))
+    return len(statements) >= max(figures, 1) and not column.holds_times and not _holds_directions(column)
+
+
+def _is_remark(text: str) -> bool:
+    """Whether a few words say more than a colour, or than that there is no result: "Delayed by high water", "Done"."""
+    if is_value(text) or _NO_RESULT.search(text):
+        return False
+    if status := read_status(text, leading=False):
+        return status.strength == "word" and status.status != "grey"
+    return " " in text and has_words(text) and not RANK.fullmatch(text)
+
+
 def _holds_comments(column: RagColumn) -> bool:
     """Whether a column has remarks, however short, as opposed to results, ratings or one placeholder: "Not due"."""
     if not column.is_text or column.holds_ratings:
@@ -165,6 +193,8 @@ def _figures(columns: Sequence[RagColumn]) -> list[RagColumn]:
 
 def _is_unnamed(column: RagColumn, role: ColumnRole | None) -> bool:
     """Whether the header of a column of figures, which has this role, leaves open what they are."""
+    if column.role == "commentary" and column.period:  # its cells have shown that they are comments
+        return False
     is_open = role in (None, "commentary", "title", "group", "ref")
     is_earlier = column.is_earlier or UNCONTROLLED.search(column.header)
     return is_open and not (is_earlier or column.declared_role or _NOT_A_RESULT.search(column.header))

@@ -122,7 +122,7 @@ def _can_be_title(column: RagColumn, status: RagColumn) -> bool:
     """Whether a column has names. One that is headed as something else must come before a status in colour."""
     if column.declared_role or (status.is_declared and column is not status):
         return bool(column.texts) and column.declared_role in ("title", None)
-    is_quantity = column.role == "target" and (_holds_labels(column) or column.mostly(lambda text: text[0].isdecimal()))
+    is_quantity = column.role == "target" and _holds_quantities(column)
     if column.role == "direction" or (is_quantity and column.index) or all(map(names_level, column.texts)):
         return False
     if not column.is_text:
@@ -165,6 +165,10 @@ def _ref_content_score(column: RagColumn, title: RagColumn) -> float:
     if column.is_text and not column.mostly(lambda text: has_digits(text) or text.isupper()):
         score -= 3.0
     return score
+
+
+def _holds_quantities(column: RagColumn) -> bool:
+    return _holds_labels(column) or column.mostly(lambda text: text[0].isdecimal() and not column.names_aim(text))
 
 
 def _holds_labels(column: RagColumn) -> bool:

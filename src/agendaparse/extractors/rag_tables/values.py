@@ -22,7 +22,7 @@ from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.indicator_values import is_axis, split_status, split_tolerance
+from agendaparse.grammar.tables.indicator_values import is_axis, is_sentence, split_status, split_tolerance
 from agendaparse.grammar.tables.status import Direction, Status, has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
@@ -77,6 +77,8 @@ def _row_values(structure: RagStructure) -> list[Values]:
     worded = {role: column for role in _WORDED_FIELDS if (column := structure.column(role))}
     themed = {role for role, column in worded.items() if start_with_themes(column.cells)}
     leads = LeadSeparator([column.cells for role, column in worded.items() if role in _NAME_FIELDS])
+    results = structure.column("actual")
+    may_hold_comments = results is not None and column_role(results.header) == "period" and "commentary" not in worded
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
         for role, column in worded.items():
@@ -84,6 +86,8 @@ def _row_values(structure: RagStructure) -> list[Values]:
                 cell = row.cells[column.index]
                 text = separated_text(cell, has_themes=role in themed)
                 values[role] = leads.separate(text, cell) if role in _NAME_FIELDS else text
+        if may_hold_comments and is_sentence(values["actual"] or ""):
+            values |= {"commentary": values["actual"], "actual": None}
         values["due"] = _due(row, structure)
         values["title"] = _full_title(values["title"], row, structure)
         group = values.get("group") or group

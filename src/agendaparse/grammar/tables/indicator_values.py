@@ -6,8 +6,10 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.task_verbs import PAST_VERB
+from agendaparse.grammar.sentences import has_finite_verb, without_brackets
 from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
-from agendaparse.grammar.values import parse_float
+from agendaparse.grammar.values import has_digits, parse_float
 from agendaparse.grammar.vocabulary import cached
 
 MIN_TICKS = 4  # on the axis of a chart
@@ -32,6 +34,16 @@ _TOLERANCE = regex.compile(
 )
 _TWO_NUMBERS = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", regex.IX)
 _QUANTITY = regex.compile(r"(?P<money>£?)(?P<number>\d[\d,]{0,16}(?:\.\d{1,6})?) ?(?P<share>%?)")
+_ONLY_QUANTITY = regex.compile(rf"{_NUMBER}(?:{_UNIT}|\ (?:months?|years?|million))", regex.IX)  # "£1.2 million"
+_LAST_WORD = regex.compile(r"\p{L}{3}\.$")  # "trained.", but not "p.a."
+_PROGRESS = regex.compile(
+    rf"""\ (?: (?!estimated|projected) {PAST_VERB}                           # "34 trained"
+             | built | complete | done | paid | sold | spent | taken         # "40% complete"
+             | remain(?:s|ing)? | outstanding | overdue | still              # "12 still to do"
+             | so\ far | to\ date | in\ (?:place|use) | now )\b              # "38% so far"
+    """,
+    regex.VERBOSE,
+)
 _SYMBOLS = "".join({*ARROWS, *STATUS_SYMBOLS, *"●⬤■★◆"} - {"="})
 MAX_UNMARKED_RATIO = 1.3  # between a percentage and one that is printed without its sign
 MAX_LENGTH = 60  # characters of a cell that holds a number and its status
@@ -51,7 +63,26 @@ def split_status(text: str) -> tuple[str, StatusText | None]:
         return text, None
     if status.strength == "letter" and not (match["status"].isupper() and " " in text.replace("(", " ")):
         return text, None  # "250g", "3A"
+    if status.status == "complete" and match["value"].replace(" ", "") != "100%" and match["value"].endswith("%"):
+        return text, None  # "40% complete" is progress
     return match["value"], status
+
+
+def is_quantity(text: str) -> bool:
+    """Whether a text is only a figure with a unit of measurement: "12 working days", but not "12 new homes"."""
+    return _ONLY_QUANTITY.fullmatch(text) is not None
+
+
+def is_sentence(text: str) -> bool:
+    """Whether a cell has a verb or a full stop, whatever it starts with: "40 are in place", "34 trained."."""
+    if " " not in text or is_quantity(text.removesuffix(".")):
+        return False
+    return has_finite_verb(text) or _LAST_WORD.search(text) is not None
+
+
+def states_progress(text: str) -> bool:
+    """Whether a cell says what became of a figure: "34 trained", "38% so far"."""
+    return has_digits(text) and _PROGRESS.search(without_brackets(text)) is not None
 
 
 def are_comparable(figure: str, other: str, ratio: float) -> bool:

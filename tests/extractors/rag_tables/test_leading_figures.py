@@ -1,0 +1,75 @@
+"""Titles, comments and statuses that start with a figure."""
+
+import pytest
+
+from tests.extractors.rag_tables.builders import read_one, table
+
+
+def rows_under(header, texts, target=""):
+    body = zip(["Mend the pier", "Fit lamps", "Paint buoys"], ["Green", "Amber", "Red"], texts, strict=False)
+    rows = ([title, target, status, text] for title, status, text in body)
+    return read_one(table(["Action", "Target", "Status", header], *rows)).rows
+
+
+@pytest.mark.parametrize(
+    ("header", "texts", "target"),
+    [
+        ("Quarter 2", ["14 are in use", "9 more soon."], ""),
+        ("Quarter 2", ["14 are in use", "9 more soon."], "20"),
+        ("Quarter 2", ["14 painted", "62% so far"], ""),
+        ("Quarter 2", ["62% so far", "97%"], ""),
+        ("Quarter 2", ["Done", "Held up by gales"], ""),
+        ("Quarter 2", ["A quiet summer", "140 visitors"], ""),
+        ("Comments", ["14 painted", "9 are late"], "20"),
+    ],
+)
+def test_comments(header, texts, target):
+    assert [(row.commentary, row.actual) for row in rows_under(header, texts, target)] == [(t, None) for t in texts]
+
+
+@pytest.mark.parametrize(
+    ("texts", "target"),
+    [
+        (["14 working days", "9 days."], ""),
+        (["14 (not audited)", "9 estimated"], ""),
+        (["62%", "Not yet counted"], ""),
+        (["14 painted", "9 fitted"], "20"),
+    ],
+)
+def test_results(texts, target):
+    assert [row.actual for row in rows_under("Quarter 2", texts, target)] == texts
+
+
+def test_a_sentence_among_results_is_a_comment():
+    rows = rows_under("Quarter 2", ["14", "9", "3 were lost."], "20")
+    assert [(row.actual, row.commentary) for row in rows] == [("14", None), ("9", None), (None, "3 were lost.")]
+
+
+@pytest.mark.parametrize(
+    ("header", "titles"),
+    [
+        ("Success Measures", ["40 berths", "Safer steps"]),
+        ("Action", ["3 new lamps", "24/7 patrols"]),
+        ("Outcome", ["40 berths filled", "6 buoys painted"]),
+        ("Target", ["40 berths filled", "6 buoys painted"]),
+    ],
+)
+def test_titles(header, titles):
+    body = zip(["H1", "H2"], titles, ["Harbour Trust", "Police"], ["Green", "Red"], strict=True)
+    rows = read_one(table(["Ref", header, "Lead Agency", "Status"], *body)).rows
+    assert [(row.ref, row.title) for row in rows] == [("H1", titles[0]), ("H2", titles[1])]
+
+
+@pytest.mark.parametrize("figures", [["10 days", "6 months"], ["12 (High)", "4 (Low)"]])
+def test_a_figure_with_its_unit_or_level_is_no_title(figures):
+    body = zip(figures, ["Pier repairs", "New lamps"], ["Green", "Red"], strict=True)
+    assert read_one(table(["Measure", "", "Status"], *body)).rows[0].title == "Pier repairs"
+
+
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [("40% complete", None), ("0% done", None), ("#R 10% complete", "red"), ("100% complete", "complete")],
+)
+def test_progress_is_no_status(text, status):
+    found = read_one(table(["Action", "Status"], ["Dredge", text], ["Paint", "Green"], ["Mend", "Amber"]))
+    assert found.rows[0].status == status
