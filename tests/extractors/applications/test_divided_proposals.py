@@ -16,6 +16,11 @@ TOP = "Overton Parish Council\n\nYou are summoned to a meeting on 9 July 2031.\n
         pytest.param("Non-material amendment: wider gates", "", id="colon"),
         pytest.param("Discharge of condition 4 - parking", "", id="one word"),
         pytest.param("Demolition of garage - erection of a dwelling - new access", "", id="three parts"),
+        pytest.param(
+            "Variation of condition 2 of 29/0100/FUL - Erection of a barn - Alterations to doors. Removal of a shed",
+            "",
+            id="two sentences",
+        ),
         pytest.param("Rear extension", " - end of month", id="remark after works"),
         pytest.param("Installation of solar panels", " - members to reply", id="task"),
         pytest.param("Installation of solar panels", " - not yet decided", id="progress"),

@@ -287,7 +287,7 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     descriptions = _whole_descriptions(described, text)
     parts = [*described, *others]
     if len(parts) <= MAX_PROPOSAL_PARTS:
-        descriptions = [_with_details(works, text, parts) for works in descriptions]
+        descriptions = [_with_details(works, text, [*parts, *descriptions]) for works in descriptions]
     return Subject(site, max(descriptions, key=_rank_as_proposal, default=None))
 
 
