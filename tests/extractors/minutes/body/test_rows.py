@@ -31,6 +31,8 @@ def decision(*parts):
         (table(["J. Ash", *ROPE], ["B. Elm", *PAINT]), "J. Ash Rope £42.00; B. Elm Paint £18.50"),
         pytest.param(table(["£42.00", "Quay Ltd."], PAINT), "£42.00 Quay Ltd.; Paint £18.50", id="abbreviation"),
         pytest.param(table(["£42.00", "Tax and N.I."], PAINT), "£42.00 Tax and N.I.; Paint £18.50", id="initials"),
+        pytest.param(table(["£42.00", "See note A."], PAINT), "£42.00 See note A. Paint £18.50", id="lone letter"),
+        pytest.param(table(["£42.00", "Paid to J."], ["", "Ash"]), "£42.00 Paid to J. Ash", id="lone initial"),
         pytest.param(table(["£42.00", "For rope."], PAINT), "£42.00 For rope. Paint £18.50", id="full stop"),
         ("Rope £42.00\nPaint £18.50", BOTH),
         ("- Rope £42.00\n- Paint £18.50", "• Rope £42.00 • Paint £18.50"),

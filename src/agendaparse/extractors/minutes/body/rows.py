@@ -12,10 +12,13 @@ from itertools import pairwise, zip_longest
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import filled_cells
 from agendaparse.extractors.common.wrapped_lines import line_texts
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation, has_finite_verb
 from agendaparse.grammar.tables.payments import has_money, read_entries
+
+_LONE_INITIAL = regex.compile(r"(?<!\S)\p{Lu}\.$")  # "Mrs J.", but not "N.I."
 
 
 def with_rows_separated(blocks: Sequence[Block]) -> list[Block]:
@@ -79,6 +82,11 @@ def _are_typed_rows(above: str, below: str) -> bool:
 
 
 def with_semicolon(row: str) -> str:
-    """Return a row with a semicolon at its end, unless it has punctuation of its own. The stop of "Ltd." is none."""
+    """Return a row with a semicolon at its end, unless it has punctuation of its own. The stop of "Ltd." is none.
+
+    That of a lone initial needs no semicolon: it ends a sentence ("Appendix A."), or a surname follows ("Mrs J.").
+    """
+    if _LONE_INITIAL.search(row):
+        return row
     is_punctuated = row.endswith(",") or (ends_clause(row) and not ends_in_abbreviation(row))
     return row if is_punctuated else f"{row};"
