@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import accumulate, pairwise
-from math import ceil, floor
+from itertools import accumulate, groupby, pairwise
+from math import ceil, floor, inf
+from operator import attrgetter, itemgetter
 
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
@@ -41,25 +43,27 @@ class TableColumns:
 
     def at(self, position: float) -> int:
         """The column at a position. A gap belongs to the column on its left."""
-        return sum(end <= position for _, end in self.gaps)
+        return bisect_right(self.gaps, position, key=itemgetter(1))
 
     def below_header(self, header: Chunk) -> int:
         """The column under the middle of a header, which may be wider than the column's text."""
-        return sum(start + end <= header.start + header.end for start, end in self.gaps)
+        return bisect_right(self.gaps, header.start + header.end, key=sum)
 
     def narrowed_by(self, header: Sequence[ChunkRow]) -> TableColumns:
         """These columns with the gaps that their headers leave."""
-        chunks = [chunk for row in header for chunk in row.chunks]
+        ends = [-inf, *sorted(chunk.end for row in header for chunk in row.chunks)]
+        starts = [*sorted(chunk.start for row in header for chunk in row.chunks), inf]
         gaps: list[Interval] = []
         for start, end in self.gaps:
             middle = (start + end) / 2
-            left = max([start, *(chunk.end for chunk in chunks if chunk.end <= middle)])
-            gaps.append((left, min([end, *(chunk.start for chunk in chunks if chunk.start >= middle)])))
+            left = max(start, ends[bisect_right(ends, middle) - 1])
+            gaps.append((left, min(end, starts[bisect_left(starts, middle)])))
         return replace(self, gaps=tuple(gaps))
 
     def are_crossed_by(self, chunk: Chunk) -> bool:
         """Whether a chunk extends from one column well into the next."""
-        return any(chunk.start < end - 1 and chunk.end > end + 1 for _, end in self.gaps)
+        column = self.at(chunk.start + 1)
+        return column < len(self.gaps) and chunk.end > self.gaps[column][1] + 1
 
     def assign(self, row: ChunkRow) -> dict[int, list[Chunk]]:
         """The chunks of a row by column. Plain text that runs into the next column is split at a word."""
@@ -82,7 +86,7 @@ class TableColumns:
 
     def _next_column(self, chunk: Chunk, assigned: dict[int, list[Chunk]]) -> int:
         """The column where a chunk starts, or the next one if that is near and this one is already used."""
-        column = max(self.at(min(chunk.start + 1, chunk.end - 1)), *assigned, 0)
+        column = max(self.at(min(chunk.start + 1, chunk.end - 1)), next(reversed(assigned), 0))
         is_used = column in assigned and not is_list_marker(assigned[column][-1].text)
         if is_used and column + 1 < self.count and self.starts[column + 1] - chunk.start <= PUSHED_CHARS:
             return column + 1
@@ -98,12 +102,14 @@ class TableColumns:
 
     def split_header(self, chunk: Chunk) -> list[Chunk]:
         """The headers of several columns that only single spaces separate."""
-        column = sum(start <= chunk.start + 1 for start, _ in self.gaps)  # a header of numbers starts in the gap
+        column = bisect_right(self.gaps, chunk.start + 1, key=itemgetter(0))  # a header of numbers starts in the gap
         parts = self.split(chunk, column, PUSHED_CHARS)
         return [parts[0], *self.split_header(parts[1])] if parts is not None else [chunk]
 
     def are_centred(self, headers: Sequence[Chunk]) -> bool:
         """Whether several headers are each centred on a column. The outer columns have no known centre."""
+        if len(headers) < 2:
+            return False
         centres = [(left + right) / 2 for (_, left), (right, _) in pairwise(self.gaps)]
         inner = [chunk for chunk in headers if 0 < self.at(chunk.middle) < len(self.gaps)]
         return len(inner) > 1 and all(any(abs(chunk.middle - x) <= ALIGNED_CHARS for x in centres) for chunk in inner)
@@ -137,7 +143,7 @@ def find_columns(
         _add(profile, _occupied(chunk, starts), weight)
     for column in known:
         _add(profile, _positions(column), 2 * len(rows))
-    gaps = tuple(_valleys(profile, 0, len(profile)))
+    gaps = tuple(_gaps(profile))
     return TableColumns(gaps, _usual_starts(TableColumns(gaps, ()), chunks))
 
 
@@ -185,6 +191,26 @@ def _usual_starts(columns: TableColumns, chunks: Sequence[Weighted]) -> tuple[fl
     return tuple(counts.most_common(1)[0][0] if counts else 0 for counts in starts)
 
 
+def _gaps(profile: Sequence[int]) -> Iterator[tuple[int, int]]:
+    """All valleys of a profile. The empty ones are found in one pass, so that a wide table takes linear time."""
+    low = position = 0
+    empty: tuple[int, int] | None = None  # the first empty stretch since a peak
+    has_peak = False
+    for is_filled, group in groupby(profile, bool):
+        heights = list(group)
+        if max(heights) > 1:
+            if empty:
+                yield from _valleys(profile, low, empty[0])
+                yield empty
+                low = empty[1]
+            empty = None
+            has_peak = True
+        elif has_peak and not is_filled and empty is None:
+            empty = position, position + len(heights)
+        position += len(heights)
+    yield from _valleys(profile, low, len(profile))
+
+
 def _valleys(profile: Sequence[int], low: int, high: int) -> Iterator[tuple[int, int]]:
     """The valleys of a profile between two positions: the deepest, then recursively those on each side."""
     deepest = _deepest(profile, low, high)
@@ -216,7 +242,8 @@ def _deepest(profile: Sequence[int], low: int, high: int) -> int | None:
 def spanned_headers(chunk: Chunk, header: Sequence[ChunkRow]) -> list[Chunk]:
     """The two or more chunks on another header line that a chunk spans; empty if there are fewer."""
     for row in header:
-        spanned = [other for other in row.chunks if other.overlaps(chunk)]
+        first = bisect_right(row.chunks, chunk.start, key=attrgetter("end"))
+        spanned = row.chunks[first : bisect_left(row.chunks, chunk.end, key=attrgetter("start"))]
         if len(spanned) > 1 and chunk not in row.chunks:
             return spanned
     return []

@@ -6,9 +6,12 @@ their numbers line up, whatever blank lines or headings come between. Prose, lis
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, pairwise, takewhile
+from math import inf
+from operator import itemgetter
 from statistics import median_low
 
 from agendaparse.document import Block, Item, Line
@@ -43,6 +46,7 @@ MAX_LINES_TO_HEADER = 3  # from the first row; the others are headings
 TITLE_SIZE_RATIO = 1.15  # to the size of the headers
 PAGE_NUMBER_SHARE = 0.8  # of the numbers are whole numbers, in a table of contents
 
+_END = itemgetter(1)  # of an interval
 _DIGIT = regex.compile(r"\d")
 _QUANTITY = regex.compile(r"\d+ \p{Ll}")  # "5 days", unlike the code in "200 Allotments"
 _LEADER_DOTS = regex.compile(r"\.{4,}|…{2,}|_{4,}")
@@ -92,9 +96,10 @@ def _widened_to_headers(
     if header is None or len(header.chunks) < MIN_HEADERS:
         return numbers
     filled = [chunk for row in body if len(row.chunks) > 1 for chunk in row.chunks]
+    names = _by_column(header.chunks, numbers)
     widened = []
     for start, end in numbers:
-        if not any(_overlapped(chunk, [(start, end)]) for chunk in header.chunks):
+        if not names[start, end]:
             free_from = max((chunk.end for chunk in filled if chunk.start < start), default=0.0)
             beside = [chunk.start for chunk in header.chunks if free_from < chunk.start < start]
             if not beside:
@@ -106,7 +111,7 @@ def _widened_to_headers(
 
 def _empty_columns(header: ChunkRow, body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> list[Interval]:
     """The headers with nothing below them, if all numbers have their own. They would otherwise join a neighbour's."""
-    if not all(any(_overlapped(chunk, [column]) for chunk in header.chunks) for column in numbers):
+    if not all(_by_column(header.chunks, numbers).values()):
         return []
     filled = merge_intervals(chunk.extent for row in body for chunk in row.chunks)
     return [chunk.extent for chunk in header.chunks if chunk.start > numbers[0][0] and not _overlapped(chunk, filled)]
@@ -213,7 +218,7 @@ def _fits(row: ChunkRow, columns: Sequence[Interval]) -> bool:
 
 def _is_near(unit: Chunk, columns: Sequence[Interval]) -> bool:
     """Whether a unit is above a column, or just left of it, as when it is centred over figures aligned on the right."""
-    return bool(_overlapped(unit, [(start - ALIGNED_CHARS, end) for start, end in columns]))
+    return bool(_overlapped(replace(unit, end=unit.end + ALIGNED_CHARS), columns))
 
 
 def _is_note(row: ChunkRow) -> bool:
@@ -234,15 +239,21 @@ def _numeric_columns(body: Sequence[ChunkRow]) -> list[Interval]:
         return []  # paragraph numbers after headings in the margin
     words = [chunk for row in body for chunk in row.chunks if not chunk.is_numeric]
     extents = merge_intervals(chunk.extent for chunk in numbers)
-    members = {column: [chunk for chunk in numbers if _overlapped(chunk, [column])] for column in extents}
+    members = _by_column(numbers, extents)
     full = [chunks for chunks in members.values() if len(chunks) >= MIN_ROWS]
     if not full or (len(full) == 1 and _are_page_numbers(full[0])):
         return []
-    return [
-        column
-        for column in extents
-        if len(members[column]) > 1 or not any(_overlapped(word, [column]) for word in words)
-    ]
+    crossing = _by_column(words, extents)
+    return [column for column in extents if len(members[column]) > 1 or not crossing[column]]
+
+
+def _by_column(chunks: Sequence[Chunk], columns: Sequence[Interval]) -> dict[Interval, list[Chunk]]:
+    """The chunks that overlap each column."""
+    found: dict[Interval, list[Chunk]] = {column: [] for column in columns}
+    for chunk in chunks:
+        for column in _overlapped(chunk, columns):
+            found[column].append(chunk)
+    return found
 
 
 def _are_page_numbers(chunks: Sequence[Chunk]) -> bool:
@@ -304,7 +315,8 @@ def _typical_rows(body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> list
 
 def _shortened(row: ChunkRow, numbers: Sequence[Interval]) -> Iterator[Chunk]:
     for chunk in row.chunks:
-        end = min([chunk.end - RAGGED_CHARS, *(start - 1 for start, _ in numbers if start > chunk.start)])
+        after = bisect_right(numbers, (chunk.start, inf))
+        end = min([chunk.end - RAGGED_CHARS, *(start - 1 for start, _ in numbers[after : after + 1])])
         yield chunk if chunk.is_numeric else replace(chunk, end=max(chunk.start + 1, end))
 
 
@@ -332,5 +344,6 @@ def _continues(above: ChunkRow, row: ChunkRow) -> bool:
 
 
 def _overlapped(chunk: Chunk, columns: Sequence[Interval]) -> list[Interval]:
-    """The columns that a chunk is in, above or below."""
-    return [(start, end) for start, end in columns if min(chunk.end, end) - max(chunk.start, start) > MIN_OVERLAP_CHARS]
+    """The columns that a chunk is in, above or below. They must be given from left to right."""
+    near = columns[bisect_left(columns, chunk.start, key=_END) : bisect_left(columns, (chunk.end,))]
+    return [(start, end) for start, end in near if min(chunk.end, end) - max(chunk.start, start) > MIN_OVERLAP_CHARS]
