@@ -18,7 +18,13 @@ _START_BYTES: Final = 1 << 16  # enough for a whole profile
 _REVIEW_MARK: Final = b'<meta name="generator" content="agendaparse">'
 _MAIL_HEADER: Final = re.compile(r"[\w-]+: ")  # "Subject: "
 # Corrections are not validated: a file with a typing error is still the user's work.
-_CORRECTIONS: Final = re.compile(r'\s*\{[^{]*"changes"\s*:\s*\[\s*[{\]]')
+_CORRECTIONS: Final = re.compile(
+    r"""\s* \{ (?: [^{]*                                    # the fields before it
+                 | (?: [^{"] | "(?:[^"\\]|\\.)*+" )*? )     # the same with a brace in a string: "{3F25}.pdf"
+    "changes" \s* : \s* \[ \s* [{\]]""",
+    re.VERBOSE,
+)
+_ZIP_SIGNATURE: Final = b"PK\x03\x04"
 
 
 class ExistingFile(NamedTuple):
@@ -52,13 +58,14 @@ def _kind_of(source: Source, start: bytes) -> str | None:
     from agendaparse.readers.containers import identify_container
     from agendaparse.readers.source import decode
 
-    if _REVIEW_MARK in source.head:
+    is_zip = start.startswith(_ZIP_SIGNATURE)  # without compression, it also shows the signature of its first file
+    if _REVIEW_MARK in source.head and not is_zip:
         return None
     if is_mail(source):
         return "mail"
     suffix = Path(source.name).suffix.lower()
     forms = {media_type: form for form, media_type in FORMS.items()}
-    media_type = identify(start)
+    media_type = "application/zip" if is_zip else identify(start)
     if media_type in ("application/zip", "application/msword"):
         content_type = identify_container(source, media_type)
         if "spreadsheet" in content_type or suffix in (".xls", ".xlsx"):  # an export, even if damaged or encrypted
