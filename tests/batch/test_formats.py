@@ -49,7 +49,7 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     fill(folder)
     result = run("batch", str(folder), "--out", str(folder / "archive"), "--workers", "1")
     assert result.exit_code == 0, result.output
-    assert "5 parsed, 0 duplicates, 0 unchanged, 2 failed, 1 damaged, 1 not-a-pdf" in result.output
+    assert "5 parsed, 0 duplicates, 0 unchanged, 2 failed (1 damaged, 1 not-a-pdf)" in result.output
     assert "Skipped because they are not papers: 2 parts of a web page, 2 pictures, 2 spreadsheets." in result.output
     rows = {Path(source).name: row for source, row in files(folder / "archive").items()}
     assert {name: (row["status"], row["form"]) for name, row in rows.items()} == {

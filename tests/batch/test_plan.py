@@ -151,7 +151,7 @@ def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     arguments = ["batch", "-", str(samples / "broken/noise.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1"]
     result = run(*arguments, input="\n".join(some))
     assert result.exit_code == 0, result.output
-    assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
+    assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed (1 not-a-pdf)" in result.output
 
 
 def test_the_command_refuses_a_folder_that_is_not_an_archive(tmp_path):

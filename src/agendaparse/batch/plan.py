@@ -91,7 +91,7 @@ class Planner:
         yield from self._originals_not_found()
 
     def _decide(self, file: FoundFile, sha: str) -> Iterator[Job | Outcome]:
-        job = _job(file, sha)
+        job = job_for(file, sha)
         first_with_content = self.known.first_with_content(sha)
         self._supersede_failure(file)
         if self.known.was_replaced(job):
@@ -110,8 +110,7 @@ class Planner:
             if is_gone(row["source"]):
                 self.moved[row["id"]] = duplicate.id
             if not self.known.has(row["id"]):
-                stored = Job(row["id"], row["source"], row["name"], row["pack"], row["size"], row["modified"])
-                yield from self._unless_current(replace(stored, found_at=duplicate.source))
+                yield from self._unless_current(replace(job_of_row(row), found_at=duplicate.source))
 
     def _unless_current(self, job: Job) -> Iterator[Job | Outcome]:
         if self.known.has(job.id):
@@ -166,11 +165,17 @@ class Planner:
             self.skipped += 1
             self._supersede_failure(file)
             if sha := self.known.content_of_duplicate(file):
-                self._duplicates.setdefault(sha, _job(file, sha))
+                self._duplicates.setdefault(sha, job_for(file, sha))
         return is_unchanged
 
 
-def _job(file: FoundFile, sha: str) -> Job:
+def job_of_row(row: Row) -> Job:
+    """Return the job for a row of `files`."""
+    return Job(row["id"], row["source"], row["name"], row["pack"], row["size"], row["modified"])
+
+
+def job_for(file: FoundFile, sha: str) -> Job:
+    """Return the job for an input file with a hash."""
     return Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
 
 
@@ -352,8 +357,8 @@ def is_older(version: str | None, than: str) -> bool:
     if version is None:
         return False
     before, after = version.split("+"), than.split("+")
-    if _numbers(before[0]) != _numbers(after[0]):
-        return _numbers(before[0]) < _numbers(after[0])
+    if version_numbers(before[0]) != version_numbers(after[0]):
+        return version_numbers(before[0]) < version_numbers(after[0])
     return _has_ocr(than) and not _has_ocr(version)
 
 
@@ -372,7 +377,8 @@ def _without_options(version: str | None) -> str | None:
     return version and version.partition("+")[0]
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def version_numbers(version: str) -> tuple[int, ...]:
+    """Return a key that sorts parser versions."""
     return tuple(int(number) for number in _NUMBERS.findall(version))
 
 

@@ -139,6 +139,8 @@ def carry_out(store: Store, removal: Removal) -> None:
             for name in (*traces.answers(), *traces.markers(), *traces.results(), *_corrections_of(store, contents)):
                 store.remove(name)
             remove_indexes(store)
+        except SourceError:  # a missing part is an `OSError` too
+            raise
         except OSError as error:
             raise SourceError.for_writing(error.filename or store.url, error) from error
         _write_journal(store, unfinished)

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import (
     count_councils,
+    count_replaced,
     count_without_council,
     files_in_conflict,
     meetings_not_held,
@@ -38,6 +39,7 @@ from agendaparse.batch.locations import MissingPapers
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.removal import unfinished_removals
+from agendaparse.batch.repair import Repair, broken_parts
 from agendaparse.batch.supervisor import Killed, latest_heartbeats
 from agendaparse.batch.unfinished import count_unfinished
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
@@ -93,6 +95,9 @@ class Summary(Displayed):
         partly_read: How many of the archive's files lack pages or pictures, because time ran out during OCR.
         failed_earlier: How many of the archive's files failed in an earlier run, and were not tried in this one.
         corrections_unplaced: How many of the archive's corrections are not applied, because their record was not found.
+        replaced: How many of the archive's files have a paper that is left out for another edition, which differs.
+        corrections_hidden: Names of the archive's files that lack a correction of the edition that they replaced.
+        repaired: The missing or damaged table files whose rows were rebuilt, as paths in the archive.
     """
 
     parsed: int = 0
@@ -122,6 +127,9 @@ class Summary(Displayed):
     partly_read: int = 0
     failed_earlier: int = 0
     corrections_unplaced: int = 0
+    replaced: int = 0
+    corrections_hidden: tuple[str, ...] = ()
+    repaired: tuple[str, ...] = ()
 
     def _view(self) -> DisplayPart:
         return summary_view(self)
@@ -218,10 +226,11 @@ class BatchRun:
         store = self._setup.store
         with locked(store) as token, _handle_interrupts(self):
             self._setup = replace(self._setup, run=token)
+            found = self._repair(found, may_drop=redo)
             catalogue = delete_repeats(store, token)
             begin_run(store)
             if store.local is not None:  # without a lock, another run could still be writing
-                sweep(store, catalogue)
+                sweep(store, catalogue, keep_file_lists=True)
             marks = self._store_corrections(catalogue, reset=reset_corrections)
             known = self._known = KnownFiles(
                 self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council,
@@ -249,6 +258,17 @@ class BatchRun:
             self._summary.interrupted = self._stop.is_set()
         return self._summary
 
+    def _repair(self, found: Iterable[FoundFile], *, may_drop: bool) -> Iterable[FoundFile]:
+        """Rebuild any missing or damaged parts. Return the input files, since a repair uses up their iterator."""
+        catalogue = load_catalogue(self._setup.store)
+        if broken := broken_parts(catalogue):
+            found = list(found)
+            self._summary.repaired = tuple(name for names in broken.values() for name in names)
+            self._progress.note(f"{self._summary.repaired[0]} is missing or damaged. Rebuilding the tables.")
+            for warning in Repair(self._setup, catalogue, broken).carry_out(found, self._size, may_drop=may_drop):
+                self._progress.note(warning)
+        return found
+
     def _reporting_skipped(self, found: Iterable[FoundFile], plan: Planner) -> Iterator[FoundFile]:
         """Pass files to the planner, and count those that it skips as progress."""
         for file in found:
@@ -264,7 +284,8 @@ class BatchRun:
             codes = (row["code"] for row in rows_in(catalogue, "diagnostics", "code"))
             summary.corrections_unplaced = sum(code == "correction-unplaced" for code in codes)
         summary.councils = count_councils(catalogue)
-        summary.conflicts = tuple(files_in_conflict(catalogue))
+        summary.conflicts, summary.corrections_hidden = files_in_conflict(catalogue)
+        summary.replaced = count_replaced(catalogue)
         summary.not_held = meetings_not_held(catalogue)
         summary.gone = self._missing.of(catalogue)
         summary.partly_removed = tuple(sorted({file.source for file in unfinished_removals(catalogue.store)}))

@@ -106,7 +106,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         fuller = _fuller_result(setup.store, name, pack)
         if fuller is None:
             setup.store.write(name, data)
-        outcome = _parsed(job, setup, version, fuller or pack)
+        outcome = parsed_outcome(job, setup, version, fuller or pack)
     outcome = _with_measurements(outcome, attempt, time.monotonic() - started)
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome
@@ -218,7 +218,8 @@ def _unread_images(pack: AgendaPack) -> int:
     return sum(diagnostic.counts["unread"] for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME)
 
 
-def _parsed(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
+def parsed_outcome(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
+    """Return the outcome for a file that has a result."""
     form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
     outcome = Outcome(
         job, "parsed", version, pages=pack.source.page_count, form=form,

@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     import duckdb
 
     from agendaparse.archive.export.rowsets import Rowset
+    from agendaparse.archive.storage.manifest import Catalogue
 
 
 SinceRunOption = Annotated[bool, typer.Option("--since-run", help="Only papers that the last `batch` run added.")]
@@ -85,7 +86,8 @@ def query(
 
         text = sys.stdin.read() if question == "-" else question
         with open_archive(archive) as opened:
-            _write_result(opened.sql(text, since_run=since_run), *choose_output(output, format, "table", bom=bom))
+            result = opened.sql(text, since_run=since_run)
+            _write_result(result, opened.catalogue, *choose_output(output, format, "table", bom=bom))
 
 
 def export(
@@ -199,9 +201,13 @@ def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
     return ArchiveRows(open_archive(sources[0]))
 
 
-def _write_result(result: duckdb.DuckDBPyRelation, target: Output, output_format: TableFormat) -> None:
+def _write_result(
+    result: duckdb.DuckDBPyRelation, catalogue: Catalogue, target: Output, output_format: TableFormat
+) -> None:
     import duckdb
     import pyarrow as pa
+
+    from agendaparse.archive.query.sql import check_parts
 
     try:
         columns = result.columns
@@ -220,7 +226,11 @@ def _write_result(result: duckdb.DuckDBPyRelation, target: Output, output_format
             with target.open_single(f"answer.{output_format}") as stream:
                 write_rows(stream, columns, rows, output_format)
     except duckdb.Error as error:  # raised while the rows are computed
+        check_parts(error, catalogue)
         raise UsageError(f"SQL error: {error}", remedy="Correct the statement.") from error
+    except OSError as error:  # Arrow passes on an error in a later batch of rows
+        check_parts(error, catalogue)
+        raise
 
 
 def _rows(batch: Any) -> Iterable[tuple[Any, ...]]:

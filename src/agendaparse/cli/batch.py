@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 _NAMES_SHOWN = 4
 _GONE_SHOWN = 50
+_REPLACED_QUERY = "select distinct name, pack, unnest(differs) as difference from copies join files using (pack)"
 
 
 @with_model_options
@@ -117,10 +118,11 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     """Describe what a run did, and what needs attention."""
     from agendaparse.checks.profile_entries import describe_unmatched
 
-    reasons = "".join(f", {number} {reason}" for reason, number in sorted(summary.failed.items()))
+    reasons = ", ".join(f"{number} {reason}" for reason, number in sorted(summary.failed.items()))
+    failed = f"{sum(summary.failed.values())} failed ({reasons})" if reasons else "0 failed"
     yield (
         f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
-        f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
+        f"{failed}; {summary.pages} pages; {summary.links} links"
     )
     yield from _lines_on_unfinished_files(summary, archive)
     yield from _lines_on_stored_files(summary, council)
@@ -140,26 +142,44 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield f"{papers} scanned pages that need OCR. {remedy}"
     if summary.not_held:
         yield f"Cancelled or moved, and therefore not in the table `meetings`: {_counted(summary.not_held, 'meeting')}."
-    if summary.conflicts:
-        names = ", ".join(summary.conflicts[:_NAMES_SHOWN])
-        if len(summary.conflicts) > _NAMES_SHOWN:
-            names += ", …"
-        yield (
-            f"Warning: editions of a paper differ in {_counted(len(summary.conflicts), 'file')} ({names}), and nothing "
-            f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
-        )
+    yield from _lines_on_editions(summary, archive)
     if summary.needs_review:
         verb = "needs" if summary.needs_review == 1 else "need"
         yield (
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
             f"{verb} review. Run: agendaparse check {quote(archive)}"
         )
-    elif summary.parsed and not summary.conflicts:
+    elif summary.parsed and not (summary.conflicts or summary.corrections_hidden):
         yield "None of the papers parsed needs review."
     if summary.parsed and summary.skipped:
         yield f"That leaves out the {_counted(summary.skipped, 'unchanged file')}; `check` covers the whole archive."
     if summary.empty and not summary.interrupted:
         yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."
+
+
+def _lines_on_editions(summary: Summary, archive: str) -> Iterator[str]:
+    """Say which editions the tables of the whole archive leave out, and which they have twice."""
+    if summary.replaced:
+        yield (
+            f"Replaced by an edition that differs: {_counted(summary.replaced, 'paper')} in the archive. "
+            f"For a list, run: agendaparse query {quote(archive, _REPLACED_QUERY)}"
+        )
+    if summary.conflicts:
+        yield (
+            f"Warning: editions of a paper differ in {_files(summary.conflicts)}, and nothing "
+            f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
+        )
+    if summary.corrections_hidden:
+        yield (
+            "Warning: a correction is left out, because the edition that you corrected was replaced by "
+            f"{_files(summary.corrections_hidden)}. Run: agendaparse check {quote(archive)}"
+        )
+
+
+def _files(names: tuple[str, ...]) -> str:
+    """A count with the first names: "2 files (a.pdf, b.pdf)"."""
+    more = ", …" if len(names) > _NAMES_SHOWN else ""
+    return f"{_counted(len(names), 'file')} ({', '.join(names[:_NAMES_SHOWN])}{more})"
 
 
 def _lines_on_unfinished_files(summary: Summary, archive: str) -> Iterator[str]:
@@ -183,6 +203,8 @@ def _lines_on_unfinished_files(summary: Summary, archive: str) -> Iterator[str]:
 
 def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[str]:
     """Describe what happened to the results of earlier runs."""
+    if summary.repaired:
+        yield f"Rebuilt from the stored results: {_counted(len(summary.repaired), 'table file')}."
     if summary.moved:
         yield f"Moved or renamed, and now recorded at the new location: {summary.moved}."
     if summary.upgraded:
@@ -204,7 +226,7 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
         )
         yield (
             f"The council of {_counted(summary.without_council, 'paper')} is not known (in the whole archive). "
-            f"Such papers are not linked to their meetings or people. {advice}; nothing is parsed again."
+            f"Their people are not linked between meetings. {advice}; nothing is parsed again."
         )
 
 

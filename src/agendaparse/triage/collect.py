@@ -151,7 +151,7 @@ class _FileChecker:
         except (OSError, SourceError) as cause:
             if is_from_signal_handler(cause):
                 raise
-            error = SourceError.for_path(path, cause) if isinstance(cause, OSError) else cause
+            error = cause if isinstance(cause, SourceError) else SourceError.for_path(path, cause)
             if named:
                 raise error from error.__cause__
             yield _failed(str(path), error)

@@ -8,6 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.checks.comparisons import compare_meetings
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.query.stored_files import has_agenda_applications, has_all_decisions, has_vote_links
 from agendaparse.display.check_report import CheckedPaper, with_findings
 from agendaparse.grammar import lazy_regex as regex
@@ -28,6 +29,7 @@ _CLOUD_POINTER = regex.compile(
 
 def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
     """Check each paper that was parsed or failed. Files that are not papers are left out."""
+    archive.catalogue.verify(TABLES)
     findings = compare_meetings(archive)
     deciding, minuted, agendas = (
         set(archive.tables[name].to_arrow("pack")["pack"].unique().to_pylist())

@@ -8,7 +8,7 @@ from typing import Final
 
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.linking.files import CONFLICT, StoredFile
+from agendaparse.archive.linking.files import CONFLICT, HIDDEN_CORRECTION, StoredFile
 from agendaparse.archive.linking.repeated_files import RepeatedFiles, key_of
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
@@ -91,8 +91,8 @@ def hidden_corrections(
             record = records.get(re.sub(RECORD_ID, r"\1", copy["same_as"]))
             if record and (path := _lost_correction(copy, hidden, current)):
                 message = (
-                    f"Your correction of {path} in {files[pack].name} is left out, because another edition is current. "
-                    f"If it still applies, make it in the current {files[to_pack].name} too."
+                    f"{HIDDEN_CORRECTION} of {path} in {files[pack].name} is left out, because another edition is "
+                    f"current. If it still applies, make it in the current {files[to_pack].name} too."
                 )
                 mark = FILE_EDITIONS if copy["whole_file"] else EDITIONS
                 yield warning_row(record | {"id": copy["same_as"]}, pack, message, mark=mark)

@@ -25,6 +25,8 @@ CONFLICT: Final = "editions-conflict"
 DOUBTFUL_DATE: Final = "meeting-date-doubtful"
 LINK_WARNINGS: Final = (CONFLICT, DOUBTFUL_DATE)
 """The codes of the warnings that linking adds to `diagnostics` and to `files.review_reasons`."""
+HIDDEN_CORRECTION: Final = "Your correction"
+"""Starts the message of a `CONFLICT` in which only one edition is kept."""
 
 _MEETING_COLUMNS: Final = (
     "id", "pack", "source", "council", "committee", "meeting_date", "meeting_key", "items", "supplement", "time",
@@ -308,10 +310,25 @@ def count_councils(catalogue: Catalogue) -> int:
     return len({row["council"] for row in rows if row["council_from"] in ("front", "members", "user")})
 
 
-def files_in_conflict(catalogue: Catalogue) -> list[str]:
-    """Return the names of the files that have an edition which conflicts with another."""
-    rows = rows_in(catalogue, "files", "name", "review_reasons")
-    return sorted(row["name"] or "" for row in rows if CONFLICT in (row["review_reasons"] or ()))
+def count_replaced(catalogue: Catalogue) -> int:
+    """Return the number of files with a record that is left out for another edition, which differs from it."""
+    return len({row["pack"] for row in rows_in(catalogue, "copies", "pack", "differs") if row["differs"]})
+
+
+def files_in_conflict(catalogue: Catalogue) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the names of the files that are kept beside another edition, and of those that lack its correction."""
+    files = rows_in(catalogue, "files", "pack", "name", "review_reasons")
+    names = {row["pack"]: row["name"] or "" for row in files if CONFLICT in (row["review_reasons"] or ())}
+    if not names:
+        return (), ()
+    warnings = [row for row in rows_in(catalogue, "diagnostics", "pack", "code", "message") if row["code"] == CONFLICT]
+    kept = {row["pack"] for row in warnings if not row["message"].startswith(HIDDEN_CORRECTION)}
+    uncorrected = {row["pack"] for row in warnings if row["message"].startswith(HIDDEN_CORRECTION)}
+
+    def names_of(packs: set[str]) -> tuple[str, ...]:
+        return tuple(sorted(name for pack, name in names.items() if pack in packs))
+
+    return names_of(kept), names_of(uncorrected)
 
 
 def meetings_not_held(catalogue: Catalogue) -> int:

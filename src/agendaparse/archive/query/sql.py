@@ -7,9 +7,10 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
-from agendaparse.archive.definitions.schema import RECORD_TABLES
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.query.table_notes import warn_about_table
 from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.utils.extras import how_to_install
 
@@ -24,6 +25,12 @@ _CATALOGUE_WORDS: Final = ("duckdb_", "information_schema", "pg_catalog", "sqlit
 _TABLE_READ: Final = re.compile(r'\b(?:from|join)\s+"?(?:all_)?(\w+)', re.IGNORECASE)
 _CALLER: Final = 4  # the stack level of the code that called `Archive.sql`
 _HELP: Final = "`show tables` lists the tables, `describe minutes` the columns of one."
+
+
+def check_parts(error: Exception, catalogue: Catalogue) -> None:
+    """Raise `SourceError` if a query failed because a part is damaged. DuckDB does not say which."""
+    if "Invalid Input Error" in str(error):  # by its text, because Arrow passes it on as an `OSError`
+        catalogue.verify(TABLES)
 
 
 class SqlConnection:
@@ -76,6 +83,7 @@ class SqlConnection:
             self._register_tables(query)
             relation = self._connection.sql(query, params=dict(params) if params else None)
         except duckdb.Error as error:
+            check_parts(error, self._tables.catalogue)
             raise UsageError(f"SQL error: {error}", remedy=_HELP) from error
         if relation is None:
             raise UsageError("The statement returns no result.", remedy=_HELP)

@@ -67,7 +67,7 @@ def first_rows(reader: TableReader, count: int) -> pa.Table:
     """Read only the first rows of a table, with its own columns as in its tidy frame, and their file."""
 
     def read(stored: list[str]) -> pa.Table:
-        with reader.catalogue.store.expecting_files():
+        with reader.catalogue.scanning(reader.name):
             return reader.dataset.head(count, columns=stored, filter=reader.condition)
 
     names = _tidy_columns(reader.about)

@@ -46,6 +46,9 @@ FORMAT: Final = "agendaparse-archive"
 ENCLOSED_FOLDER: Final = "enclosed"
 _DESCRIPTOR: Final = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
 _REBUILD: Final = "run batch with a new --out, and give any `corrections` folder of this archive with --corrections"
+_REPAIR_PART: Final = "run batch again, which rebuilds the tables from the stored results"
+_REPAIR_RESULT: Final = "run batch on its paper with --redo"
+_RESULT_NAME: Final = re.compile(r"packs/\w\w/([0-9a-f]{64})-([-+.\w]+)\.json\.zst")
 _PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
@@ -65,11 +68,12 @@ class StaleArchiveError(SourceError, FileNotFoundError):
     """A file that an open archive refers to has been deleted."""
 
     @classmethod
-    def of(cls, store: Store) -> StaleArchiveError:
-        """Create the error for an archive."""
+    def of(cls, store: Store, name: str, repair: str = _REPAIR_PART) -> StaleArchiveError:
+        """Create the error for a file. `repair` says what to do if it is lost."""
         return cls(
-            f"A file of {store.url!r} is missing. Papers may have been removed since the archive was opened.",
-            remedy="Call archive.refresh(), or open it again. If that fails too, restore or rebuild the archive.",
+            f"The file {name!r} of the archive {store.url!r} is missing. "
+            "Papers may have been removed since it was opened.",
+            remedy=f"Call archive.refresh(), or open it again. If that fails too, let any sync finish and {repair}.",
         )
 
 
@@ -166,13 +170,12 @@ class Store:
         with ThreadPoolExecutor(_PARALLEL_READS) as pool:
             return list(pool.map(self.read, names))
 
-    @contextmanager
-    def expecting_files(self) -> Iterator[None]:
-        """Report a missing part or result as a `StaleArchiveError`."""
+    def _read_expected(self, name: str, repair: str = _REPAIR_PART) -> bytes:
+        """Read a part or a result, and report a missing one as a `StaleArchiveError`."""
         try:
-            yield
+            return self.read(name)
         except FileNotFoundError as error:
-            raise StaleArchiveError.of(self) from error
+            raise StaleArchiveError.of(self, name, repair) from error
 
     @contextmanager
     def decoding(self, name: str, repair: str = _REBUILD) -> Iterator[None]:
@@ -182,17 +185,16 @@ class Store:
         """
         try:
             yield
-        except (KeyError, OSError, TypeError, ValueError) as error:
+        except (KeyError, NotImplementedError, OSError, TypeError, ValueError) as error:
             if is_from_signal_handler(error):
                 raise
             raise DamagedArchiveError.of(self, name, repair) from error
 
     def read_table(self, name: str, columns: Collection[str] | None = None) -> pa.Table:
         """Read at least some columns of a part. One in an older format has all, since its migration may need them."""
-        with self.expecting_files():
-            data = self.read(name)
-        with self.decoding(name):
-            file = pq.ParquetFile(pa.BufferReader(data))
+        data = self._read_expected(name)
+        with self.decoding(name, f"delete it and {_REPAIR_PART}"):
+            file = pq.ParquetFile(pa.BufferReader(data), page_checksum_verification=True)
             if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
                 return file.read(use_threads=False)  # parts are small
             return file.read([column for column in file.schema_arrow.names if column in columns], use_threads=False)
@@ -200,13 +202,12 @@ class Store:
     def write_table(self, name: str, table: pa.Table) -> None:
         """Write a part."""
         sink = pa.BufferOutputStream()
-        pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
+        pq.write_table(table, sink, compression="zstd", row_group_size=100_000, write_page_checksum=True)
         self.write(name, sink.getvalue(), flush=True)
 
     def copy_table(self, name: str, new_name: str) -> None:
         """Copy a part as it is."""
-        with self.expecting_files():
-            data = self.read(name)
+        data = self._read_expected(name)
         self.write(new_name, data, flush=True)
 
     def dataset(self, names: Sequence[str], schema: pa.Schema) -> ds.Dataset:
@@ -220,9 +221,8 @@ class Store:
         """Load a stored result. `name` is the value of `files.json`."""
         from agendaparse.models import AgendaPack  # slow to import
 
-        with self.expecting_files():
-            data = self.read(name)
-        with self.decoding(name, "run batch on its paper with --redo"):
+        data = self._read_expected(name, _REPAIR_RESULT)
+        with self.decoding(name, _REPAIR_RESULT):
             return AgendaPack.model_validate_json(decompress(data))
 
     def names(self, folder: str) -> Iterator[str]:
@@ -355,6 +355,11 @@ def part_name(table: str, chunk: str) -> str:
 def json_name(pack: str, version: str) -> str:
     """Name of the full JSON of a pack, for one parser version."""
     return f"packs/{pack[:2]}/{pack}-{version}.json.zst"
+
+
+def stored_results(store: Store) -> list[tuple[str, str]]:
+    """Return the pack and the version of each stored result."""
+    return [(found[1], found[2]) for found in map(_RESULT_NAME.fullmatch, store.names("packs")) if found]
 
 
 def staged_name(file: str) -> str:

@@ -91,19 +91,23 @@ class Catalogue:
 
     def check_present(self) -> None:
         """Raise `StaleArchiveError` if one of the chunks has been deleted since the snapshot."""
-        if not {f"manifests/{chunk}.json" for chunk in self.chunks}.issubset(self.store.names("manifests")):
-            raise StaleArchiveError.of(self.store)
+        if missing := {f"manifests/{chunk}.json" for chunk in self.chunks}.difference(self.store.names("manifests")):
+            raise StaleArchiveError.of(self.store, min(missing))
+
+    def verify(self, tables: Iterable[str]) -> None:
+        """Read each part of some tables with its checksums, and raise `SourceError` for a missing or damaged one."""
+        for table in tables:
+            for name in self.parts(table):
+                self.store.read_table(name)
 
     @contextmanager
     def scanning(self, table: str) -> Iterator[None]:
         """Report a missing or damaged part if a scan of a table fails. Arrow raises the same for a wrong filter."""
         try:
-            with self.store.expecting_files():
-                yield
+            yield
         except (OSError, pa.ArrowInvalid) as error:
             if not isinstance(error, StaleArchiveError) and not is_from_signal_handler(error):
-                for name in self.parts(table):
-                    self.store.read_table(name)  # raises for a damaged one
+                self.verify([table])
             raise
 
     def rows(self, table: str) -> int:
@@ -156,10 +160,11 @@ def new_chunk(kind: str = "c") -> str:
     return f"{kind}{dt.datetime.now(dt.UTC):{_TIME_FORMAT}}-{secrets.token_hex(3)}"
 
 
-def sweep(store: Store, catalogue: Catalogue) -> int:
+def sweep(store: Store, catalogue: Catalogue, *, keep_file_lists: bool = False) -> int:
     """Delete the leftovers of killed runs: temporary files, and parts without a manifest.
 
-    The caller must hold the archive's lock.
+    The caller must hold the archive's lock. `keep_file_lists` spares the parts of `files`: a sync may still bring
+    their manifests, and the stored results do not say where a paper was found.
 
     Returns:
         The number of files deleted.
@@ -168,6 +173,8 @@ def sweep(store: Store, catalogue: Catalogue) -> int:
     # No manifest shows that an orphan is ours, so its name must.
     parts = [name for name in store.names("tables") if re.search(rf"{CHUNK_STAMP}\.parquet$", name)]
     orphans = [name for name in parts if name.rpartition("/")[2].removesuffix(".parquet") not in known]
+    if keep_file_lists:
+        orphans = [name for name in orphans if not name.startswith("tables/files/")]
     return _delete(store, [*store.drafts(), *orphans])
 
 

@@ -56,7 +56,8 @@ def write_chunk(
     lost: list[str] = []
     previous = _previous_rows(store, replaces)
     for row in files:
-        row = {**row, "added": row.get("recorded")} | _inherited_columns(previous.get(row["id"]), row)
+        added = row.get("added") or row.get("recorded")
+        row = {**row, "added": added} | _inherited_columns(previous.get(row["id"]), row)
         if row.get("json") is None:
             kept.append(row)
             continue

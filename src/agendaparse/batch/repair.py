@@ -1,0 +1,209 @@
+"""Rebuild the chunks that have a missing or damaged part, from the stored results.
+
+Their papers are first written to new chunks, and an empty chunk then replaces the broken ones. So a repair that was
+killed continues with the papers that no intact chunk has yet.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from agendaparse.archive.inputs.sources import FoundFile
+from agendaparse.archive.linking.files import rows_in
+from agendaparse.archive.linking.state import LinkState, mark_unlinked
+from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.storage.corrections import update_corrections
+from agendaparse.archive.storage.folder import (
+    DamagedArchiveError,
+    StaleArchiveError,
+    Store,
+    json_name,
+    part_name,
+    stored_results,
+)
+from agendaparse.archive.storage.manifest import Catalogue, last_run, new_chunk
+from agendaparse.archive.storage.migrations import read_part
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.writer import commit_tables, write_chunk
+from agendaparse.batch.jobs import Job, Setup, file_id, mark_in, profile_digest
+from agendaparse.batch.plan import job_for, job_of_row, version_numbers
+from agendaparse.batch.removal import unfinished_removals
+from agendaparse.batch.work import hash_files, parsed_outcome, read_staged
+from agendaparse.errors import SourceError, UsageError
+from agendaparse.utils.grouping import group_pairs
+from agendaparse.version import CORRECTED
+
+UNKNOWN_FOLDER: Final = "(unknown)"
+"""Starts the `source` of a paper whose location was lost."""
+
+
+def broken_parts(catalogue: Catalogue) -> dict[str, list[str]]:
+    """Return the names of the missing and damaged parts, by chunk.
+
+    Only local parts that changed since the last run began are read, so that a small run does not read a large archive.
+    """
+    store = catalogue.store
+    present = set(store.names("tables"))
+    try:
+        verified = last_run(store).timestamp()
+    except UsageError:
+        verified = 0.0
+
+    def is_broken(name: str) -> bool:
+        if name not in present:
+            return True
+        if store.local is None:
+            return False
+        status = os.stat(store.path(name))
+        return max(status.st_mtime, status.st_ctime) >= verified and _is_damaged(store, name)  # a sync keeps `mtime`
+
+    parts = ((chunk, part_name(table, chunk)) for chunk, found in catalogue.chunks.items() for table in found.tables)
+    return dict(group_pairs((chunk, name) for chunk, name in parts if is_broken(name)))
+
+
+def _is_damaged(store: Store, name: str) -> bool:
+    try:
+        store.read_table(name)
+    except DamagedArchiveError:
+        return True
+    return False
+
+
+class Repair:
+    """The repair of some chunks. The caller holds the archive's lock, and links the archive afterwards."""
+
+    def __init__(self, setup: Setup, catalogue: Catalogue, broken: Collection[str]) -> None:
+        """Note the files that need no repair."""
+        self._setup = setup
+        self._store = setup.store
+        self._broken = {chunk: catalogue.chunks[chunk] for chunk in sorted(broken)}
+        intact = {chunk: manifest for chunk, manifest in catalogue.chunks.items() if chunk not in broken}
+        self._intact = replace(catalogue, chunks=intact)
+        self._stored = list(rows_in(self._intact, "files", "id", "pack", "json"))
+        self._removed = {file.content for file in unfinished_removals(self._store)}
+        self._lacks_results = False
+
+    def carry_out(self, found: Sequence[FoundFile], files_per_chunk: int, *, may_drop: bool) -> list[str]:
+        """Replace the broken chunks, and return warnings about what could not be restored.
+
+        Args:
+            found: The run's input files. They show where a paper is, if its row of `files` is lost.
+            files_per_chunk: The size of the new chunks.
+            may_drop: Leave out the papers whose results are missing too. Otherwise, a sync may still bring them.
+
+        Raises:
+            SourceError: A result is missing or damaged, and `may_drop` is false.
+        """
+        store = self._store
+        rows = self._files(found)
+        mark_unlinked(store)
+        for start in range(0, len(rows), files_per_chunk):
+            if write_chunk(store, new_chunk(), rows[start : start + files_per_chunk], run=self._setup.run):
+                self._lacks_results = True
+        if self._lacks_results and not may_drop:
+            raise SourceError(
+                f"The tables of {store.url!r} cannot be rebuilt, because a stored result is missing or damaged too.",
+                remedy="Let any sync of the folder finish, or restore it from a backup. Otherwise, run batch with "
+                "--redo, which leaves out the papers that have neither a result nor a source file.",
+            )
+        commit_tables(store, new_chunk(), {}, self._broken, self._setup.run)
+        unplaced = (row["name"] for row in rows if row["source"].startswith(UNKNOWN_FOLDER))
+        warnings = [f"Warning: {name} was restored, but its folder is no longer known." for name in unplaced]
+        if self._lacks_results:
+            warnings.append("Warning: the papers that have neither a result nor a source file were left out.")
+        return warnings
+
+    def _files(self, found: Sequence[FoundFile]) -> list[Row]:
+        """The rows of `files` that only the broken chunks had."""
+        parts = {chunk: self._read("files", chunk) for chunk, old in self._broken.items() if "files" in old.tables}
+        rows = [row for part in parts.values() for row in part]
+        if unlisted := [chunk for chunk, part in parts.items() if not part]:
+            rows += self._recovered(unlisted, [*self._stored, *rows], found)
+        stored = {row["id"] for row in self._stored}
+        missing = (row for row in rows if row["id"] not in stored and (row["pack"] or row["id"]) not in self._removed)
+        # After a sync, two chunks may have one paper.
+        return list({row["pack"] if row["json"] else row["id"]: row for row in missing}.values())
+
+    def _recovered(self, chunks: Sequence[str], known: Sequence[Row], found: Sequence[FoundFile]) -> list[Row]:
+        """Make the rows for chunks whose part of `files` is lost. The run finds duplicates and failures again."""
+        settled = self._removed | {row["pack"] for row in known if row["json"]}
+        versions = self._current_versions()
+        sections = [self._read("sections", chunk, ("pack", "council")) for chunk in chunks]
+        councils = {row["pack"]: row["council"] for part in sections for row in part}
+        packs = set(councils)
+        if not all(sections):  # nothing says which papers they had, so take each result that has no row
+            packs |= versions.keys() - {outcome.job.pack for outcome in read_staged(self._store).values()}
+        locations = self._locations(chunks, found, taken={row["id"] for row in known})
+        named = LinkState.load(self._store).councils
+        rows = []
+        restored_sections = 0
+        for pack in sorted(packs - settled):
+            try:
+                result = self._store.read_pack(json_name(pack, versions[pack]))
+            except (KeyError, DamagedArchiveError):
+                self._lacks_results = True
+                continue
+            name = result.source.name or pack
+            source = result.source.url or f"{UNKNOWN_FOLDER}/{pack[:ID_HASH_CHARS]}/{name}"
+            job, added = locations.get(pack) or (Job(file_id(source, pack), source, name, pack), None)
+            row = parsed_outcome(job, self._setup, versions[pack], result).row()
+            council = councils[pack] if councils.get(pack) in named else None
+            rows.append(row | {"json": json_name(pack, versions[pack]), "council": council, "added": added})
+            restored_sections += len(result.sections)
+        if not all(sections) and restored_sections < self._sections_needed(chunks):
+            self._lacks_results = True
+        return sorted(rows, key=lambda row: row["source"])
+
+    def _sections_needed(self, chunks: Sequence[str]) -> int:
+        """The fewest sections that the results of some chunks have. A later chunk may have their papers already."""
+        listed = sum(self._broken[chunk].tables.get("sections", 0) for chunk in chunks)
+        later = (manifest for chunk, manifest in self._intact.chunks.items() if chunk > chunks[0])
+        return listed - sum(manifest.tables.get("sections", 0) for manifest in later)
+
+    def _locations(
+        self, chunks: Iterable[str], found: Sequence[FoundFile], taken: Collection[str]
+    ) -> dict[str, tuple[Job, object]]:
+        """Where each content is and when it was added, from the chunks that these replaced, or else from the inputs."""
+        locations: dict[str, tuple[Job, object]] = {}
+        for job, added in (*self._earlier_jobs(chunks), *((job, None) for job in self._jobs_for(found))):
+            if job.pack and job.id not in taken:
+                locations.setdefault(job.pack, (job, added))
+        return locations
+
+    def _earlier_jobs(self, chunks: Iterable[str]) -> Iterator[tuple[Job, object]]:
+        for old in sorted({old for chunk in chunks for old in self._broken[chunk].replaces}, reverse=True):
+            for row in self._read("files", old):
+                if row["json"]:
+                    yield job_of_row(row), row["added"]
+
+    def _jobs_for(self, found: Sequence[FoundFile]) -> list[Job]:
+        readable = [file for file in found if not file.reason]
+        hashes = hash_files(readable, self._setup.budget.seconds)
+        return [job_for(file, sha) for file, sha in zip(readable, hashes, strict=True) if isinstance(sha, str)]
+
+    def _current_versions(self) -> dict[str, str]:
+        """Choose a stored result for each paper: the latest that has its present corrections."""
+        marks = {pack: saved.mark for pack, saved in update_corrections(self._store, {}).items() if saved.changes}
+
+        def preference(result: tuple[str, str]) -> tuple[bool, tuple[int, ...], bool, int]:
+            pack, version = result
+            parser, *options = version.split("+")
+            has_profile = profile_digest(version) == profile_digest(self._setup.version)
+            return (
+                mark_in(version, CORRECTED) == marks.get(pack, ""),
+                version_numbers(parser),
+                has_profile,
+                len(options),
+            )
+
+        return dict(sorted(stored_results(self._store), key=preference))
+
+    def _read(self, table: str, chunk: str, columns: Collection[str] | None = None) -> list[Row]:
+        """The rows of a part; none if it is missing or damaged."""
+        with suppress(DamagedArchiveError, StaleArchiveError):
+            return list(read_part(self._store, table, chunk, columns).to_pylist())
+        return []
