@@ -95,7 +95,12 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     named = _contents(papers)
     others = [file for file in latest if file.content not in named]
     stored = StoredPapers(load_catalogue(store))
-    earlier, kept, different = _earlier_versions(_contents(by_location), files, others, stored.are_versions)
+    unfinished = _contents(unfinished_removals(store))  # these may have lost their rows and results already
+
+    def are_versions(earlier: str, later: str) -> bool:
+        return {earlier, later} <= unfinished or stored.are_versions(earlier, later)
+
+    earlier, kept, different = _earlier_versions(_contents(by_location), files, others, are_versions)
     different -= named
     holders = stored.with_text_of(named | earlier) - _contents(kept)
     listed = named | earlier | different | holders | _contents(kept)

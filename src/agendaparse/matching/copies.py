@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 from functools import cached_property, lru_cache
 from itertools import combinations, pairwise, product
@@ -20,9 +20,10 @@ from itertools import combinations, pairwise, product
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.matching.editions import Edition, Record, fuller_first, in_order, why_preferred
+from agendaparse.matching.editions import BY_FILE_NAME, Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
+from agendaparse.matching.subjects import Subject, person_not_in
 from agendaparse.matching.titles import Terms, same_body, terms_of
 from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.texts import texts_in
@@ -213,6 +214,10 @@ class _Content:
         return parts
 
     @cached_property
+    def subject(self) -> Subject:
+        return Subject(self.edition)
+
+    @cached_property
     def words(self) -> list[str]:
         return _words(self.edition.text)
 
@@ -332,6 +337,8 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
         return _are_other_minutes(a, b, first, second)
     if isinstance(first, Report) and isinstance(second, Report) and _are_other_reports(first, second):
         return True
+    if not a.translates(b) and a.subject.is_other_than(b.subject):
+        return True
     return _are_filed_apart(a.edition, b.edition) and bool(_particulars(a, b))
 
 
@@ -431,14 +438,11 @@ def _compare(copy: _Content, preferred: _Content) -> Copy:
     is_extract = is_minutes and copy.share_in(preferred) < MIN_OVERLAP
     if copy.translates(preferred):
         return Copy(*editions, reason, differs=["All: in the other language"], is_kept=is_extract)
+    if not is_minutes:
+        return _compare_papers(copy, preferred, reason)
     changes = _changes(copy, preferred)
     overlap = copy.text_in(preferred)
-    if not is_minutes:
-        found = list(changes.values()) or _particulars(copy, preferred)
-        is_kept = reason is None and bool(found)
-        is_warned = is_kept and bool(changes or copy.parts[""].decisions)
-        return Copy(*editions, reason, overlap, found, found if is_warned else (), is_kept)
-    conflicts = list(changes.values()) if reason is None else []
+    conflicts = [*changes.values(), *_people_only_in_text(copy, preferred)] if reason is None else []
     repeats = [
         (part.path, preferred.parts[key].path)
         for key, part in copy.parts.items()
@@ -450,6 +454,32 @@ def _compare(copy: _Content, preferred: _Content) -> Copy:
     is_kept = is_extract or bool(conflicts)
     differs = list(_differences(copy, preferred))
     return Copy(*editions, reason, overlap, differs, conflicts, is_kept, repeats if is_kept else ())
+
+
+def _compare_papers(copy: _Content, preferred: _Content, reason: str | None) -> Copy:
+    """Compare records other than minutes. A reason to prefer one counts only if they are surely one paper."""
+    other_names = copy.subject.other_names(preferred.subject)
+    is_marked_by_chance = reason == BY_FILE_NAME and copy.subject.has_unrelated_file_name(preferred.subject)
+    is_doubtful = reason is not None and (bool(other_names) or is_marked_by_chance)
+    if is_doubtful:
+        reason = None
+    changes = [*_changes(copy, preferred).values(), *_people_only_in_text(copy, preferred)]
+    differs = changes or other_names or _particulars(copy, preferred)
+    compared = Copy(copy.edition, preferred.edition, reason, copy.text_in(preferred), differs)
+    if reason is None and differs:
+        is_warned = is_doubtful or changes or copy.parts[""].decisions
+        return replace(compared, conflicts=differs if is_warned else (), is_kept=True)
+    if reason and not differs and copy.section_letters != preferred.section_letters:
+        return replace(compared, differs=["different wording"])
+    return compared
+
+
+def _people_only_in_text(copy: _Content, preferred: _Content) -> list[str]:
+    """Describe somebody whom a text names and a PDF does not. Such a text is not just its conversion."""
+    if not (copy.edition.file.is_text and preferred.edition.file.is_pdf):
+        return []
+    name = person_not_in(copy.edition.record, preferred.printed)
+    return [f"only one names {name}"] if name else []
 
 
 def _results(content: _Content) -> list[object]:

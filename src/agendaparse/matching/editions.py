@@ -26,6 +26,7 @@ OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it 
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MIN_PDF_SHARE = 0.8  # of the text of the fullest edition; a PDF with less may lack an appendix
 LANGUAGE_CHARS = 3000  # of a record, which show its language
+BY_FILE_NAME = "the names of the files say so"  # the weakest reason to prefer an edition
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
 Record = Minutes | Report | RagTable | WorkPlan | Section
@@ -187,8 +188,8 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
         yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
     yield "its file replaced the other", a.replaces(b), b.replaces(a)
     if not _are_at_odds(a.name_marks, b.name_marks):
-        yield "the names of the files say so", a.name_marks.status, b.name_marks.status
-        yield "the names of the files say so", a.name_marks.version, b.name_marks.version
+        yield BY_FILE_NAME, a.name_marks.status, b.name_marks.status
+        yield BY_FILE_NAME, a.name_marks.version, b.name_marks.version
 
 
 def _are_at_odds(a: EditionMarks, b: EditionMarks) -> bool:

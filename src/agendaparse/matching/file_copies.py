@@ -12,12 +12,15 @@ from datetime import date
 from itertools import chain
 from typing import Final, NamedTuple
 
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.editions import edition_marks
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.periods import find_period
+from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in
 from agendaparse.grammar.text import folded_words
-from agendaparse.matching.copies import MIN_SAME_TEXT, changes_between, find_copies, name_of
+from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, changes_between, find_copies, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, opening_lines
+from agendaparse.matching.subjects import Subject, person_not_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack
 
@@ -66,7 +69,7 @@ def have_same_marks(first: AgendaPack, second: AgendaPack) -> bool:
         return False
     corrections = (*first.corrections, *second.corrections)
     is_rated_by_user = any(correction.path.startswith("rag_tables") for correction in corrections)
-    return is_rated_by_user or ratings_in(first) == ratings_in(second)
+    return is_rated_by_user or _ratings(first) == _ratings(second)
 
 
 def _unwritten_marks(pack: AgendaPack) -> list[object]:
@@ -76,8 +79,8 @@ def _unwritten_marks(pack: AgendaPack) -> list[object]:
     return [watermarks, [table.colours for table in tables if table.colours], scanned]
 
 
-def ratings_in(pack: AgendaPack) -> list[object]:
-    """Return the ratings of each row of a file's RAG tables."""
+def _ratings(pack: AgendaPack) -> list[object]:
+    """The ratings of each row of a file's RAG tables."""
     return [(row.status, row.direction, row.ratings) for table in pack.rag_tables for row in table.rows]
 
 
@@ -87,12 +90,18 @@ def periods_in(pack: AgendaPack, heading_lines: int | None = None) -> set[object
     if not _dates(pack):
         heading = opening_lines(pack)[:heading_lines]
         texts += [line for line in heading if len(line) <= MAX_HEADING_CHARS and " | " not in line]
-    periods = {(period.year, period.month, period.whole_year) for period in map(find_period, texts) if period}
-    return {*periods, *(plan.as_at for plan in pack.work_plans if plan.as_at)}
+    periods: set[object] = {plan.as_at for plan in pack.work_plans if plan.as_at}
+    for text in texts:
+        if period := find_period(text):
+            periods.add(period.key)
+        periods.update(seasons_and_weeks_in(text))
+        if not edition_marks([text]).issued:  # "Week ending 7 June 2030", but not "Revised 7 June 2030"
+            periods.update(found.date for found in find_dates(text))
+    return periods
 
 
 def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
-    """Whether a file has the words of a PDF, and no other title, sentence, date, period, sum, decision or status.
+    """Whether a file has a PDF's words, and no other title, sentence, person, ward, date, sum, decision or status.
 
     A converter keeps page numbers and running heads, and reorders tables, so the two texts are seldom equal.
     """
@@ -106,6 +115,8 @@ def is_conversion(file: MeetingFile, pdf: MeetingFile) -> bool:
     if new_words & _words_in_titles(file.pack) or _has_new_sentence(text, new_words):
         return False
     if not set(sums_in(text)).issubset(sums_in(original)):
+        return False
+    if person_not_in(file.pack, original) or _subject(file).has_other_field(_subject(pdf)):
         return False
     facts = (
         (_dates(file.pack), _dates(pdf.pack)),
@@ -125,8 +136,6 @@ def _words_in_titles(pack: AgendaPack) -> set[str]:
 
 def _has_new_sentence(text: str, new_words: set[str]) -> bool:
     """Whether a sentence has several of the new words. A running head has no full stop."""
-    if len(new_words) < MIN_NEW_WORDS:
-        return False
     whole = (sentence for line in text.splitlines() for _, sentence in sentences(line) if sentence.endswith("."))
     return any(len(new_words.intersection(folded_words(sentence))) >= MIN_NEW_WORDS for sentence in whole)
 
@@ -138,30 +147,39 @@ def identity_of(file: MeetingFile) -> Hashable:
     return main.kind, name_of(title), frozenset(_dates(file.pack)), frozenset(periods_in(file.pack))
 
 
-def find_revision(first: MeetingFile, second: MeetingFile) -> Revision | None:
+def find_revision(first: MeetingFile, second: MeetingFile, *, in_one_meeting: bool = False) -> Revision | None:
     """Compare two files with one `identity_of` by their main records. Return None if they are different papers."""
-    one, other = main_edition(first), main_edition(second)
-    if one.kind == "agenda":
-        one, other = _first_section(first), _first_section(second)
-    copy = next(find_copies([one, other]), None)
+    copy = next(find_copies([_main_record(first), _main_record(second)]), None)
     if copy is None or (copy.is_kept and not copy.conflicts):  # an extract, or two papers on one form
         return None
     old, new = copy.edition.file, copy.preferred.file
-    is_identified = _is_dated(copy.edition) or _has_in_name(old, "superseded") or _has_in_name(new, "revised")
-    is_certain = copy.reason is not None and is_identified and _contents(old.pack) <= _contents(new.pack)
-    differences = chain(copy.conflicts, copy.differs, _changes(old, new, ["rag_tables"]))
+    other_names = _subject(old).other_names(_subject(new))  # two papers may reprint one table
+    if in_one_meeting and _is_compared_in_meetings(old):  # its agendas are merged, so a dropped item stays
+        is_replaced = _has_papers_of(new, old)
+    else:
+        is_identified = is_dated(old) or _has_in_name(old, "superseded") or _has_in_name(new, "revised")
+        is_replaced = is_identified and _has_papers_of(new, old) and _titles(old, "agenda") <= _titles(new, "agenda")
+    is_certain = is_replaced and copy.reason is not None and not other_names
+    differences = chain(copy.conflicts, _changes(old, new, ["rag_tables"]), other_names, copy.differs)
     return Revision(old, new, next(differences, "different wording"), is_certain)
 
 
 def main_edition(file: MeetingFile) -> Edition:
-    """Return the record that says which paper a file is. The file must have some text."""
-    if file.pack.agenda:
-        return Edition(file)
-    return next((Edition(file, kind) for kind in _KINDS if getattr(file.pack, kind)), _first_section(file))
+    """Return the record that says which paper a file is. The file must have a section."""
+    return Edition(file) if file.pack.agenda else _main_record(file)
 
 
-def _first_section(file: MeetingFile) -> Edition:
-    return Edition(file, "sections", next(index for index, section in enumerate(file.pack.sections) if section.blocks))
+def _main_record(file: MeetingFile) -> Edition:
+    """The same, but for an agenda its front sheet."""
+    kinds = [kind for kind in _KINDS if getattr(file.pack, kind)]
+    if kinds and not file.pack.agenda:
+        return Edition(file, kinds[0])
+    with_text = (index for index, section in enumerate(file.pack.sections) if section.blocks)
+    return Edition(file, "sections", next(with_text, 0))
+
+
+def _subject(file: MeetingFile) -> Subject:
+    return Subject(_main_record(file))
 
 
 def _text(pack: AgendaPack) -> str:
@@ -175,34 +193,46 @@ def _dates(pack: AgendaPack) -> set[date | None]:
     return {*(minutes.date for minutes in pack.minutes), *(report.date for report in pack.reports)} - {None}
 
 
-def _is_dated(edition: Edition) -> bool:
+def is_dated(file: MeetingFile) -> bool:
     """Whether a paper prints a day, month or quarter. A year is not enough, since it has four quarterly trackers."""
-    pack = edition.file.pack
+    pack = file.pack
     if _dates(pack) or any(plan.as_at for plan in pack.work_plans):
         return True
-    texts = (getattr(edition.record, "title", None), *(table.period for table in pack.rag_tables))
+    texts = (getattr(_main_record(file).record, "title", None), *(table.period for table in pack.rag_tables))
     periods = (find_period(text) for text in texts if text)
     return any(period and period.year and not period.whole_year for period in periods)
+
+
+def _is_compared_in_meetings(file: MeetingFile) -> bool:
+    """Whether a file has records or tables. A meeting keeps each edition of a letter."""
+    blocks = (block for section in file.pack.sections for block in section.blocks)
+    return main_edition(file).kind != "sections" or any(block.table for block in blocks)
 
 
 def _has_in_name(file: MeetingFile, word: str) -> bool:
     return word in folded_words(spaced_stem(file.name))
 
 
-def _contents(pack: AgendaPack) -> set[object]:
-    """The kind and title of each record. A front sheet that is saved over its pack must not hide the reports."""
-    kinds = ("agenda", *_KINDS)
-    return {(kind, name_of(getattr(record, "title", None))) for kind in kinds for record in getattr(pack, kind)}
+def _has_papers_of(new: MeetingFile, old: MeetingFile) -> bool:
+    """Whether a file has an edition of each record of another. A front sheet must not hide the reports of its pack."""
+    if not all(_titles(old, kind) <= _titles(new, kind) for kind in _KINDS):
+        return False
+    return sum(not copy.is_kept for copy in _copies(old, new, "reports")) == len(old.pack.reports)
+
+
+def _titles(file: MeetingFile, kind: Kind) -> set[object]:
+    return {name_of(getattr(record, "title", None)) for record in getattr(file.pack, kind)}
+
+
+def _copies(first: MeetingFile, second: MeetingFile, kind: Kind) -> Iterator[Copy]:
+    return find_copies(
+        [Edition(file, kind, index) for file in (first, second) for index in range(len(getattr(file.pack, kind)))]
+    )
 
 
 def _changes(file: MeetingFile, other: MeetingFile, kinds: Iterable[Kind] = _KINDS) -> Iterator[str]:
     """Describe the differences in substance between the records that two files share."""
     for kind in kinds:
-        editions = [Edition(one, kind, index) for one in (file, other) for index in range(len(getattr(one.pack, kind)))]
-        for copy in find_copies(editions):
-            if not copy.differs:
-                continue
-            if copy.edition.file is file:
-                yield from changes_between(copy.edition, copy.preferred)
-            else:
-                yield from changes_between(copy.preferred, copy.edition)
+        for copy in _copies(file, other, kind):
+            editions = {edition.file: edition for edition in (copy.edition, copy.preferred)}
+            yield from changes_between(editions[file], editions[other])

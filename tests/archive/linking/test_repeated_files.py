@@ -2,20 +2,14 @@
 
 import pytest
 
+from agendaparse.archive.linking.files import count_replaced, files_in_conflict
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.corrections import Change, correct
 from tests.archive.linking.editions import add, rows_of
 from tests.archive.linking.linked_archive import parsed
+from tests.matching.files import again, paper
 from tests.matching.papers import agenda, minutes, report, tracker, unnamed
-
-
-def paper(title, pounds=400, date="4 June 2030"):
-    text = unnamed(report(title, f"£{pounds} be spent"))
-    return text.replace("Date: 4 June 2030", f"Date: {date}" if date else "")
-
-
-def again(text):
-    return f"{text}\n"
-
 
 # Case → the files in the order in which they are saved, the turns of those that stay, and whether they conflict.
 CASES = {
@@ -123,6 +117,8 @@ def test_a_correction_is_kept_or_warned_of(tmp_path):
         ("Dock", "That £550 be spent.", True), ("Pier", "That £400 be lent.", False),
         ("Quay", "That £600 be spent.", True),
     ]  # fmt: skip
+    catalogue = load_catalogue(open_store(tmp_path))
+    assert (files_in_conflict(catalogue), count_replaced(catalogue)) == (((), ("a.md", "a.md")), 2)
 
 
 def test_a_report_beside_its_agenda_needs_no_council(tmp_path):

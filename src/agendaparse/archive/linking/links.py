@@ -25,7 +25,7 @@ from agendaparse.archive.linking.misprints import correct_misprints
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import PlacedFile, digest, place_files
-from agendaparse.archive.linking.repeated_files import find_repeated_files, replacements
+from agendaparse.archive.linking.repeated_files import COMPARED_COLUMNS, find_repeated_files, replacements
 from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.linking.unnamed import UnnamedKeys
@@ -254,7 +254,8 @@ def _update_documents(
     load = partial(load_result, catalogue.store)
 
     of_files = [row for row in stored["copies"] if row["whole_file"]]
-    repeated = find_repeated_files(catalogue, files, _with_partners(packs, of_files, parsed), load)
+    linked = rows_in(catalogue, "files", *COMPARED_COLUMNS)
+    repeated = find_repeated_files(linked, files, _with_partners(packs, of_files, parsed), load)
     packs = repeated.compared
     new_of_files = list(rows_of_repeated_files(catalogue, repeated))
     of_files = [row for row in of_files if row["pack"] not in packs] + new_of_files

@@ -10,8 +10,7 @@ from dataclasses import dataclass, field, replace
 from itertools import combinations, pairwise, product
 from typing import Final, NamedTuple
 
-from agendaparse.archive.linking.files import StoredFile, rows_in
-from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.linking.files import StoredFile
 from agendaparse.archive.writing.collect import Row
 from agendaparse.matching.copies import name_of
 from agendaparse.matching.editions import MeetingFile, in_order
@@ -21,15 +20,18 @@ from agendaparse.matching.file_copies import (
     have_same_marks,
     identity_of,
     is_conversion,
+    is_dated,
     main_edition,
+    text_hash,
 )
+from agendaparse.matching.subjects import name_other_periods
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_EDITIONS: Final = 12  # that are all compared with each other; of more, each is compared with the next
 
-_COLUMNS: Final = ("pack", "json", "text_hash", "meeting", "council", "committee", "meeting_date")
+COMPARED_COLUMNS: Final = ("pack", "text_hash", "meeting", "council", "committee", "meeting_date")
 
 
 class Repeat(NamedTuple):
@@ -62,13 +64,13 @@ def key_of(file: Row) -> str | None:
 
 
 def find_repeated_files(
-    catalogue: Catalogue,
+    linked: Iterable[Row],
     files: Sequence[StoredFile],
     changed: Collection[str],
     load: Callable[[StoredFile], AgendaPack | None],
 ) -> RepeatedFiles:
-    """Compare the packs that have changed with all that may repeat them."""
-    rows = {row["pack"]: row for row in rows_in(catalogue, "files", *_COLUMNS) if row["json"] and row["text_hash"]}
+    """Compare the packs that have changed with all that may repeat them. `linked` has the rows of `files`."""
+    rows = {row["pack"]: row for row in linked if row["text_hash"]}
     locations = group_by((file for file in files if file.row["pack"] in rows), lambda file: file.row["pack"])
     traits = {pack: set(_traits(rows[pack], same)) for pack, same in locations.items()}
     found = RepeatedFiles(rows, set(changed))
@@ -76,6 +78,20 @@ def find_repeated_files(
         found.compared.update(packs)
         _Family(found, {pack: locations[pack] for pack in packs}, load).compare()
     return found
+
+
+def is_same_paper(earlier: MeetingFile, later: MeetingFile, earlier_row: Row, later_row: Row) -> bool:
+    """Whether linking keeps only one of two files, if the later is saved over the earlier. The rows are in `files`."""
+    if not (_may_be_for(earlier_row, later_row) and earlier.pack.sections and later.pack.sections):
+        return False
+    printed = text_hash(earlier.pack)
+    if printed and printed == text_hash(later.pack) and have_same_marks(earlier.pack, later.pack):
+        return True
+    if identity_of(earlier) != identity_of(later):
+        return False
+    later = replace(later, replaces=frozenset({earlier.pack.source.sha256}))
+    revision = find_revision(earlier, later, in_one_meeting=key_of(earlier_row) is not None)
+    return revision is not None and revision.is_certain
 
 
 def replacements(files: Mapping[str, StoredFile], kept: Mapping[str, str]) -> dict[str, frozenset[str]]:
@@ -186,14 +202,20 @@ class _Family:
             return  # a standing paper, which each meeting has once
         kept: list[str] = []
         for pack in self._best_first(self._loaded(packs)):
-            file = self._files[pack]
-            fitting = (other for other in kept if _may_be_for(self._rows[pack], self._rows[other]))
-            same = next((other for other in fitting if have_same_marks(file.pack, self._files[other].pack)), None)
+            same = next((other for other in kept if self._is_second_download(pack, other)), None)
             if same is None:
                 kept.append(pack)
                 continue
             self._repeats[pack] = Repeat(same)
             self._locations[same] += self._locations[pack]
+
+    def _is_second_download(self, pack: str, kept: str) -> bool:
+        """Whether a file repeats one with the same text. "Payments June" may list just what "Payments May" did."""
+        file = self._files[pack]
+        names, kept_names = ([location.name for location in self._locations[either]] for either in (pack, kept))
+        if name_other_periods(names, kept_names) and not is_dated(file):
+            return False
+        return _may_be_for(self._rows[pack], self._rows[kept]) and have_same_marks(file.pack, self._files[kept].pack)
 
     def _best_first(self, packs: Sequence[str]) -> list[str]:
         """Sort files with the same text. Those of one meeting get the order in which its items were taken from them."""
@@ -236,12 +258,19 @@ class _Family:
             if not revision:
                 continue
             old, new = revision.old.pack.source.sha256, revision.new.pack.source.sha256
-            old_names, new_names = ({file.base_name for file in self._locations[pack]} for pack in (old, new))
-            if revision.is_certain and old_names & new_names and _may_be_for(self._rows[old], self._rows[new]):
+            if revision.is_certain and self._have_same_name(old, new) and _may_be_for(self._rows[old], self._rows[new]):
                 self._repeats[old] = Repeat(new, (revision.difference,))
             else:
                 doubtful[old, new] = revision
         return doubtful
+
+    def _have_same_name(self, old: str, new: str) -> bool:
+        """Any council may have a "report.pdf", so if only one file names its council, they must be in one folder."""
+        has_same_council = self._rows[old]["council"] == self._rows[new]["council"]
+        return any(
+            first.base_name == second.base_name and (has_same_council or first.folder == second.folder)
+            for first, second in product(self._locations[old], self._locations[new])
+        )
 
     def _possible_editions(self, packs: Sequence[str]) -> Iterator[tuple[str, str]]:
         """The pairs to compare, the oldest first. Two files that both have a meeting are left to its comparison."""

@@ -12,7 +12,7 @@ from agendaparse.archive.people import Aliases
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import LINK_STATES, new_chunk
 
-LINKER_REVISION: Final = 18
+LINKER_REVISION: Final = 19
 """Raise it when the rules change, so that the next run links every archive again."""
 
 

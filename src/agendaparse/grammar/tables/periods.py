@@ -87,6 +87,7 @@ _CALENDAR = regex.compile(rf"\b{MONTH}|\b{YEAR}\b|\b\d\d/\d\d\b")
 _FULL_YEAR = regex.compile(rf"(?<!\d){YEAR}(?!\d)")  # "FY2024", but not "120245"
 _NUMBER_OR_SCORE = regex.compile(r"(?!(?:199|20[0-5])\d$)[\d,]+|\d\d?[/–-]\d\d?|\d{1,3} \(\d+\)")
 _NUMERIC_DATE = regex.compile(r"\d\d?(?:[/-](?:\d\d?|\p{L}{3})[/-](?:20)?|\.\d\d?\.20|(?<=\d\d)\.[01]\d\.)\d\d")
+_SEASON_OR_WEEK = regex.compile(r"\b(?:(spring|summer|autumn|winter)|week[ -]?0?(\d\d?))\b")
 _OTHER_WORDS = regex.compile(r"\b(?!(?:to|of|for)\b)\p{L}", regex.IGNORECASE)
 
 
@@ -186,6 +187,11 @@ def quarter_of(text: str) -> int | None:
     """The number of the quarter a text names, 1 to 4, or None."""
     match = _QUARTER.search(fold(text))
     return parse_int(match[1] or match[2]) if match else None
+
+
+def seasons_and_weeks_in(text: str) -> list[str]:
+    """The seasons and numbered weeks that a text names: "spring" for "Spring 2031", "week 7" for "Week 07"."""
+    return [season or f"week {week}" for season, week in _SEASON_OR_WEEK.findall(text.casefold())]
 
 
 def year_of(text: str) -> int | None:

@@ -1,0 +1,117 @@
+"""Papers on one form stay apart, and editions of one paper do not, when the records of a meeting are compared."""
+
+import pytest
+
+from agendaparse.matching.copies import find_copies
+from agendaparse.matching.editions import Edition
+from agendaparse.matching.subjects import name_other_periods
+from tests.matching.files import LIST, PLAN, again, file_of, pack_of, paper
+from tests.matching.papers import agenda, minutes, tracker
+
+ROADS = tracker("Roads")
+QUAY, ELM = paper(about="the Quay"), paper(about="the Elm")
+MINUTES = minutes({"Pier": "it be let"})
+
+
+def verdict(old, new, kind):
+    for copy in find_copies([Edition(old, kind), Edition(new, kind)]):
+        if not copy.is_kept:
+            return "one"
+        if copy.conflicts:
+            return "conflict"
+    return "two"
+
+
+def fields(line, *values):
+    return [paper(field=line.format(value)) for value in values]
+
+
+SAVED_OVER = {
+    "ward": (*fields("Wards affected: {}", "Quay", "Elm"), "reports", "two"),
+    "division": (*fields("Electoral division: {}", "Quay", "Elm"), "reports", "two"),
+    "house number": (*fields("Site address: {} Weir Road", 2, 4), "reports", "two"),
+    "site of a list": (*(f"Site: {site}\n\n{LIST}" for site in ("Quay", "Mill")), "sections", "two"),
+    "payee": (LIST, LIST.replace("Teal", "Wren"), "sections", "conflict"),
+    "recipient": (paper(to="Elm Scouts"), paper(to="Quay Rowers"), "reports", "conflict"),
+    "recipient in a revision": (paper(to="Elm"), paper(to="Quay", top="REVISED REPORT"), "reports", "conflict"),
+    "place": (QUAY, ELM, "reports", "conflict"),
+    "heading": (*(f"# Payments\n\n## {ward}\n\n{LIST}" for ward in ("QUAY", "ELM")), "sections", "conflict"),
+    "row": (ROADS.replace("cliff", "Quay"), ROADS.replace("cliff", "Elm"), "rag_tables", "conflict"),
+    "one more ward": (*fields("Wards affected: {}", "Quay", "Quay and Elm"), "reports", "one"),
+    "one ward fewer": (*fields("Wards affected: {}", "Quay and Elm", "Quay"), "reports", "one"),
+    "first word": (*(f"{line} are due this week.\n\n{LIST}" for line in ("These", "Several")), "sections", "one"),
+    "site in minutes": (*(f"{MINUTES}Site: {site}\n" for site in ("Quay", "Mill")), "minutes", "one"),
+    "pack over its report": (QUAY, pack_of(ELM), "reports", "one"),
+    "report over its pack": (pack_of(QUAY), ELM, "reports", "one"),
+    "all wards": (*fields("Wards affected: {}", "all", "Quay"), "reports", "one"),
+    "one name fewer": (QUAY, paper(), "reports", "one"),
+    "month": (paper(about="it in March"), paper(about="it in April"), "reports", "one"),
+    "mark": (paper(top="Status: Draft"), paper(top="Status: Final"), "reports", "one"),
+    "author": (paper(), paper().replace("Place", "Finance"), "reports", "one"),
+    "split name": (paper(about="the Towpath"), paper(about="the Tow Path"), "reports", "one"),
+    "place in a revision": (QUAY, paper(about="the Elm", top="REVISED REPORT"), "reports", "one"),
+    "place in a pack": (pack_of(QUAY), pack_of(ELM), "reports", "one"),
+    "lead officer": (PLAN, PLAN.replace("Ann Ash", "Cy Oak"), "work_plans", "one"),
+    "venue": (*(agenda("Pier", note=f"Location: {hall} Hall") for hall in ("Quay", "Oak")), "sections", "one"),
+}
+BESIDE = {
+    "place": ("1.md", QUAY, "2 FINAL.md", ELM, "reports", "two"),
+    "place in a draft": ("1.md", paper(about="the Quay", top="DRAFT"), "2.md", ELM, "reports", "conflict"),
+    "recipient in a revision": (
+        "1.md",
+        paper(to="Elm"),
+        "2.md",
+        paper(to="Quay", top="REVISED"),
+        "reports",
+        "conflict",
+    ),
+    "recipient in a pack": ("1.md", paper(to="Elm"), "2.md", pack_of(paper(to="Quay")), "reports", "conflict"),
+    "unrelated names": ("north.md", paper(), "south FINAL.md", paper(pounds=550), "reports", "conflict"),
+    "named after its title": ("pier.md", paper(), "cabinet FINAL.md", paper(pounds=550), "reports", "one"),
+    "names of packs": ("public.md", pack_of(paper()), "june v2.md", pack_of(paper(pounds=550)), "reports", "one"),
+    "marked pack": ("north.md", paper(), "south v2.md", pack_of(paper(pounds=550)), "reports", "one"),
+    "marked report": ("north.md", pack_of(paper()), "south v2.md", paper(pounds=550), "reports", "one"),
+    "next month": ("May.md", LIST, "June.md", again(LIST), "sections", "two"),
+    "dated": ("May.md", paper(), "June.md", again(paper()), "reports", "one"),
+    "one table": ("1.md", f"{ROADS}\nThis is for Quay.", "2.md", f"{ROADS}\nThis is for Elm.", "rag_tables", "one"),
+    "text with another member": ("a.pdf", MINUTES, "a.md", MINUTES.replace("Bo Elm", "Cy Oak"), "minutes", "conflict"),
+    "PDF with another member": ("a.pdf", MINUTES, "b.pdf", MINUTES.replace("Bo Elm", "Cy Oak"), "minutes", "one"),
+}
+
+
+@pytest.mark.parametrize("case", SAVED_OVER)
+def test_a_paper_that_is_saved_over_another(case):
+    first, second, kind, expected = SAVED_OVER[case]
+    old = file_of(first)
+    assert verdict(old, file_of(second, over=old), kind) == expected
+
+
+@pytest.mark.parametrize("case", BESIDE)
+def test_papers_with_two_names(case):
+    name, text, other_name, other_text, kind, expected = BESIDE[case]
+    files = file_of(text, name), file_of(other_text, other_name)
+    assert verdict(*files, kind) == verdict(*reversed(files), kind) == expected
+
+
+def test_a_replaced_report_differs_even_if_only_in_wording():
+    old = file_of(paper())
+    [copy] = find_copies([Edition(file, "reports") for file in (old, file_of(paper(about="the sea"), over=old))])
+    assert copy.differs == ["different wording"]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("payments_may", "payments_june", True),
+        ("tracker-q1", "tracker-q2", True),
+        ("TrackerQ1", "TrackerQ2", True),
+        ("Q1 2030", "Q1 2031", True),
+        ("list-2030-05", "list-2030-06", True),
+        ("list spring", "list summer", True),
+        ("list May", "list May 2030", False),
+        ("list May", "list", False),
+        ("scan 2014", "scan 2015", False),
+    ],
+)
+def test_periods_in_file_names(first, second, expected):
+    assert name_other_periods([f"{first}.pdf"], [f"{second}.pdf"]) == expected
