@@ -164,6 +164,11 @@ def find_revision(first: MeetingFile, second: MeetingFile, *, in_one_meeting: bo
     return Revision(old, new, next(differences, "different wording"), is_certain)
 
 
+def has_records_of(new: MeetingFile, old: MeetingFile) -> bool:
+    """Whether a file has an edition of each record of a lone paper, as a pack may have of a report."""
+    return main_edition(old).kind in _KINDS and all(_has_editions_of(new, old, kind) for kind in _KINDS)
+
+
 def main_edition(file: MeetingFile) -> Edition:
     """Return the record that says which paper a file is. The file must have a section."""
     return Edition(file) if file.pack.agenda else _main_record(file)
@@ -214,10 +219,14 @@ def _has_in_name(file: MeetingFile, word: str) -> bool:
 
 
 def _has_papers_of(new: MeetingFile, old: MeetingFile) -> bool:
-    """Whether a file has an edition of each record of another. A front sheet must not hide the reports of its pack."""
+    """Whether a file has the title of each record of another. A front sheet must not hide the reports of its pack."""
     if not all(_titles(old, kind) <= _titles(new, kind) for kind in _KINDS):
         return False
-    return sum(not copy.is_kept for copy in _copies(old, new, "reports")) == len(old.pack.reports)
+    return _has_editions_of(new, old, "reports")  # those of two wards may have one title
+
+
+def _has_editions_of(new: MeetingFile, old: MeetingFile, kind: Kind) -> bool:
+    return sum(not copy.is_kept for copy in _copies(old, new, kind)) == len(getattr(old.pack, kind))
 
 
 def _titles(file: MeetingFile, kind: Kind) -> set[object]:

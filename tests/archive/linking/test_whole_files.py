@@ -18,9 +18,10 @@ from tests.matching.files import (
     result_of,
     with_corrected_author,
 )
-from tests.matching.papers import agenda, minutes, tracker
+from tests.matching.papers import agenda, minutes, report, tracker
 
 OLD, NEW, NEWEST = (paper(pounds=pounds) for pounds in (400, 550, 600))
+LET = report("Pier", "it be let")
 TEXT = f"{OLD}\nPrinted copy"
 UNDATED, UNDATED_NEW = paper(date=""), paper(pounds=550, date="")
 QUAY, ELM = (paper(field=f"Wards affected: {ward}") for ward in ("Quay", "Elm"))
@@ -144,6 +145,10 @@ SAME_PAPER = {
     "revised": (OLD, NEW, True),
     "agenda without an item": (agenda("Pier", "Ferry"), agenda("Pier"), True),
     "draft over its minutes": (minutes({"Pier": "it be let"}), minutes({"Pier": "it be sold"}, top="DRAFT"), True),
+    "pack over its report": (LET, f"{agenda('Pier')}\n---\n\n{LET}", True),
+    "pack over its report, without a meeting": (OLD, pack_of(OLD), False),
+    "report over its agenda": (agenda("Pier"), LET, False),
+    "another title": (LET, report("Ferry", "it be let"), False),
     "undated": (UNDATED, UNDATED_NEW, False),
     "another ward": (QUAY, ELM, False),
     "another colour": (GREEN, RED, False),

@@ -17,6 +17,7 @@ from agendaparse.matching.editions import MeetingFile, in_order
 from agendaparse.matching.file_copies import (
     Revision,
     find_revision,
+    has_records_of,
     have_same_marks,
     identity_of,
     is_conversion,
@@ -87,10 +88,11 @@ def is_same_paper(earlier: MeetingFile, later: MeetingFile, earlier_row: Row, la
     printed = text_hash(earlier.pack)
     if printed and printed == text_hash(later.pack) and have_same_marks(earlier.pack, later.pack):
         return True
-    if identity_of(earlier) != identity_of(later):
-        return False
     later = replace(later, replaces=frozenset({earlier.pack.source.sha256}))
-    revision = find_revision(earlier, later, in_one_meeting=key_of(earlier_row) is not None)
+    in_one_meeting = key_of(earlier_row) is not None
+    if identity_of(earlier) != identity_of(later):
+        return in_one_meeting and has_records_of(later, earlier)
+    revision = find_revision(earlier, later, in_one_meeting=in_one_meeting)
     return revision is not None and revision.is_certain
 
 
