@@ -2,6 +2,7 @@
 
 import pytest
 
+from agendaparse import parse_text
 from tests.invariance.typed_papers import paper_with
 from tests.invariance.wrapping import READERS, facts
 
@@ -54,3 +55,11 @@ def test_the_longest_line_may_be_a_heading(below, form):
     title = "Report of the Chief Officer for the Environment on the Quality of Water in the Harbour and the River"
     paper = paper_with("minute", "Noted.").replace("Lifts\n", f"{title}\n{below}").replace(" / ", "\n")
     assert READERS[form](paper).minutes[0].items[2].title == title
+
+
+@pytest.mark.parametrize("names", ["Larch, / G. Box and Yew", "Larch, G. / Box and Yew"])
+def test_wrapped_apologies_in_a_long_passage_of_markdown(names):
+    passage = f"{PRESENT}Apologies were received from Cllrs. {names} / Cllr. Fir was also present."
+    paper = "# " + paper_with("attendance", passage).replace("\n\nPresent", "\nPresent").replace(" / ", "\n")
+    statuses = [(entry.person.name, entry.status) for entry in parse_text(paper).minutes[0].attendance[4:]]
+    assert statuses == [("Larch", "apologies"), ("G. Box", "apologies"), ("Yew", "apologies"), ("Fir", "also_present")]
