@@ -14,20 +14,21 @@ from tools.scoring.plain_forms import as_text, read_pack
 PACKS = sorted((FIXTURES / "plain").glob("*.txt"))
 WIDTHS = {"narrow": (55, 55), "wide": (72, 72), "ragged": (50, 85)}
 FULL_LINE = "members spoke of the doors, the roofs, the drains and the lights of the garages, and of their rents"
-KNOWN_LIMITS = {
-    ("borough-maybridge", "text"): '"Committee:" starts a line, and resembles a label',
-    ("borough-maybridge", "pdf"): "the same",
-    ("town-brackenhythe", "text"): "the same",
-    ("town-brackenhythe", "pdf"): "the same",
-    ("trial-09-thornfield", "text"): '"RESOLVED:" starts a line, so the motion above it has no text',
-    ("trial-09-thornfield", "pdf"): "the same",
-    ("county-aldershire", "pdf"): "unwrapped, a summary below rows of fields takes the recommendation",
-    ("fire-mersedale", "pdf"): 'unwrapped, a line that ends in "Bidder C." takes the heading below it',
-    ("fire-exmere-and-culm", "pdf"): "the time is lost from a wrapped summons that has no date",
-    ("parish-st-erran", "pdf"): "the longest line decides how rows with uneven gaps are read",
-    ("town-saltby-on-sea", "pdf"): "the same",
-    ("qa-pennywell-heath", "pdf"): "a typed rule joins the title above it",
-    ("trial-06-oakhurst", "pdf"): "a table loses its period",
+KNOWN_LIMITS = {  # the widths at which a fact changes
+    # "Committee:" starts a line, and resembles a label.
+    ("borough-maybridge", "text"): {"narrow", "ragged"},
+    ("borough-maybridge", "pdf"): {"narrow", "ragged"},
+    ("town-brackenhythe", "text"): {"narrow"},
+    ("town-brackenhythe", "pdf"): {"narrow"},
+    # "RESOLVED:" starts a line, so the motion above it has no text.
+    ("trial-09-thornfield", "text"): {"narrow"},
+    ("trial-09-thornfield", "pdf"): {"narrow"},
+    # The longest line decides how rows with uneven gaps are read.
+    ("parish-st-erran", "pdf"): {"narrow", "wide", "ragged"},
+    ("town-saltby-on-sea", "pdf"): {"narrow", "wide", "ragged"},
+    ("fire-exmere-and-culm", "pdf"): {"narrow", "ragged"},  # the time is lost from a wrapped summons that has no date
+    ("qa-pennywell-heath", "pdf"): {"narrow"},  # a typed rule joins the title above it
+    ("trial-06-oakhurst", "pdf"): {"narrow"},  # a table loses its period
 }
 WRAPPED = {
     "sum": ("minute", "Resolved: That a grant be made not exceeding / £25,000 for the pier."),
@@ -126,4 +127,4 @@ def test_a_pack_gives_the_same_facts_at_any_width(number, form):
     changed = {
         width for width, limits in WIDTHS.items() if facts(read(wrapped(text, *limits, random.Random(1)))) != expected
     }
-    assert bool(changed) == ((name, form) in KNOWN_LIMITS), changed
+    assert changed == KNOWN_LIMITS.get((name, form), set())
