@@ -32,6 +32,7 @@ from agendaparse.grammar.names.columns import (
     party_and_ward,
     sole_remark,
     stated_ward,
+    ward_after_party,
 )
 from agendaparse.grammar.names.entries import plural_office, with_whole_names, without_descriptions
 from agendaparse.grammar.names.job_titles import names_organisation
@@ -203,6 +204,8 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
     for index, row in enumerate(rows):
         below = rows[index + 1] if index + 1 < len(rows) else []
         labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row, lists[-1])
+        if not (lists[-1].active or labels) and _is_chair_above_name(rows[index - 1] if index else [], row, below):
+            labels = {0: MembershipLabel("chair", "")}
         if not lists[-1].active and heads_councillors(row) and not _can_start(lists[-1], row, labels):
             labels = {0: MembershipLabel("member", "", is_heading=True)}
         if not lists[-1].active:
@@ -212,6 +215,14 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
                 lists.append(_MembershipList())
         _read_row(lists[-1], row, labels, below)
     return lists
+
+
+def _is_chair_above_name(above: Sequence[TextCell], row: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
+    """Whether "Chair" starts a list, because a member is below it and nobody above it."""
+    label = read_list_label(row[0].text)
+    if label is None or label.role != "chair" or not below:
+        return False
+    return is_certain_member(below[0].text) and not _has_names(above)
 
 
 def _is_surname_like_party(found: _MembershipList, cell: TextCell) -> bool:
@@ -473,9 +484,11 @@ def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
 def _printed_beside(person: PersonText, cell: MemberCell, *, is_alone: bool) -> tuple[str | None, str | None]:
     """A person's party and ward. On a line of their own, these may follow commas: "Ann Ash, Labour, Mill Ward"."""
     party = ward = None
-    if is_alone and "," in cell.text and (person.office or " " in person.name) and not person.position:
-        after_name = without_brackets(cell.text.partition(person.name)[2])
-        party, ward = party_and_ward(after_name.partition(",")[2])
+    if is_alone and (person.office or " " in person.name):
+        after_name = cell.text.partition(person.name)[2]
+        if "," in cell.text and not person.position:
+            party, ward = party_and_ward(without_brackets(after_name).partition(",")[2])
+        ward = ward_after_party(after_name) or ward
     remarks = (*person.notes, person.position or "", cell.text[: person.start].rpartition(":")[0])
     wards = (stated_ward(remark) for remark in remarks if remark)
     return cell.party or person.party or party, cell.ward or ward or next(filter(None, wards), None)

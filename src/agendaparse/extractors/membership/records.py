@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.membership.label import ListedMember
 from agendaparse.grammar.text import normalise
-from agendaparse.models.common import Person
+from agendaparse.models.common import Person, Where
 from agendaparse.models.meeting import Member
 
 
-def extract_membership(members: Iterable[ListedMember], ctx: Context) -> tuple[Member, ...]:
+def extract_membership(members: Sequence[ListedMember], ctx: Context) -> tuple[Member, ...]:
     """Build the members in printed order, including substitutes and co-opted members."""
-    return tuple(_member(listed, ctx) for listed in members)
+    lines = {id(listed.line): listed.line for listed in members}  # a wrapped list is cited once for all its names
+    cited = {key: ctx.where([line]) for key, line in lines.items()}
+    return tuple(_member(listed, cited[id(listed.line)]) for listed in members)
 
 
-def _member(listed: ListedMember, ctx: Context) -> Member:
-    where = ctx.where([listed.line])
+def _member(listed: ListedMember, where: tuple[Where, ...]) -> Member:
     text = listed.person
     person = Person(
         name=normalise(text.name),

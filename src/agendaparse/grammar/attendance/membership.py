@@ -42,6 +42,13 @@ _SECTION = regex.compile(
 _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _LABEL_END = regex.compile(LABEL_END)
 _SECTION_END = regex.compile(rf"\s*(?:\([^)]{{1,40}}\))?\s*(?:{LABEL_MARK}+\s*|$)")
+_COMMA_BEFORE_NAMES = regex.compile(rf",\s(?={ANY_CLLR}\b)")  # "Reserves, Cllrs Ash and Elm"
+_LATER_SUBSTITUTES = regex.compile(
+    rf"""[;.]\s (?P<list> (?:Reserve|Substitute) (?:\s[Mm]ember)? s [:,]\s .+ )         # "; Reserves: Cllr Fir"
+       | \s\( (?P<list> (?:Reserve|Substitute) s [:,]\s {CLLRS} [^()]+ ) \)\.?$    # "(Reserves: Cllrs Fir and Yew)"
+    """,
+    regex.VERBOSE,
+)
 _PARTY_HEADING = regex.compile(
     rf"""
     (?P<party> \p{{Lu}} [\p{{L}}&'’ \-/]{{1,40}}? )
@@ -246,6 +253,12 @@ def fields_as_entries(text: str) -> str:
     return _CHAIR_BEFORE_VICE.sub(r"\1; ", _NAME_AND_ROLE.sub(r"\1 (\2)", text))
 
 
+def split_before_substitutes(text: str) -> list[str]:
+    """A line of members and the substitutes who follow on it: "Cllrs Ash and Elm; Reserves: Cllr Fir"."""
+    match = _LATER_SUBSTITUTES.search(text) if "Reserve" in text or "Substitute" in text else None
+    return [text[: match.start()], match["list"]] if match else [text]
+
+
 def is_party(text: str) -> bool:
     """Whether a text is the name of a political party."""
     return fold(text) in PARTIES
@@ -261,6 +274,8 @@ def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     for version in (text, second_language(text)):
         section = _SECTION.match(version)
         end = _SECTION_END.match(version, section.end()) if section is not None else None
+        if section is not None and section["substitute"]:
+            end = end or _COMMA_BEFORE_NAMES.match(version, section.end())
         if section is not None and end is not None:
             role = next(role for role in _ROLES if section[role])
             return role, section.group(), version[end.end() :].strip()

@@ -35,7 +35,13 @@ _WARD = regex.compile(
     rf"""(?x) (?i:ward|division) \s*{LABEL_MARK}\s* (?P<ward> \p{{Lu}}.+ )         # "Ward: Mill"
     | (?P<ward> (?i:ward) \s \d{{1,2}} \b .* )                     # "Ward 3 - Mill"
     | (?i: (?:member|{CLLR}) \s for \s (?:the\s)? )?+
-      (?P<ward> \p{{Lu}} [^():\t]{{1,60}} \s (?i:ward|division) )  # "Member for Mill Ward"
+      (?P<ward> \p{{Lu}} [^():\t]{{1,60}} (?:\(\p{{L}}+\))? \s (?i:ward|division) )  # "Member for Mill (North) Ward"
+    """
+)
+_AFTER_PARTY = regex.compile(
+    r"""(?x) (?: ,\s | \( | \s[-–]\s ) (?P<party> \p{Lu}[\p{L} -]{2,30}? )   # ", Labour", "(Labour"
+    \)? (?: , | \s[-–] ) \s
+    (?P<ward> \p{Lu} (?: [^():;\t] | \(\p{L}+\) ){1,60} \s (?:Ward|Division) ) \)? \.? $   # "Mill (North) Ward"
     """
 )
 
@@ -72,6 +78,15 @@ def party_and_ward(text: str) -> tuple[str | None, str | None]:
     parts = [part.strip(" .;") for part in text.split(",")]
     party = next((part for part in parts if part.lower() in PARTIES), None)
     return party, stated_ward(", ".join(part for part in parts if part != party))
+
+
+def ward_after_party(text: str) -> str | None:
+    """The ward that ends a line. The party before it shows where it starts: "(Labour) - Mill, Weir and Quay Ward"."""
+    if "Ward" not in text and "Division" not in text:
+        return None
+    matches = _AFTER_PARTY.finditer(text, overlapped=True)
+    ward = next((str(match["ward"]) for match in matches if match["party"].lower() in PARTIES), "")
+    return ward if stated_ward(ward) == ward else None
 
 
 def gives_parties(people: Sequence[PersonText]) -> bool:

@@ -17,14 +17,15 @@ SHARED_ROLE = regex.compile(
     rf"""(?r)
     # (both ex officio), (reserves)
     (?: \s (?:\(|[-–]\s) (?: (?:(?P<both>both)|all|each)\s {_ROLE} s? | (?P<bare>{_ROLE}) s ) \)?
-      | ,? \s (?:(?P<one>is)|are) \s (?:(?:an?|also|both|all)\s){{0,2}} {_ROLE} s?                # are co-opted members
+      | ,? \s (?:(?P<one>is|sits)|are|sit) \s (?:(?:an?|as|also|both|all)\s){{0,2}} {_ROLE} s?    # are co-opted members
         (?:\sof\s[\w\s]{{3,40}})? ) \.? $""",
     regex.IX,
 )
 """The words that give the role. It is matched from the end of the line."""
 
 UNNAMED_HOLDERS = regex.compile(  # ", plus the Mayor and Deputy Mayor (ex officio)"
-    rf"""(?x) [,;]? \s (?: (?:plus|\+) (?:\sthe)? | (?:and|&|(?:together\s)?with) \sthe )
+    rf"""(?x) [,;]? \s (?: (?:plus|\+) (?:\sthe)? | (?:and|&|(?:together\s)?with) \sthe
+      | (?<= ,\s (?:(?!\sand\s)[^,]){{2,60}} ,\s ) the )   # "Ash, Elm, the Leader", but "Ash, the Leader" is one person
     (?: [\s-] (?: {PRESIDER} | Town | Lord | Deputy | Vice | Council | of | the | and | & ) ){{1,12}}
     \W{{1,3}} (?:(?:both|as)\s)? (?i:{EX_OFFICIO}) (?:\smembers?)? [).]* $"""
 )
