@@ -268,7 +268,9 @@ def _place_above(front: FrontMatter, index: int, kind: str) -> Block | None:
 
 def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
-    if "council" not in line.text.lower():
+    if "council" not in line.text.lower().replace("councillor", ""):
+        return False
+    if not line.lines and line.position.table is None:
         return False
     members = front.member_lines
     in_row = (member for member in members if line.position.shares_row(member.position))

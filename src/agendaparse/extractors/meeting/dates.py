@@ -98,7 +98,7 @@ _ONLY_MEETING = regex.compile(  # in lower case, it is the end of a sentence: "c
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
 _PUNCTUATION = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
 _HELD = regex.compile(r"(?:\w+\s){0,5}meeting\sof\s[^.]{3,120}\sheld\b", regex.IGNORECASE)
-_LEAD_TIME = regex.compile(r"\b(?:held|start\s*time|commenc\w+|begin\w*|starts?|starting)\b", regex.IGNORECASE)
+_LEAD_TIME = regex.compile(r"\b(?:held|meets?|start\s*time|commenc\w+|begin\w*|starts?|starting)\b", regex.IGNORECASE)
 
 # The evidence that a date is the meeting's.
 OF_MEETING = 5.0  # in a sentence about a meeting

@@ -12,6 +12,7 @@ from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_title_case
+from agendaparse.grammar.meetings.letterheads import MOTTO, PLACE_FORM, SUBJECT_WORD
 from agendaparse.grammar.meetings.names import (
     BODY_LABEL,
     body_before_held,
@@ -32,19 +33,8 @@ from agendaparse.grammar.reports.title_lines import line_kind
 
 MAX_NAME_LINES = 3
 
-_LETTERHEAD = regex.compile(
-    rf"""(?ix) ^ (?: \w+ing \s (?: the | a | for | together | \w+ \s first ) \b   # a motto: "Serving the Village"
-    | an? \s | .* \b (?: you | y?our | we | proud | for \s all ) \b         # "A Place to Grow", "Here for You"
-    | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
-)
-_PLACE_FORM = regex.compile(
-    r"""(?ix)
-      (?: little | great | upper | lower | nether | north | south | east | west | mid | old | market | st\.? ) \s \S+
-    | (?: \S+ \s )? \S*
-      (?: shire | ton | ham | bury | borough | by | ford | field | ley | wick | worth | green | cross )"""
-)
-_SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
-    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|hood|lth))\b"
+_LETTERHEAD = regex.compile(  # "Chairman Ann Ash", "Local Government Act 1972", "Subject to approval"
+    rf"(?ix) {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b"
 )
 
 
@@ -101,13 +91,13 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     """Whether a line is a motto, a marking, a year or a department. A town's "Leisure Services" is a committee."""
     if is_committee(main_part(text)):
         return False
-    if _LETTERHEAD.match(text) or is_protective_marking(text):
+    if MOTTO.match(text) or _LETTERHEAD.match(text) or is_protective_marking(text):
         return True
     kind = line_kind(text)
     is_local = council is not None and is_local_council(council.name)
     if kind == "department":
         return not is_local
-    may_be_place = is_local or bool(_PLACE_FORM.fullmatch(text))  # a district has bodies of all names: "Best Value"
+    may_be_place = is_local or bool(PLACE_FORM.fullmatch(text))  # a district has bodies of all names: "Best Value"
     return kind in ("council", "release", "status", "year") or (may_be_place and _is_proper_name(text))
 
 
@@ -115,7 +105,7 @@ def _is_proper_name(text: str) -> bool:
     """Whether a line may be a place or a person, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
     if text.lower().endswith("shire"):
         return True
-    return has_name_words(text.split(), is_expected=True) and not (_SUBJECT_WORD.search(text) or names_function(text))
+    return has_name_words(text.split(), is_expected=True) and not (SUBJECT_WORD.search(text) or names_function(text))
 
 
 def _lines_above_date(lines: list[Block]) -> list[Block]:

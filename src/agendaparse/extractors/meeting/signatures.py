@@ -53,7 +53,8 @@ def signatures_of(front: FrontMatter) -> list[SummonsSignature]:
 
 def _signature(front: FrontMatter, line: Block, *, summons: bool = False) -> SummonsSignature | None:
     """The signature that starts on a line. Without "Signed" or "Yours sincerely" it needs a job title."""
-    above = _above(front, line)
+    previous = front.before(line)
+    above = previous.text if previous else ""
     prefix = _SIGNED.match(line.text)
     is_signed = prefix is not None or _CLOSES.match(above) is not None
     text = _without_dates(_DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:"))
@@ -82,12 +83,6 @@ def _signatory(text: str, *, whole_line: bool) -> PersonText | None:
     if person is None or person.office or (whole_line and len(person.raw) < len(text)):
         return None
     return person if parse_standalone_name(person.name) else None
-
-
-def _above(front: FrontMatter, line: Block) -> str:
-    """The line before a line, in reading order."""
-    index = next((index for index, other in enumerate(front.lines) if other is line), 0)
-    return front.lines[index - 1].text if index else ""
 
 
 def _job_title_in(text: str) -> str | None:

@@ -1,0 +1,96 @@
+"""The meeting on a front sheet of a few lines without labels."""
+
+import datetime as dt
+
+import pytest
+
+from agendaparse import parse_text
+
+WHEN = "4 June 2030 at 7.00 pm"
+MEMBERS = "Membership:\nCllrs Ash (Chair), Elm and Oak"
+AGENDA = "Agenda\n1. Minutes\n2. Work Plan"
+
+
+def meeting(lines, committee="Harbour Committee", after=""):
+    return parse_text(f"{lines}\n\n{committee}\n\n{MEMBERS}\n\n{AGENDA}{after}").meeting
+
+
+@pytest.mark.parametrize(
+    "venue",
+    [
+        "Members' Room, Ambry",
+        "All Saints Church",
+        "Telford Suite",
+        "The Maltings",
+        "Riverside, Ambry",
+        "Quayside, Little Elms",
+    ],
+)
+@pytest.mark.parametrize("gap", ["\n", ", "], ids=["below", "beside"])
+def test_a_venue_is_known_by_its_place_after_the_date(venue, gap):
+    assert meeting(WHEN + gap + venue).venue == venue
+
+
+def test_neighbours_confirm_an_unusual_venue():
+    assert meeting(f"{WHEN}\nWoodhatch\nDespatched: 27.05.30").venue == "Woodhatch"
+    assert meeting(f"Elms Town Council\n{WHEN}\nQuayside, Elms").venue == "Quayside, Elms"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Working Together, Serving You",
+        "The Heart of the Weald",
+        "The Garden Borough",
+        "A Great Place to Live",
+        "Cleaner, Greener, Safer",
+        "Pride, Passion, Progress",
+        "One Borough, One Team",
+        "Forward",
+        "Ann Ash, Treasurer",
+        "Councillor Hall",
+    ],
+)
+def test_a_motto_or_a_person_under_the_date_is_no_venue(line):
+    assert meeting(f"{WHEN}\n{line}").venue is None
+
+
+def test_a_label_may_follow_a_bullet():
+    assert meeting(f"# Notice\n\n- **When:** {WHEN}\n- **Where:** Mill Hall").venue == "Mill Hall"
+
+
+@pytest.mark.parametrize(
+    ("printed", "name"),
+    [
+        ("City Centre Advisory Committee", "City Centre Advisory Committee"),
+        ("Parks & Piers\nAdvisory Committee", "Parks & Piers Advisory Committee"),
+        ("Democratic Services\nScrutiny Committee", "Scrutiny Committee"),
+        ("Agenda: Harbour Committee", "Harbour Committee"),
+    ],
+)
+def test_the_committee_under_the_venue(printed, name):
+    found = meeting(f"{WHEN}\nMill Hall", printed)
+    assert (found.venue, found.committee) == ("Mill Hall", name)
+
+
+def test_a_later_paper_shows_that_two_lines_are_one_name():
+    minutes = "\n\nPIER SCRUTINY COMMITTEE\nMinutes of the meeting held on 7 May 2030\nPresent: Cllrs Ash and Elm"
+    assert meeting(WHEN, "Pier\nScrutiny Committee", minutes).committee == "Pier Scrutiny Committee"
+
+
+def test_the_time_is_not_that_of_the_training():
+    lines = "Date: 4 June 2030\n\nTraining session at 1.00 pm\n\nThe committee will meet at 2.00 pm"
+    assert meeting(lines).time == dt.time(14)
+
+
+@pytest.mark.parametrize(
+    "end", ["", AGENDA, "If the fire alarm sounds, please leave the building by the nearest exit."]
+)
+def test_a_committee_a_date_and_members_are_a_front_sheet(end):
+    pack = parse_text(f"# Harbour Committee\n\n**4 June 2030**\n\n{MEMBERS}\n\n{end}")
+    assert (pack.meeting.date, len(pack.membership), pack.reports) == (dt.date(2030, 6, 4), 3, ())
+
+
+def test_a_report_that_lists_members_is_no_front_sheet():
+    pack = parse_text(f"Harbour Committee\n4 June 2030\nReport of the Clerk\n\n{MEMBERS}\n\nRecommendation: To note.")
+    assert len(pack.reports) == 1
