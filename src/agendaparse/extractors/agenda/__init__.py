@@ -4,10 +4,11 @@
 
 1. `sheets` finds the front sheet. `label` runs the next five steps on its blocks and tables, in `read_agenda`.
 2. `entries` turns them into paragraphs, with `paragraphs` and `typed_rows`, and attaches the `columns` beside them.
+   `side_text` attaches the pages and contacts that have no column, and `wrapped_titles` rejoins titles.
 3. `readings` chooses the titles of the items. `numbers`, `list_order` and `unnumbered` propose them.
 4. `classify` gives the other entries their roles, with `headings` and `title_style`.
 5. `subitems` tells sub-items from clauses, and `profile` applies the headings that a profile lists.
-6. `listing` groups the entries into items, and `titles` takes times and presenters out of their titles.
+6. `listing` groups the entries into items, and `titles` takes times, presenters and descriptions out of their titles.
 7. `records` builds the models.
 """
 

@@ -1,0 +1,145 @@
+"""A title is whole and alone, wherever its pages, contact and description are printed."""
+
+import pytest
+
+from agendaparse import parse, parse_text
+from tests.readers.pdf.build import pdf_of, text
+
+HEAD = "Harbour Committee\n4 June 2030 at 7pm\n\nAgenda\n"
+MINUTES = "1. Minutes (Pages 1 - 2)\n"
+TEL = "Tel: 01632 960221"
+ASH = "Ann Ash 01632 960221"
+LONG = "Mooring Fees for Visiting Boats Next"
+
+
+def summary(item):
+    contacts = (" ".join(filter(None, (contact.name, contact.telephone))) for contact in item.contacts)
+    return " / ".join(filter(None, (item.title, item.description, item.pages and str(item.pages.first), *contacts)))
+
+
+def items(lines):
+    return list(map(summary, parse_text(HEAD + lines).agenda))
+
+
+def aligned(*rows):
+    return "\n".join("{:4}{:40}{:18}{}".format(*row.split("|")).rstrip() for row in rows)
+
+
+@pytest.mark.parametrize(
+    ("printed", "expected"),
+    [
+        ("Fees (Pages 3 - 6) Ann Ash", "Fees / 3 / Ann Ash"),
+        ("Fees Pages 3 - 6 Ann Ash", "Fees / 3 / Ann Ash"),
+        (f"Fees (Pages 3 - 6) Ann Ash\n{TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees\t(Pages 3 - 6)\tAnn Ash {TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees | (Pages 3 - 6) | Ann Ash, {TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees (Pages 3 - 6) Ann\n   Ash {TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees (Pages 3 -\n6) Ann Ash {TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees\n(Pages 3 - 6)\nAnn Ash\n{TEL}", f"Fees / 3 / {ASH}"),
+        (f"Fees (Pages 3 - 6) To set them. Contact: Ann Ash {TEL}", f"Fees / To set them. / 3 / {ASH}"),
+        (f"Fees (Pages 3 - 6) Ann Ash {TEL} To set them.", f"Fees / To set them. / 3 / {ASH}"),
+        (f"Fees (Pages 3 - 6) Ann Ash\nTo set them. {TEL}", f"Fees / To set them. / 3 / {ASH}"),
+        (f"Fees and (Pages 3 - 6) Ann Ash\nCharges {TEL}", f"Fees and Charges / 3 / {ASH}"),
+        (f"Police Update Ann Ash {TEL}", f"Police Update / {ASH}"),
+        (f"Police Update Ann Ash\n{TEL}", f"Police Update / {ASH}"),
+        (f"Police Update - Ann Ash, {TEL}", f"Police Update / {ASH}"),
+        ("Fees - To approve them (Pages 3 - 6)", "Fees / To approve them / 3"),
+        ("Interests Any not yet declared", "Interests / Any not yet declared"),
+        (f"{LONG}\nSummer 2031/32 (Pages 3 - 6)", f"{LONG} Summer 2031/32 / 3"),
+        ("Referrals from the Cabinet\n(if any)", "Referrals from the Cabinet (if any)"),
+        # These stay as they are printed.
+        ("Fees - The Next Steps (Pages 3 - 6)", "Fees - The Next Steps / 3"),
+        ("Review of (Pages 3 - 6) Fees", "Review of Fees / 3"),
+        (f"Update from Ann Ash {TEL}", f"Update from Ann Ash {TEL}"),
+        ("Fees (Pages 3 - 6) Ring 01632 960221 to speak.", "Fees / Ring 01632 960221 to speak. / 3"),
+        (f"Fees (Pages 3 - 6)\n\nAnn Ash\nChief Executive\n{TEL}", "Fees / 3"),
+    ],
+)
+def test_a_row_as_running_text(printed, expected):
+    assert items(f"{MINUTES}2. {printed}") == ["Minutes / 1", expected]
+
+
+def test_a_ward_after_the_pages_is_no_contact():
+    agenda = parse_text(f"{HEAD}Pages Ward\n{MINUTES}2. Fees (Pages 3 - 6) Alder Holt").agenda
+    assert (agenda[1].title, agenda[1].contacts) == ("Fees", ())
+
+
+def test_without_papers_only_a_standing_title_is_split():
+    found = items("1. Minutes: to agree them\n2. Pond - To discuss the ducks")
+    assert found == ["Minutes / to agree them", "Pond - To discuss the ducks"]
+
+
+def test_a_description_without_a_full_stop_heads_no_group():
+    found = items(f"{MINUTES}To agree them.\n2. Declarations of interest\nAny not yet made\n3. Fees (Pages 3 - 6)")
+    assert found[1] == "Declarations of interest / Any not yet made"
+
+
+@pytest.mark.parametrize("header", ["|||", "||Pages|Contact", "|Agenda|Pages|Contact", "No.|Item|Pages|Contact"])
+def test_typed_columns(header):
+    lines = aligned(
+        header,
+        "1.|Minutes|(Pages 1 - 2)|",
+        f"2.|{LONG}|(Pages 3 - 6)|Ann Ash",
+        f"|Summer Consultation Results with||{TEL}",
+        "|Options||",
+        "3.|Pier|(Pages 7 - 8)|Rose Hill",
+        f"|To consider its repair.||{TEL}",
+        "4.|Lido|(Pages 9 - 10)|Ann Ash",
+        f"|||{TEL}",
+    )
+    assert items(lines)[1:] == [
+        f"{LONG} Summer Consultation Results with Options / 3 / {ASH}",
+        "Pier / To consider its repair. / 7 / Rose Hill 01632 960221",
+        f"Lido / 9 / {ASH}",
+    ]
+
+
+@pytest.mark.parametrize("line", ["To consider them", "Wards: All", "Two berths are affected."])
+def test_other_text_under_a_full_line_is_no_part_of_the_title(line):
+    lines = aligned(f"1.|{LONG}|(Pages 3 - 6)|Ann Ash", f"|{line}||{TEL}", "2.|Pier|(Pages 7 - 8)|")
+    assert items(lines)[0] == f"{LONG} / {line} / 3 / {ASH}"
+
+
+def test_a_table_without_a_header_has_contacts_after_its_pages():
+    rows = f"1. <b>Minutes</b>\t(Pages 1 - 2)\tAnn Ash {TEL}\n2. <b>Fees</b>\t(Pages 3 - 6)\tBo Elm"
+    assert summary(parse_text(f"# Harbour Committee\n\n## Agenda\n\n{rows}").agenda[1]) == "Fees / 3 / Bo Elm"
+
+
+@pytest.mark.parametrize(
+    ("drop", "leading", "padding", "is_ruled"),
+    [(0, 12, 0, False), (0.5, 14, 0, False), (1, 12, 6, False), (0, 20, 4, True)],
+    ids=["top", "centred", "bottom", "ruled and double-spaced"],
+)
+def test_cells_of_a_pdf(drop, leading, padding, is_ruled):
+    rows = [
+        "No.|Item|Pages|Contact",
+        "1.|Minutes|(Pages 1 - 2)|",
+        f"2.|{LONG}^Consultation Results|(Pages 3 - 6)|Ann Ash^{TEL}",
+        f"3.|Pier^To consider its repair.|(Pages 7 - 8)|Ann Ash^{TEL}",
+    ]
+    page = text("Canal Committee", 60, 740) + text("4 June 2030 at 7pm", 60, 720) + text("Agenda", 60, 690, "/B 14 Tf")
+    top = 660
+    for row in rows:
+        cells = [cell.split("^") for cell in row.split("|")]
+        count = max(map(len, cells))
+        height = count * leading + padding
+        for x, width, lines in zip((60, 90, 290, 390), (30, 200, 100, 120), cells, strict=True):
+            first = top - drop * leading * (count - len(lines))
+            page += "".join(text(line, x, first - leading * at) for at, line in enumerate(lines))
+            if is_ruled:
+                page += f"{x - 4} {top + 14} {width} {-height} re S\n"
+        top -= height
+    assert list(map(summary, parse(pdf_of(page)).agenda)) == [
+        "Minutes / 1",
+        f"{LONG} Consultation Results / 3 / {ASH}",
+        f"Pier / To consider its repair. / 7 / {ASH}",
+    ]
+
+
+@pytest.mark.parametrize("end", [".", ":", ";", " (if any).", " and substitutions.", " - to receive any."])
+def test_unnumbered_apologies_are_an_item_with_any_punctuation(end):
+    assert items(f"Apologies for absence{end}\n1. Minutes\n2. Fees")[0].startswith("Apologies for absence")
+
+
+def test_apologies_above_names_are_no_item():
+    assert items("Apologies:\nCllr Ash\n1. Minutes\n2. Fees") == ["Minutes", "Fees"]
