@@ -16,7 +16,7 @@ def report(text, top=TOP):
     return parse_text(f"MOORING FEES\n{top}{text}").reports[0]
 
 
-@pytest.mark.parametrize("post", ["Parish Clerk", "Area Manager", "Contact Centre Manager", "Lead Officer for Parks"])
+@pytest.mark.parametrize("post", ["Parish Clerk", "Area Manager", "Chief Officer: Parks", "Lead Officer for Parks"])
 def test_a_post_may_start_like_another_label(post):
     assert report(ADVICE, TOP.replace("Harbour Master", post)).author == post
 
@@ -53,7 +53,15 @@ def test_the_size_of_an_extension_is_no_telephone():
 
 @pytest.mark.parametrize("body", ["Cabinet", "Parks & Piers Advisory Committee", "Cabinet Member for Piers"])
 @pytest.mark.parametrize(
-    "text", ["That fees rise", "- that fees rise", "(a) That fees rise.", "The fees be raised.", "Approve the fees."]
+    "text",
+    [
+        "That fees rise",
+        "- that fees rise",
+        "(a) That fees rise.",
+        "The fees be raised.",
+        "Approve the fees.",
+        "the fees rise",
+    ],
 )
 def test_a_recommendation_needs_no_colon(body, text):
     [found] = report(f"Recommendation to {body} {text}\n").recommendations
@@ -88,6 +96,8 @@ def test_each_subheading_under_implications_is_one(group, mark, gap, end):
         ("Tourism", "More yachts will call"),
         ("Financial", "None"),
         ("Equality Assessment", "N/A"),
+        ("Risk", "Low"),
+        ("ICT", "None"),
         ("Dark Skies", "Within policy"),
         ("Young People", "Lessons stay free."),
     ]
@@ -115,3 +125,13 @@ def test_lists_and_later_chapters_are_no_implications(text):
 def test_a_subheading_with_a_stop_does_not_end_the_sentence_above():
     text = "Financial\nThe whole cost is met from this year's budget\nLegal Implications and Risks.\nNone"
     assert len(report(f"{ADVICE}Key Implications\n{text}").implications) == 2
+
+
+@pytest.mark.parametrize(("line", "title"), [("3G PITCH HIRE", "3G PITCH HIRE"), ("3A PITCH HIRE", "PITCH HIRE")])
+def test_a_generation_is_no_item_number(line, title):
+    assert parse_text(f"{line}\n\n{TOP}{ADVICE}").reports[0].title == title
+
+
+def test_subheadings_may_have_colons():
+    text = "Key Implications\nFinancial:\nIt pays.\nSavings include:\n- Fuel.\nTourism:\nIt helps."
+    assert [implication.kind for implication in report(ADVICE + text).implications] == ["Financial", "Tourism"]

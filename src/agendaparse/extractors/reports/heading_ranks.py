@@ -13,7 +13,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.reports.flow_blocks import number_stem
 from agendaparse.extractors.reports.sections import TEXT_SECTIONS, ReportSection
 from agendaparse.grammar.numbers.labels import integers_in
-from agendaparse.grammar.reports.headings import is_opening_heading
+from agendaparse.grammar.reports.headings import MAX_ACRONYM_CHARS, is_opening_heading
 
 _NO_LEVEL = 9  # ranks below every heading level
 _MIN_INDENT_PT = 12
@@ -74,6 +74,9 @@ def rank_headings(sections: Sequence[ReportSection]) -> list[RankedHeading]:
         if section.heading
     ]
     standalone = [heading for heading in headings if not heading.section.run_in]
+    for above, heading in pairwise(standalone):
+        if heading.section.kind == "topic" and len(heading.block.text) <= MAX_ACRONYM_CHARS:
+            heading.rank = heading.rank._replace(capitals=above.rank.capitals)
     _correct_odd_styles(standalone)
     _mark_main_styles(headings)
     if all((heading.block.tag or "").startswith("H") for heading in standalone):  # most authors tag only a few

@@ -12,14 +12,19 @@ from itertools import takewhile
 from agendaparse.document import Block, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, run_in_kind, section_kind_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.headings import resumes_body
+from agendaparse.grammar.reports.headings import MAX_ACRONYM_CHARS, resumes_body
 from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
 from agendaparse.grammar.sentences import has_finite_verb, is_finished, is_unfinished
 
 _TOPIC_KINDS = ("implication", "topic")
 _MAX_GROUP_WORDS = 4
 _MAX_TOPIC_WORDS = 8
-_PHRASE = regex.compile(r"\p{Lu}[^:;.£]*[\p{L})]")  # "Children and Young People"
+_PHRASE = regex.compile(
+    r"""\p{Lu} [^:;.£]* [\w)]           # "Children and Young People"
+        (?: : (?<=\b\p{Lu}\w*:) )?      # "Tourism:", but not "Savings include:"
+    """,
+    regex.VERBOSE,
+)
 
 
 def mark_implication_headings(flow: Flow) -> None:
@@ -42,7 +47,7 @@ def _may_be_in_group(item: Block | Table) -> bool:
     """Whether an item is neither emphasised nor the start of another usual part, such as "Appendices None"."""
     if isinstance(item, Table):
         return True
-    if item.sources[0].visibly_emphasised and not _says_nothing(item.text):  # "N/A" is in capitals
+    if item.sources[0].visibly_emphasised and len(item.text) > MAX_ACRONYM_CHARS and not _says_nothing(item.text):
         return False
     return (section_kind_of(item) or run_in_kind(item)) in (None, *_TOPIC_KINDS)
 
@@ -67,7 +72,11 @@ def _is_complete(paragraph: Block, *, is_first: bool) -> bool:
 
 
 def _heads(line: Block, below: Block) -> bool:
-    return _is_subheading(line) and _is_text(below)
+    """Whether a line heads the next. Two titles are rather a name and a post, unless the first is a usual topic."""
+    if not _is_subheading(line) or below.position.follows_in_row or section_kind_of(below) or resumes_body(below.text):
+        return False
+    is_title = _is_subheading(below) and not below.text.rpartition(" ")[2].islower()  # unlike "Within budget"
+    return not is_title or section_kind_of(line) in _TOPIC_KINDS
 
 
 def _is_subheading(line: Block) -> bool:
@@ -77,13 +86,6 @@ def _is_subheading(line: Block) -> bool:
     if section_kind_of(line) in _TOPIC_KINDS:
         return True
     return line.word_count <= _MAX_TOPIC_WORDS and bool(_PHRASE.fullmatch(line.text)) and not has_finite_verb(line.text)
-
-
-def _is_text(line: Block) -> bool:
-    """Whether a line is a sentence or a note such as "Within budget", unlike a heading or a signatory's post."""
-    if line.position.follows_in_row or section_kind_of(line) is not None:
-        return False
-    return not _is_subheading(line) or line.text.rpartition(" ")[2].islower()
 
 
 def _says_nothing(text: str) -> bool:
