@@ -356,10 +356,10 @@ class _ContactReader(Generic[T]):
             if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
                 return None, words
         is_labelled = names_contact(line.text) or (self.only_contacts and (line.kind == "name" or last is None))
-        name, role = split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
-        if is_labelled and not (name or role) and words in _BEFORE_EXTENSION.findall(line.text):
+        name, post = split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
+        if is_labelled and not (name or post) and words in _BEFORE_EXTENSION.findall(line.text):
             return words, None  # its place shows that it is a name, however it reads
-        return name, role
+        return name, post
 
     def _set_name(self, name: str, line: ContactLine[T]) -> None:
         """Name the details directly above, or else start a contact."""
