@@ -63,3 +63,26 @@ def test_wrapped_apologies_in_a_long_passage_of_markdown(names):
     paper = "# " + paper_with("attendance", passage).replace("\n\nPresent", "\nPresent").replace(" / ", "\n")
     statuses = [(entry.person.name, entry.status) for entry in parse_text(paper).minutes[0].attendance[4:]]
     assert statuses == [("Larch", "apologies"), ("G. Box", "apologies"), ("Yew", "apologies"), ("Fir", "also_present")]
+
+
+@pytest.mark.parametrize("form", ["text", "pdf"])
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "A tenant from each estate also comes to meetings. Clerk - Eve Fir",
+        "Other members of the council are welcome, and may speak if the chair agrees.",
+        "The Clerk is Mrs Fir.",
+        "Two more seats will be filled after the / election in the spring.",
+        " / Cllrs Yew and Fir chair panels. These meet in private, and their papers are not published.",
+    ],
+)
+def test_a_sentence_after_the_members_costs_no_name(rest, form):
+    passage = f"Membership / Councillors A Ash, B Elm and C Oak (Chair). {rest}".replace(" / ", "\n")
+    pack = READERS[form](paper_with("members", passage))
+    assert [member.person.name for member in pack.membership] == ["A Ash", "B Elm", "C Oak"]
+
+
+@pytest.mark.parametrize("rest", ["Mrs Fir (who is co-opted)", "The fourth is Cllr Fir."])
+def test_a_member_after_the_full_stop_is_kept(rest):
+    pack = parse_text(paper_with("members", f"Membership\nCouncillors Ann Ash, Bella Elm and Cyril Oak. {rest}"))
+    assert len(pack.membership) == 4
