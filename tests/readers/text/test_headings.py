@@ -110,3 +110,45 @@ def test_a_heading_may_start_with_a_financial_year(line, is_heading) -> None:
 @pytest.mark.parametrize("below", [[PROSE], ["", f"3. {PROSE}"]])
 def test_a_financial_year_without_a_list_directly_below_it_is_no_heading(below) -> None:
     assert headings(PROSE, MORE, "", "2031/32 Precept £45,000", *below, MORE) == []
+
+
+@pytest.mark.parametrize("number", ["", "2. ", "2.1 "])
+@pytest.mark.parametrize(
+    "line", ["The pier is shut until May", "Work on the pier began in June", "Mooring fees reached £900 last year"]
+)
+def test_a_sentence_without_a_full_stop_is_no_heading(number: str, line: str) -> None:
+    assert headings(number + line, "", PROSE) == []
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Why the pier is shut",
+        "Boats that are moored here",
+        "Steps we have taken so far",
+        "Other options considered and rejected",
+        "Mooring fees across the estuary",
+        "Accounts for the year ended 31 March",
+        "To confirm the accounts are correct",
+        "Demand is Rising",
+    ],
+)
+def test_a_heading_may_have_a_verb(line: str) -> None:
+    assert headings(line, "", PROSE) == [line]
+
+
+def test_a_heading_directly_under_a_sentence_without_a_full_stop() -> None:
+    assert headings("The pier is shut until May", "2. Moorings", PROSE) == ["2. Moorings"]
+
+
+@pytest.mark.parametrize(
+    ("above", "line", "below", "is_heading"),
+    [
+        ("1. Pier", "To review the fees", "2. Moorings", False),
+        ("Recommendation", "Paint the pier in spring", "Financial implications of the work", False),
+        ("1. Pier", "Items for the full council", "2. Moorings", True),
+        ("1. It was noted.", "To review the fees", "2. Moorings", True),
+    ],
+)
+def test_the_only_line_between_two_headings(above: str, line: str, below: str, is_heading: bool) -> None:
+    assert (line in headings(above, "", line, "", below, PROSE)) == is_heading
