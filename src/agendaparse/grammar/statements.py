@@ -9,18 +9,20 @@ from agendaparse.grammar.line_starts import is_running_text
 _NO_MAIN_CLAUSE = r"(?i:what|why|how|when|where|whether|which|who|that|if|as|reasons?|is|are|does|do|has|have|will)"
 _STATEMENT = regex.compile(
     rf"""(?: (?! {_NO_MAIN_CLAUSE}\  | To\  | [-–—] ) [^\s:(]++ \  ){{1,8}}?   # the subject
-         (?<! \b(?i:to|and|or|of|the|an?)\  | \ (?:we|you|they)\  )      # not "Steps we have taken"
-         (?: is | are | was | were | has | have | had | will | would | should | can | could | must
+         (?<! \b(?:to|and|or|of|[Tt]he|an?)\  | \ (?:we|you|they)\  )      # not "Steps we have taken"
+         (?: is | are | was | were | has | have | had | will | would | should | can | could | may | must
            | became | began | came | drew | fell | gave | grew | rose | took | went
            # A participle or a plural noun has no object: "Options considered", but "Fees reached £40"
            | (?! across | plus | towards | versus | dated | ended | received | issued )
-             (?: \p{{Ll}}{{3,}}ed (?=\ [£\d]) | (?: \p{{Ll}}{{3,}}(?:ed|s) | kept | made ) (?=\ (?:an?|the|all|some)\ ) )
+             (?: \p{{Ll}}{{3,}}ed (?=\ [£\d])
+               | (?: \p{{Ll}}{{3,}}(?:ed|s) | kept | made ) (?=\ (?:an?|the|all|some)\ ) )
          ) \ \S
     """,
     regex.VERBOSE,
 )
+_REQUEST = regex.compile(r"(?:P|If [^,]++, p)lease \p{Ll}")  # "If the bell rings, please leave"
 
 
 def is_statement(line: str) -> bool:
-    """Return whether a line in sentence case has a subject and a main verb: "The works began in April"."""
-    return is_running_text(line) and "?" not in line and _STATEMENT.match(line) is not None
+    """Return whether a line in sentence case is a request or has a main verb: "The works began in April"."""
+    return is_running_text(line) and "?" not in line and bool(_STATEMENT.match(line) or _REQUEST.match(line))

@@ -137,6 +137,13 @@ def test_a_heading_may_have_a_verb(line: str) -> None:
     assert headings(line, "", PROSE) == [line]
 
 
+def test_a_line_that_is_nearer_to_a_usual_heading_is_its_text() -> None:
+    line = "Paint the pier in spring"
+    assert line not in headings("Recommendation", line, "", PROSE)
+    assert line in headings("Recommendation", "", line, PROSE)
+    assert line in headings("Seafront", line, "", PROSE)
+
+
 def test_a_heading_directly_under_a_sentence_without_a_full_stop() -> None:
     assert headings("The pier is shut until May", "2. Moorings", PROSE) == ["2. Moorings"]
 
@@ -145,7 +152,7 @@ def test_a_heading_directly_under_a_sentence_without_a_full_stop() -> None:
     ("above", "line", "below", "is_heading"),
     [
         ("1. Pier", "To review the fees", "2. Moorings", False),
-        ("Recommendation", "Paint the pier in spring", "Financial implications of the work", False),
+        ("1.", "To review the fees", "2.", True),
         ("1. Pier", "Items for the full council", "2. Moorings", True),
         ("1. It was noted.", "To review the fees", "2. Moorings", True),
     ],

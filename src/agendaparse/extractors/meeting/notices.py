@@ -5,6 +5,8 @@ from __future__ import annotations
 from agendaparse.document import Block
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.statements import is_statement
 
 _NOTICE = regex.compile(
     r"""
@@ -33,13 +35,20 @@ _NO_NOTICE = regex.compile(
 MIN_WORDS = 5
 
 
+def _is_sentence(text: str) -> bool:
+    """Whether a text is no heading and is not cut short. "The meeting will be filmed" needs no full stop."""
+    if text.rstrip(" )”\"'*").endswith((".", "!", ":")):
+        return True
+    return is_statement(text) and not ends_mid_phrase(text, Ending.VERB)
+
+
 def notices_of(front: FrontMatter) -> list[tuple[str, Block]]:
     """The notices around the items, each with its block."""
     found: list[tuple[str, Block]] = []
     for lines in front.blocks:
         block = lines[0].sources[0]
         text = block.text
-        if len(text.split()) < MIN_WORDS or not text.rstrip(" )”\"'*").endswith((".", "!", ":")):
+        if len(text.split()) < MIN_WORDS or not _is_sentence(text):
             continue
         if text.startswith("(") or not _NOTICE.search(text) or _NO_NOTICE.search(text):
             continue

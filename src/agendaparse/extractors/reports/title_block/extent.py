@@ -8,6 +8,7 @@ from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import is_status_line, line_kind
+from agendaparse.grammar.statements import is_statement
 from agendaparse.grammar.tables.columns import FIGURE
 
 MAX_BLOCKS = 70
@@ -67,7 +68,8 @@ def _is_text_below_field(field: Block | Table, item: Block | Table) -> bool:
         return False
     text = item.text
     has_prose_words = sum(word.islower() for word in text.split()) >= _MIN_LOWER_CASE_WORDS
-    return is_opening_heading(text) or (text[:1].isupper() and text.endswith(".") and has_prose_words)
+    is_sentence = has_prose_words and (text.endswith(".") or is_statement(text))
+    return is_opening_heading(text) or (text[:1].isupper() and is_sentence)
 
 
 def _is_typical(block: Block) -> bool:
