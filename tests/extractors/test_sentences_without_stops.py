@@ -20,6 +20,7 @@ def test_a_field_does_not_take_the_sentence_below(read):
     assert report.content[0].paragraphs[0].text == SENTENCE
 
 
+@pytest.mark.parametrize("read", ["text", "text without empty lines", "pdf"], indirect=True)
 def test_the_heading_above_it_is_not_the_title(read):
     text = REPORT.format(f"Report of the Town Clerk\n\nUpdate\n{SENTENCE}").replace("Officer Report - ", "")
     [report] = read(text).reports
