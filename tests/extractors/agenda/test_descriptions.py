@@ -144,12 +144,13 @@ def test_a_justified_line_whose_words_are_far_apart():
     assert sorted(typed(printed).agenda[1].description.split()) == sorted(" ".join(printed).split())
 
 
-def test_lines_after_a_run_in_title_are_not_half_separated():
+@pytest.mark.parametrize(("indent", "expected"), [("", "Potholes; Verges; Signs"), ("   ", "Potholes Verges Signs")])
+def test_lines_after_a_run_in_title_are_not_half_separated(indent, expected):
     printed = [
         "# Ambry Town Council",
         SUMMONS,
         "1. Apologies",
-        "2. **Highways:** Potholes\nVerges\nSigns",
+        f"2. **Highways:** Potholes\n{indent}Verges\n{indent}Signs",
         "3. Moorings",
     ]
-    assert agendaparse.parse_text("\n\n".join(printed)).agenda[1].description == "Potholes Verges Signs"
+    assert agendaparse.parse_text("\n\n".join(printed)).agenda[1].description == expected
