@@ -122,6 +122,11 @@ def ends_mid_phrase(text: str, *endings: Ending) -> bool:
     return _OPEN_END.match(text) is not None or any(_ENDINGS[ending].match(text) for ending in endings)
 
 
+def continues_title(above: str, line: str) -> bool:
+    """Return whether a line in a list of titles is the rest of the one above: "Pier lease / (Stage 1)"."""
+    return line[:1].islower() or line.startswith(("(", "&")) or ends_mid_phrase(above)
+
+
 def needs_next_word(text: str) -> bool:
     """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
     return _NEEDS_NEXT_WORD.match(text, max(len(text) - OPEN_END_CHARS, 0)) is not None

@@ -42,7 +42,7 @@ class TypedTableFinder:
         if not lines or is_on_grid(lines[0].segments[0]):
             return []
         lines = [header, *lines] if header else lines
-        if not self._wording.mentions_status("\n".join([line.text for line in lines])):
+        if not _may_have_table([line.text for line in lines], self._wording):
             return []
         found = []
         for typed in _find(lines, self._wording):
@@ -51,6 +51,11 @@ class TypedTableFinder:
             own = [lines[index] for index in typed.lines if lines[index] is not header]
             found.append(FoundTable(_table_of_lines(typed, lines), [run for line in own for run in line.runs]))
         return found
+
+
+def _may_have_table(lines: Sequence[str], wording: Wording) -> bool:
+    text = "\n".join(lines)
+    return wording.mentions_status(text) or wording.mentions_plan(text)
 
 
 def without_spaced_tables(lines: Sequence[Line], wording: Wording) -> list[Line]:
@@ -78,7 +83,7 @@ def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
 
 def _tables_in_blocks(blocks: Sequence[Block], wording: Wording) -> Iterator[tuple[range, Table]]:
     """Each table that consists of whole blocks, with the indices of those blocks."""
-    if not wording.mentions_status("\n".join([block.text for block in blocks])):
+    if not _may_have_table([block.text for block in blocks], wording):
         return
     if all(block.lines for block in blocks):
         yield from _tables_in_printed_lines(blocks, wording)

@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
 from agendaparse.grammar.tables.status import STATUS_SYMBOLS, rag_grade
+from agendaparse.grammar.tables.typed_plans import end_of_plan
 from agendaparse.limits import check_table_size
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
@@ -42,8 +43,11 @@ def find_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
     tabbed = (at for at, line in enumerate(lines) if "\t" in line and not _NOT_A_ROW.match(line))
     end = last_width = 0  # of the table before
     for group in group_consecutive(tabbed, lambda group, at: _continues_table(lines, group, at)):
-        rows = _rows(lines[group[0] : group[-1] + 1])
         first = _cells(lines[group[0]])
+        stop = max(group[-1] + 1, end_of_plan(lines, group[0]))
+        if group[0] < end:  # the last rows of a plan
+            continue
+        rows = _rows(lines[group[0] : stop])
         width = max(map(len, rows))
         is_near = last_width > MIN_COLUMNS and group[0] - end <= MAX_GAP_LINES
         is_body = (width > MIN_COLUMNS and _REFERENCE.fullmatch(first[0])) or (not first[0] and first[1][:1].islower())
@@ -51,7 +55,7 @@ def find_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
             width = max(width, last_width)  # the same table on the next page, where its last columns are empty
         if width >= MIN_COLUMNS or (len(rows) > 1 and not all(_LABEL_CELL.fullmatch(row[0].strip()) for row in rows)):
             check_table_size(width * len(rows))
-            end = group[-1] + 1
+            end = stop
             last_width = width
             yield TabTable(range(group[0], end), [row + [""] * (width - len(row)) for row in rows])
 

@@ -27,6 +27,7 @@ from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, strip_as_at
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.tables.typed_plans import heads_meetings
 from agendaparse.grammar.text import fold
 from agendaparse.split import Paper
 
@@ -132,6 +133,8 @@ class _PlanFinder:
     def _rows(self, table: Table, *, forms: bool, heading: Block | None) -> list[PlanRow]:
         if rows := ticked_rows(table):
             return rows
+        if table.rows and heads_meetings([cell.text for cell in table.rows[0]]):
+            return rows_under_columns(table)
         header = find_header(table)
         last = self._header
         same_heading = self.plans and self._heading is self._heading_of_last_table

@@ -8,10 +8,16 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import cells_by_column, visible_text
-from agendaparse.extractors.work_plans.rows import PlanRow, cell_parts, is_placeholder, item_titles, split_list
+from agendaparse.extractors.work_plans.rows import PlanRow, is_placeholder, item_titles, listed_titles, split_list
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import is_tick
-from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, names_arrangement, plan_role
+from agendaparse.grammar.tables.plan_columns import (
+    is_administrative,
+    is_plan_title,
+    is_season,
+    names_arrangement,
+    plan_role,
+)
 from agendaparse.grammar.tables.plan_dates import (
     has_no_date,
     is_only_date,
@@ -48,7 +54,7 @@ def rows_under_columns(table: Table) -> list[PlanRow]:
         elif len(own) > 1 or table.width == 1:  # a row across the table is a heading
             for cell in (cell for cell in own if cell.column in dates):
                 date = dates[cell.column].text
-                rows.extend(PlanRow({"title": title}, group=date) for title in item_titles(cell_parts(cell)))
+                rows.extend(PlanRow({"title": title}, group=date) for title in listed_titles(cell))
     return rows if any("title" in row.cells or is_planned_date(row.date) for row in rows) else []
 
 
@@ -139,6 +145,8 @@ def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> li
     blocks = [item for item in items if isinstance(item, Block)]
     for block, below in zip_longest(blocks, blocks[1:]):
         if _heads_meeting(block, below):
+            if meetings and _are_on_one_line(meetings[-1][0], block):
+                return []  # columns that layout made no table of: the order of their blocks does not show their dates
             meetings.append((block, []))
             listing = True
         elif listing and _ends_list(block, meetings[-1][0], in_report=in_report):
@@ -160,7 +168,7 @@ def _heads_meeting(block: Block, below: Block | None) -> bool:
         return False
     if below is not None and below.kind == "list_item":
         return block.kind != "list_item" or below.level > block.level or below.label != block.label
-    return is_only_date(block.text)
+    return is_only_date(block.text) or is_season(block.text)
 
 
 def _names_plan_period(text: str) -> bool:
@@ -216,6 +224,13 @@ def _meeting_rows(date: Block, listed: Sequence[Block]) -> list[PlanRow]:
         if id(title) in officers:
             rows[-1].cells["lead_officer"] = officers[id(title)]
     return rows
+
+
+def _are_on_one_line(left: Block, right: Block) -> bool:
+    """Whether two blocks are side by side on a page, or in a text that has no positions."""
+    if left.source_lines and right.source_lines:
+        return left.source_lines[0].number == right.source_lines[0].number
+    return _beside(left, right)
 
 
 def _beside(left: Block, right: Block) -> bool:

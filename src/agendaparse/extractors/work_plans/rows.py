@@ -10,7 +10,7 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import cells_by_column, is_heading_row
 from agendaparse.extractors.work_plans.header import MEETING_NUMBER, PlanHeader, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.line_breaks import continues_title, ends_mid_phrase
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.plan_columns import PlanRole
 from agendaparse.grammar.tables.plan_dates import (
@@ -236,6 +236,13 @@ def _with_cells(row: PlanRow, cells: dict[PlanRole, Cell]) -> PlanRow:
     )
 
 
+def listed_titles(cell: Cell) -> Sequence[Cell]:
+    """The titles in the cell of one meeting, whether paragraphs or semicolons separate them."""
+    parts = cell_parts(cell)
+    titles = item_titles(parts)
+    return split_list(titles[0]) if titles and len(parts) == 1 else titles
+
+
 def split_list(part: Cell) -> list[Cell]:
     """A cell for each item of "Damp; Rents; Voids" or "Damp • Rents". Each item must start with a capital."""
     texts = [text.strip() for text in _ITEM_SEPARATOR.split(part.text.rstrip(";."))]
@@ -289,16 +296,18 @@ def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
 
 
 def _continues_phrase(above: Block, block: Block) -> bool:
-    """Whether two paragraphs are one title: "Review of the" and "harbour dues"."""
-    return block.label is None and block.text[0].islower() and ends_mid_phrase(above.text)
+    """Whether two paragraphs are one title: "Review of the" and "harbour dues", or "Dues" and "(Stage 1)"."""
+    if block.label is not None:
+        return False
+    return block.text.startswith("(") or (block.text[0].islower() and ends_mid_phrase(above.text))
 
 
 def _line_breaks(block: Block, cell: Cell, *, at_every_line: bool) -> list[int]:
-    """The lines of a paragraph that start another entry. One that starts in lower case never does."""
+    """The lines of a paragraph that start another entry. Its words may show that a line does not."""
     breaks = []
     for index, (above, line) in enumerate(pairwise(block.lines), 1):
         is_deliberate = cell.box is not None and next_word_fitted(above, line, cell.box.x1)
-        if (at_every_line or is_deliberate) and not line.text[:1].islower():
+        if (at_every_line or is_deliberate) and not continues_title(above.text, line.text):
             breaks.append(index)
     return breaks
 

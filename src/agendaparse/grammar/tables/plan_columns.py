@@ -242,6 +242,11 @@ def is_meeting_date(text: str) -> bool:
     if dates:
         rest = text[: dates[0].start] + text[dates[-1].end :]
         return len(_WORD.findall(rest)) <= 4
+    return is_season(text)
+
+
+def is_season(text: str) -> bool:
+    """Whether a text is only a part of a year: "Autumn 2031", "June 2031"."""
     return _SEASON.fullmatch(text.strip()) is not None
 
 

@@ -1,6 +1,7 @@
 """Find RAG tables that were typed as lines of text: with bars, tabs or spaces, or as a list with a status on each line.
 
-The statuses show where such a table is and where it ends. Every format uses this finder on its own lines.
+The statuses show where such a table is and where it ends. Every format uses this finder on its own lines, and so it
+also returns the work plans of `typed_plans`.
 """
 
 from __future__ import annotations
@@ -27,13 +28,22 @@ from agendaparse.grammar.tables.status import (
     read_status,
 )
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
-from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, align_characters, join_cells
+from agendaparse.grammar.tables.typed_plans import find_typed_plans, mentions_plan
+from agendaparse.grammar.tables.typed_rows import (
+    GAP,
+    RULE,
+    Aligner,
+    TypedRow,
+    TypedTable,
+    align_characters,
+    filled_lines,
+    join_cells,
+)
 from agendaparse.grammar.text import contains_any
 from agendaparse.limits import check_table_size
 from agendaparse.runtime.deadline import checkpoint
 
 MAX_HEADER_CHARS = 40  # in one cell
-MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
 MAX_UNRATED_LINES = 6  # between two statuses
 MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a label and its value
 MAX_COLUMNS = 20
@@ -41,11 +51,9 @@ MAX_COLUMNS = 20
 _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
 _MARKS = regex.compile(rf"[RAG{DISCS}](?<!\w\w)[ \t|,;]{{1,20}}[RAG{DISCS}](?!\w)")  # of a dashboard: "R | G"
 _CUE_HINTS = (*RAG_NAMES, "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
-_RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
 _COMMA = regex.compile(r"(?<!\d),|,(?!\d{3})")  # not that of "1,200"
 _DELIMITERS = (*map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";")), _COMMA)
-_GAP = regex.compile(r"\s{2,}|\t")
 _NOT_A_HEADER = regex.compile(r": |\p{L}{4}\.$|^\d{1,3}[.)]?$")
 
 _Splitter = Callable[[int], list[str]]
@@ -61,25 +69,33 @@ def mentions_status(text: str) -> bool:
 
 
 def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> list[TypedTable]:
-    """The tables with a column of statuses, in order.
+    """The tables with a column of statuses, and the work plans, in order.
 
     Args:
         lines: Lines of text. A form feed must be on a line of its own.
         align: Finds the cells that are under a header's. By default, characters are counted.
     """
-    if not mentions_status("\n".join(lines)):
-        return []
+    text = "\n".join(lines)
+    align = align or partial(align_characters, lines)
+    tables = _rated_tables(lines, align) if mentions_status(text) else []
+    if mentions_plan(text):
+        taken = {index for table in tables for index in table.lines}
+        tables += (plan for plan in find_typed_plans(lines, align) if taken.isdisjoint(plan.lines))
+    return sorted(tables, key=lambda table: table.lines.start)
+
+
+def _rated_tables(lines: Sequence[str], align: Aligner) -> list[TypedTable]:
     cues = [index for index, line in enumerate(lines) if mentions_status(line)]
-    tables = list(_headed_tables(lines, cues, align or partial(align_characters, lines)))
+    tables = list(_headed_tables(lines, cues, align))
     for find in (find_rated_lists, find_single_spaced_tables):
         taken = {index for table in tables for index in table.lines}
         tables += (table for table in find(lines, cues) if taken.isdisjoint(table.lines))
-    return sorted(tables, key=lambda table: table.lines.start)
+    return tables
 
 
 def _headed_tables(lines: Sequence[str], cues: Sequence[int], align: Aligner) -> Iterator[TypedTable]:
     """The tables whose header or first row is one of the lines with a cue."""
-    above = (next(_filled_lines(lines, range(index - 1, -1, -1)), index) for index in cues)
+    above = (next(filled_lines(lines, range(index - 1, -1, -1)), index) for index in cues)
     end = 0
     for start in sorted({*cues, *above}):
         if start < end:
@@ -104,24 +120,13 @@ def _split_at_pages(table: TypedTable, lines: Sequence[str]) -> Iterator[TypedTa
         yield TypedTable(range(starts[page], stops[page]), [header, *rows], has_header=True)
 
 
-def _filled_lines(lines: Sequence[str], indices: range) -> Iterator[int]:
-    """The indices of the lines that are neither empty nor rules, up to a large gap."""
-    skipped = 0
-    for index in indices:
-        skipped = skipped + 1 if _RULE.fullmatch(lines[index]) else 0
-        if skipped > MAX_SKIPPED_LINES:
-            return
-        if not skipped:
-            yield index
-
-
 def _readings(lines: Sequence[str], start: int, align: Aligner) -> Iterator[_Rows]:
     """A reader for each way of splitting lines that makes one line a header."""
     header = lines[start].strip()
-    has_gaps = _GAP.search(header) is not None and not any(bar in header for bar in _BARS)
+    has_gaps = GAP.search(header) is not None and not any(bar in header for bar in _BARS)
     splitters: list[_Splitter] = [partial(_split, lines, found, start) for found in _DELIMITERS if found.search(header)]
     if has_gaps:
-        splitters += [partial(align, start), lambda index: _GAP.split(lines[index].strip())]
+        splitters += [partial(align, start), lambda index: GAP.split(lines[index].strip())]
     return (_Rows(lines, start, split, is_spaced=has_gaps) for split in splitters if _is_header(split(start)))
 
 
@@ -130,7 +135,7 @@ def _with_borders(lines: Sequence[str], first: int, last: int) -> range:
 
     def is_border(index: int) -> bool:
         line = lines[index] if 0 <= index < len(lines) else ""
-        return bool(_RULE.fullmatch(line) and line.strip(" \t=_-"))
+        return bool(RULE.fullmatch(line) and line.strip(" \t=_-"))
 
     is_under_row = first > 1 and contains_any(lines[first - 2], _BARS)  # then it ends the table above
     has_top = is_border(first - 1) and not is_under_row
@@ -195,7 +200,7 @@ class _Rows:
 
     def read(self) -> list[TypedRow]:
         """The header and its rows; empty if they are not a RAG table."""
-        for index in _filled_lines(self._lines, range(self._start + 1, len(self._lines))):
+        for index in filled_lines(self._lines, range(self._start + 1, len(self._lines))):
             if self._lines[index] == "\f" and not self._is_spaced:
                 continue
             if not self._add(index):
@@ -309,11 +314,11 @@ class _Rows:
         margin = _indent(self._lines[self._start]) + len(self._header[0])
         end = self.end
         for line in (*self._lines[self._start - 1 : self._start], *self._lines[end : end + 1]):
-            if not _RULE.fullmatch(line) and (_indent(line) > margin or len(_GAP.split(line.strip())) >= MIN_COLUMNS):
+            if not RULE.fullmatch(line) and (_indent(line) > margin or len(GAP.split(line.strip())) >= MIN_COLUMNS):
                 return False
         following = (self._lines[index].strip() for index in range(end, len(self._lines)))
         for line in islice(filter(None, following), MAX_UNRATED_LINES):
-            cells = _GAP.split(line)
+            cells = GAP.split(line)
             starts_key = KEY_HEADING.match(line) or self._is_key_entry(cells)
             if starts_key or (len(cells) >= MIN_COLUMNS and _is_header(cells)):
                 break

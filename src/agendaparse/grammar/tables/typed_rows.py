@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -17,6 +17,10 @@ TypedRow = dict[int, list[str]]
 Aligner = Callable[[int, int], list[str]]
 """Given the indices of a header and a line, returns the line's text under each header; empty if it does not fit."""
 
+MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
+
+RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
+GAP = regex.compile(r"\s{2,}|\t")
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 
 
@@ -49,6 +53,17 @@ def align_characters(lines: Sequence[str], header: int, index: int) -> list[str]
             return []
         cells[under[0]] = chunk.group()
     return cells
+
+
+def filled_lines(lines: Sequence[str], indices: range) -> Iterator[int]:
+    """The indices of the lines that are neither empty nor rules, up to a large gap."""
+    skipped = 0
+    for index in indices:
+        skipped = skipped + 1 if RULE.fullmatch(lines[index]) else 0
+        if skipped > MAX_SKIPPED_LINES:
+            return
+        if not skipped:
+            yield index
 
 
 def is_group_heading(row: TypedRow) -> bool:

@@ -58,7 +58,7 @@ class RatedTableFinder:
         if not lines or not (above or _may_have_header(lines, self._wording)):
             return []
         size = above.size if above else mean_size(lines)
-        rows = _rows_of(lines, size)
+        rows = rows_of_cells(lines, size)
         found: list[FoundTable] = []
         index = 0
         while index < len(rows):
@@ -137,7 +137,7 @@ def _completeness(found: FoundTable, wording: Wording) -> tuple[int, int, int]:
 
 def rated_header_runs(lines: Sequence[Line], wording: Wording) -> list[Run]:
     """The runs of the first header among some lines that names a column of statuses; empty if there is none."""
-    rows = _rows_of(lines, mean_size(lines)) if _may_have_header(lines, wording) else []
+    rows = rows_of_cells(lines, mean_size(lines)) if _may_have_header(lines, wording) else []
     for index in range(len(rows)):
         if count := count_rated_header_lines(rows, index, wording):
             return [run for row in rows[index : index + count] for run in row.line.runs]
@@ -156,7 +156,8 @@ def _is_few_words(segment: Segment) -> bool:
     return segment.text.count(" ") < MAX_HEADER_WORDS and not is_numeric(segment.text)
 
 
-def _rows_of(lines: Sequence[Line], size: float) -> list[ChunkRow]:
+def rows_of_cells(lines: Sequence[Line], size: float) -> list[ChunkRow]:
+    """The lines as rows with a chunk for each cell, measured by a font size."""
     return chunk_lines([_with_cells_apart(line) for line in lines], size)
 
 

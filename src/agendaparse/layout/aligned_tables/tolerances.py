@@ -14,11 +14,13 @@ LINE_HEIGHT_EMS = 1.2
 WORD_SPACE_EMS = 0.35  # a wider gap beside a number separates two cells
 SAME_ROW_LINES = 0.58  # by which text may be lower than the rest of its row
 WRAPPED_LINES = 1.25  # to the next line of the same cell
+SAME_STEP_LINES = 0.2  # by which the steps between evenly spaced rows may differ
 ROW_PADDING_EMS = 0.45  # more space between two lines is the padding of two rows
 BLANK_LINE_LINES = 1.5  # a larger step has a blank line in it
 
 # Columns
 ALIGNED_CHARS = 2  # by which text may start beside its column
+OUTDENT_CHARS = 0.5  # text that starts further left of a table's cells is outside their padding
 PUSHED_CHARS = 7  # by which a full cell may push its neighbour to the right
 MIN_OVERLAP_CHARS = 0.1  # of text with a column that it is above or below
 NARROW_COLUMN_CHARS = 12  # width of a column of references
@@ -29,5 +31,5 @@ RUN_IN_CHARS = 4  # text that starts further left of a column of numbers and run
 # The extent of a table
 MAX_HOLE_LINES = 9  # left empty by a tall cell, or by a rotated stamp beside the table
 MAX_NUMERIC_ROW_STEP_LINES = 6.5  # between two rows of numbers
-MAX_RATED_ROW_STEP_LINES = 4.5  # between two lines of a table with statuses
+MAX_RATED_ROW_STEP_LINES = 4.5  # between two lines of a table with statuses or dated columns
 MAX_HEADER_STEP_LINES = 4.0  # between two lines of the header of a table of numbers

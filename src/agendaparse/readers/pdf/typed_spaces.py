@@ -2,7 +2,7 @@
 
 Two spaces are narrower than many a space in a justified line. But only typed spaces leave gaps that are all whole
 multiples of the font's own space. Measuring every gap is slow, so it is done only on pages where such a gap sets a
-status apart.
+status apart, or the dates of a work plan.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from itertools import groupby, pairwise
 
 from agendaparse.grammar.tables.typed import mentions_status
+from agendaparse.grammar.tables.typed_plans import heads_meetings, mentions_plan
 from agendaparse.grammar.text import contains_any
 from agendaparse.readers.pdf.fonts import Widths
 from agendaparse.readers.pdf.gaps import Part, TypedSpaces
@@ -24,6 +25,7 @@ MAX_SPACES = 200  # in one gap
 MAX_STATUS_WORDS = 3  # "Current RAG status"
 
 _HINTS = ("status", " rag", " rating", " red", " amber", "green", " track")  # a page of such a table has one
+_YEAR = re.compile(r"20\d\d")
 _WORD = re.compile(r"\S+")
 
 
@@ -39,23 +41,27 @@ class SpaceCounter:
         """The typed spaces of each line that may be a row, under the start of each of its parts. Usually none."""
         page = self.characters.chars.lower()
         hints = [hint for hint in _HINTS if hint in page]
-        if not hints:
+        has_plan = mentions_plan(page)
+        if not (hints or has_plan):
             return {}
         lines = [list(line) for _, line in groupby(parts, lambda part: part[0].baseline)]
-        if not any(self._has_status_cell(line, hints) for line in lines):
+        if not any(self._has_status_cell(line, hints) or (has_plan and self._has_date_cells(line)) for line in lines):
             return {}
         return {start: spaces for line in lines if (spaces := self._typed_spaces(line)) for _, _, start in line}
 
     def _has_status_cell(self, line: Sequence[Part], hints: Sequence[str]) -> bool:
-        chars = self.characters.chars
-        _, _, start = line[0]
-        _, last, last_start = line[-1]
-        end = last_start + len(last)
-        if not contains_any(chars[start:end].lower(), hints):
+        start, end = _extent(line)
+        if not contains_any(self.characters.chars[start:end].lower(), hints):
             return False
-        edges = sorted({start, *self._typed_spaces(line), end})
-        cells = [chars[left:right] for left, right in pairwise(edges) if chars[left:right].strip()]
+        cells = self._cells(line)
         return len(cells) > 1 and any(len(cell.split()) <= MAX_STATUS_WORDS and mentions_status(cell) for cell in cells)
+
+    def _has_date_cells(self, line: Sequence[Part]) -> bool:
+        return len(_YEAR.findall(self.characters.chars, *_extent(line))) > 1 and heads_meetings(self._cells(line))
+
+    def _cells(self, line: Sequence[Part]) -> list[str]:
+        edges = sorted({*_extent(line), *self._typed_spaces(line)})
+        return [cell for left, right in pairwise(edges) if (cell := self.characters.chars[left:right].strip())]
 
     def _typed_spaces(self, line: Sequence[Part]) -> TypedSpaces:
         """The gaps of several spaces in a line; none if they are only the two that typists put after a sentence."""
@@ -90,6 +96,13 @@ class SpaceCounter:
         if not 0 < count <= MAX_SPACES:
             return None
         return round(count) if abs(count - round(count)) <= MAX_ERROR_SPACES else None
+
+
+def _extent(line: Sequence[Part]) -> tuple[int, int]:
+    """The indices of a line's first character, and of the one after its last."""
+    _, _, start = line[0]
+    _, last, last_start = line[-1]
+    return start, last_start + len(last)
 
 
 def _gaps(line: Sequence[Part]) -> Iterator[tuple[Part, int, int]]:

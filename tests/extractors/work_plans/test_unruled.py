@@ -1,0 +1,103 @@
+"""Plans that are typed, or drawn without rules. Each item stays under the date of its own meeting."""
+
+import io
+
+import pytest
+from reportlab.pdfgen.canvas import Canvas
+
+from agendaparse import parse, parse_text
+
+TITLE = "Harbour Committee Work Plan 2031/32"
+JUNE = "4 June 2031"
+AUTUMN = "Autumn 2031"
+PLAN = {JUNE: ["Fees", "Dredging"], AUTUMN: ["Pier lease"]}
+SPACED = f"{JUNE}   {AUTUMN}\nFees          Pier lease\nDredging"
+BARRED = f"{JUNE} | {AUTUMN}\nFees | Pier lease\nDredging |"
+
+
+def planned(pack):
+    return {entry.date_raw: list(entry.items) for plan in pack.work_plans for entry in plan.entries}
+
+
+def drawn(*columns, title=TITLE, leading=12):
+    """Parse a page with a text in each column, 150 points apart."""
+    file = io.BytesIO()
+    canvas = Canvas(file)
+    canvas.setFont("Helvetica", 10)
+    canvas.drawString(50, 740, title)
+    for column, text in enumerate(columns):
+        for row, line in enumerate(text.split("\n")):
+            canvas.drawString(50 + 150 * column, 700 - leading * row, line)
+    canvas.save()
+    return parse(file.getvalue())
+
+
+@pytest.mark.parametrize("mark", ["", "# "], ids=["text", "Markdown"])
+@pytest.mark.parametrize(
+    "table",
+    [
+        SPACED,
+        BARRED,
+        BARRED.replace("\n", "\n\n"),
+        f"{BARRED}\nHarbour Dues\nThe dues rise in May.",
+        f"{BARRED}\nPage 7",
+        f"{JUNE}\t{AUTUMN}\nFees\tPier lease\nDredging",
+        f"{JUNE}\t{AUTUMN}\nFees; Dredging\tPier lease",
+        f"{JUNE} | Fees; Dredging\n{AUTUMN} | Pier lease",
+        f"Meeting\tItems\n{JUNE}\tFees; Dredging\n{AUTUMN}\tPier lease",
+    ],
+)
+def test_two_typed_meetings(mark, table):
+    assert planned(parse_text(f"{mark}{TITLE}\n\n{table}\n\nDates may change.")) == PLAN
+
+
+@pytest.mark.parametrize("separator", ["\t", " | "])
+def test_an_empty_first_column(separator):
+    table = "May 2031,June 2031,July 2031\n,Fees,Lamps".replace(",", separator)
+    assert planned(parse_text(f"{TITLE}\n\n{table}")) == {"May 2031": [], "June 2031": ["Fees"], "July 2031": ["Lamps"]}
+
+
+@pytest.mark.parametrize("row", ["Fees | Lamps | Buoys", "£40.00 | £52.00", "9 July 2031 | 7.00 pm"])
+def test_a_surplus_cell_figures_or_dates_give_no_items(row):
+    assert not any(planned(parse_text(f"{TITLE}\n\n{JUNE} | {AUTUMN}\n{row}")).values())
+
+
+def test_a_season_heads_a_plain_list():
+    assert planned(parse_text("\n\n".join([TITLE, JUNE, "Fees", "Dredging", AUTUMN, "Pier lease"]))) == PLAN
+
+
+@pytest.mark.parametrize("table", [SPACED, BARRED])
+def test_a_typed_plan_in_a_pdf(table):
+    assert planned(drawn(table)) == PLAN
+
+
+@pytest.mark.parametrize(
+    "note",
+    ["", "\n\nDates may change.", "\n\nContact: Ann Ash", "\nAsk the harbour office about any of the items above"],
+)
+def test_two_drawn_meetings(note):
+    assert planned(drawn(f"{JUNE}\nFees\nDredging{note}", f"{AUTUMN}\nPier lease")) == PLAN
+
+
+@pytest.mark.parametrize("leading", [12, 20])
+def test_wrapped_titles(leading):
+    pack = drawn(f"{JUNE}\nHarbour Safety Plan Annual\nReport\nFees", f"{AUTUMN}\nLease\n(Stage 1)", leading=leading)
+    assert planned(pack) == {JUNE: ["Harbour Safety Plan Annual Report", "Fees"], AUTUMN: ["Lease (Stage 1)"]}
+
+
+def test_cells_that_almost_touch_do_not_end_the_plan():
+    pack = drawn(f"{JUNE}\nFees\nHarbour Safety Plan Annual Test\nBuoys", f"{AUTUMN}\nLease\nLamps\nFerry")
+    assert planned(pack)[AUTUMN] == ["Lease", "Lamps", "Ferry"]
+
+
+def test_titles_that_wrap_in_text():
+    table = f"{JUNE}   {AUTUMN}\nReview of     Pier lease\nDues          (Stage 1)\nFees"
+    expected = {JUNE: ["Review of Dues", "Fees"], AUTUMN: ["Pier lease (Stage 1)"]}
+    assert planned(parse_text(f"{TITLE}\n\n{table}")) == expected
+
+
+def test_columns_that_make_no_table_give_no_wrong_date():
+    pack = drawn(f"{JUNE}\n\nFees", "9 July 2031\n\nLamps", title="Harbour Committee Business Planner")
+    assert "Fees" not in planned(pack).get("9 July 2031", [])
+    pack = parse_text(f"Harbour Committee Business Planner\n\n{SPACED}")
+    assert "Fees" not in " ".join(planned(pack).get(AUTUMN, []))
