@@ -50,6 +50,15 @@ def test_the_equality_form_continues_over_a_page_break() -> None:
     assert [(entry.question, entry.answer) for entry in found] == [("Does it harm?", "No"), ("Does it help?", "Yes")]
 
 
+def test_a_caption_above_the_header_is_no_question_but_a_row_of_the_page_before_is() -> None:
+    header = ["Question", "Answer", "Explanation"]
+    form = [
+        build.table(["Effects on protected groups:", "", ""], header, ["a. Does it harm?", "No", "It does not"]),
+        build.table(["b. Does it help?", "Yes", "It does"], header),
+    ]
+    assert [entry.question for entry in equality_rows(form)] == ["Does it harm?", "Does it help?"]
+
+
 def test_a_question_can_be_the_heading_of_an_implication() -> None:
     text = "# What are the legal implications?\nNone.\n# What is proposed?\nSalt."
     assert [entry.kind for entry in build.report(f"{HEAD}{text}").implications] == ["What are the legal implications?"]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import dropwhile
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.reports.structure import EqualityRow
@@ -31,12 +32,18 @@ def equality_rows(items: Sequence[Block | Table]) -> list[EqualityRow]:
         if not isinstance(item, Table):
             columns = None
             continue
-        columns = _equality_columns(item) or (columns if item.width == width else None)
+        continued = columns if item.width == width else None
+        columns = _equality_columns(item) or continued
         width = item.width
         if columns is not None:
-            for cells in item.rows:
+            for cells in item.rows if continued else dropwhile(_is_caption, item.rows):
                 _add_row(cells, columns, found)
     return found
+
+
+def _is_caption(cells: Sequence[Cell]) -> bool:
+    """Whether a row above the header has text in only one cell: "Effects on protected groups: | | "."""
+    return sum(bool(cell.text) for cell in cells) < 2
 
 
 def _equality_columns(table: Table) -> _Columns | None:
