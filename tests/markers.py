@@ -66,6 +66,7 @@ MAIN_FILES = (
     "split/test_split.py", "split/test_subheadings.py", "tools/scoring/test_spreadsheets.py",
     "triage/test_comparisons.py", "versions/test_interface.py", "versions/test_parser_identity.py",
     "versions/test_columns.py", "versions/test_pickles.py", "versions/test_versions.py",
+    "pipeline/test_reprinted_text.py", "split/test_late_stamps.py",
 )  # fmt: skip
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
 NEEDS_DEV = "tests of tools that `make test-more` installs"

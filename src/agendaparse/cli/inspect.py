@@ -115,9 +115,11 @@ def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
     """The blocks of a page as text, or of the whole document if `number` is None."""
     from agendaparse.display.picture import page_text
     from agendaparse.display.roles import Roles
+    from agendaparse.document.reprint import as_printed
 
     if roles:
         return Roles(layout).text(number)
+    layout = as_printed(layout)
     numbers = [number] if number else [page.number for page in layout.pages]
     return "\n".join(page_text(layout, page_number) for page_number in numbers)
 
@@ -126,5 +128,6 @@ def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Ma
     """The boxes to draw on a page, and their colours."""
     from agendaparse.display.picture import COLOURS, page_marks
     from agendaparse.display.roles import Roles, role_marks
+    from agendaparse.document.reprint import as_printed
 
-    return role_marks(Roles(layout).on(number)) if roles else (page_marks(layout, number), COLOURS)
+    return role_marks(Roles(layout).on(number)) if roles else (page_marks(as_printed(layout), number), COLOURS)

@@ -138,6 +138,12 @@ ENTRIES = (
         "Check the papers and the agenda, or parse a copy that has one page on each sheet.",
     ),
     CatalogueEntry(
+        "read-as-text",
+        "info",
+        "The PDF shows Markdown, or has the stamps of other pages inside its text. It was read like converted text.",
+        "Nothing. If you have the council's own PDF, or the text itself, prefer that.",
+    ),
+    CatalogueEntry(
         "line-numbers-removed",
         "info",
         "A page has line numbers in its margin, as drafts do. They were left out.",

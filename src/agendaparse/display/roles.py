@@ -14,6 +14,7 @@ from agendaparse.display.picture import Mark
 from agendaparse.display.readings import describe_choice, describe_scores
 from agendaparse.display.tracing import number_blocks, number_of
 from agendaparse.document import Block, DocumentLayout, Role
+from agendaparse.document.reprint import as_printed
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
@@ -57,6 +58,7 @@ class ExplainedBlock(NamedTuple):
     block: Block
     role: Role | None
     fields: list[str]
+    printed: Block  # the same block with the PDF's pages and boxes, which it lacks in a reprint
 
     @property
     def name(self) -> str:
@@ -75,6 +77,7 @@ class Roles:
         number_blocks(layout, count(1))
         self._unsplit = layout
         self._layout, self._labelled, self._pack = run_stages(layout)
+        self._shown = as_printed(self._layout)
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
@@ -96,11 +99,21 @@ class Roles:
     def on(self, page: int | None) -> list[ExplainedBlock]:
         """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
         blocks = (block for page_layout in self._layout.pages for block in blocks_in(page_layout.items))
-        found = (block for block in blocks if page is None or page in block.pages)
+        found = (block for block in blocks if page is None or page in self._printed(block).pages)
         return [
-            ExplainedBlock(number, page, block, self.role_of(block), self._fields.of(block))
+            ExplainedBlock(number, page, block, self.role_of(block), self._fields.of(block), self._printed(block))
             for number, block in enumerate(found, 1)
         ]
+
+    def _printed(self, block: Block) -> Block:
+        return self._printed_blocks.get(id(block), block)
+
+    @cached_property
+    def _printed_blocks(self) -> dict[int, Block]:
+        """The blocks of a reprint on its PDF pages, by the `id` of the originals."""
+        reprint = self._layout.source.reprint
+        blocks = (block for page in self._layout.pages for block in blocks_in(page.items))
+        return {id(block): reprint.printed_block(block) for block in blocks} if reprint else {}
 
     def text(self, page: int | None) -> str:
         """List the blocks of a page, each with its role, the reason for it and its fields."""
@@ -148,14 +161,14 @@ class Roles:
         """The number of a block, with its page and its lines if it has any."""
         place = f"{explained.number} on PDF page {explained.page}" if explained.page else str(explained.number)
         lines = line_range(source_lines_of([explained.block]))
-        return f"{place} ({describe_lines(lines)})" if lines and self._layout.source.has_source_lines else place
+        return f"{place} ({describe_lines(lines)})" if lines and self._shown.source.has_source_lines else place
 
     def _find(self, page: int | None, query: str) -> list[ExplainedBlock]:
         if query.isdecimal():
             number = int(query)
-            return self.on(page or (1 if self._layout.paged else None))[max(number - 1, 0) : number]
+            return self.on(page or (1 if self._shown.paged else None))[max(number - 1, 0) : number]
         words = f" {' '.join(words_in(query.casefold()))} "
-        pages = [page] if page or not self._layout.paged else [page_layout.number for page_layout in self._layout.pages]
+        pages = [page] if page or not self._shown.paged else [page_layout.number for page_layout in self._shown.pages]
         blocks = [explained for number in pages for explained in self.on(number)]
         holding = [explained for explained in blocks if query in explained.fields]
         if holding:
@@ -187,7 +200,7 @@ class Roles:
         yield from (("no start", text) for text in self._why_no_start(block))
         yield from (("no start", text) for text in self._rejected_starts(explained.page))
         yield from (("readings", text) for text in self._readings(explained.page))
-        pages = {page for page, _ in block.where}
+        pages = {page for page, _ in explained.printed.where}
         for diagnostic in self._pack.diagnostics:
             is_on_page = explained.page and any(where.page in pages for where in diagnostic.where)
             if is_on_page or any(number_of(block) in cited_blocks(where) for where in diagnostic.where):
@@ -246,15 +259,23 @@ class Roles:
 
     def _papers(self, page: int | None) -> list[Paper]:
         """The papers that a page belongs to."""
-        return [paper for paper in self._labelled.papers if page is None or paper.first_page <= page <= paper.last_page]
+        return [paper for paper in self._labelled.papers if self._is_on(paper, page)]
+
+    def _is_on(self, paper: Paper, page: int | None) -> bool:
+        """Whether part of a paper is on a PDF page. None stands for the whole document."""
+        if page is None:
+            return True
+        if self._layout.source.reprint:
+            return any(page in self._printed(block).pages for part in paper.pages for block in blocks_in(part.items))
+        return paper.first_page <= page <= paper.last_page
 
     def _readings(self, page: int | None) -> Iterator[str]:
         """Describe each decision between competing readings in the papers that a page belongs to."""
         for paper, outline in self._labelled.minutes:
-            if page is None or paper.first_page <= page <= paper.last_page:
+            if self._is_on(paper, page):
                 yield describe_scores(outline.scores)
         for paper, subject, choice in self._labelled.choices:
-            if page is None or paper.first_page <= page <= paper.last_page:
+            if self._is_on(paper, page):
                 several = page is None and len(self._pack.sections) > 1
                 yield describe_choice(f"{subject} ({paper.kind.replace('_', ' ')})" if several else subject, choice)
 
@@ -312,7 +333,7 @@ def role_marks(blocks: Sequence[ExplainedBlock]) -> tuple[list[Mark], dict[str, 
     marks = [
         (explained.name, box, str(explained.number))
         for explained in blocks
-        for page, box in explained.block.where
+        for page, box in explained.printed.where
         if page == explained.page and box is not None
     ]
     return marks, colours | ({UNCLAIMED: "#d93025"} if UNCLAIMED in names else {})

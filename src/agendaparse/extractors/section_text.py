@@ -184,7 +184,14 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
         text=block.text,
         where=ctx.cite_lines(block) or ctx.cite_each(block.where),
     )
-    return with_page_breaks(record, [(block.text, [block])]) if ctx.paged and len(record.where) > 1 else record
+    if not _spans_pages(record.where):
+        return record
+    printed = ctx.reprint.printed_block(block) if ctx.reprint else block
+    return with_page_breaks(record, [(block.text, [printed])])
+
+
+def _spans_pages(where: Sequence[models.Where]) -> bool:
+    return len(where) > 1 and where[0].page is not None
 
 
 def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
@@ -194,8 +201,12 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     columns = _without_needless_repeats(header.columns, grid.rows[len(header.captions) : header.rows])
     text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])
     table = text.to_record(where)
-    spans_pages = ctx.paged and len(where) > 1 and len(text.pages) == len(text.rows)
-    row_pages = text.pages if spans_pages else ()
+    pages = text.pages
+    if ctx.reprint:
+        pages = tuple(cited.page for cells in text.cells for cited in ctx.cite_lines(cells)[:1] if cited.page)
+        grid = ctx.reprint.printed_table(grid)
+    spans_pages = _spans_pages(where) and len(pages) == len(text.rows)
+    row_pages = pages if spans_pages else ()
     row_lines = _row_lines(text.cells) if where and where[0].lines else ()
     record = models.SectionBlock(kind="table", table=table, row_pages=row_pages, row_lines=row_lines, where=where)
     cells = ((visible_text(cell), cell.blocks) for row in grid.rows[header.rows :] for cell in row)

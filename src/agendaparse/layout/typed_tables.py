@@ -149,13 +149,13 @@ def _align(lines: Sequence[Line], header: int, index: int) -> list[str]:
     if len(line.segments) == 1 and line.box.top - lines[index - 1].box.bottom > MAX_WRAP_GAP * line.box.height:
         return []
     if _has_typed_spaces(lines[header]) and _has_typed_spaces(line):
-        cells = align_characters([_as_typed(lines[header]), _as_typed(line)], 0, 1)
+        cells = align_characters([spaced_text(lines[header]), spaced_text(line)], 0, 1)
         if cells:
             return cells
     return _align_edges(lines[header], line)
 
 
-def _as_typed(line: Line) -> str:
+def spaced_text(line: Line) -> str:
     """A line with the spaces that were typed in it, and two for any other gap."""
     first, *others = _cut_at_typed_spaces(line).segments
     indent = " " * first.runs[0].typed_spaces

@@ -91,7 +91,7 @@ def parse_front(
     if parts is None or not FRONT_PARTS.issuperset(parts):
         return None
     layout = _lay_out_front(lay_out_pages)
-    if len(layout.source.pages) >= layout.source.page_count:
+    if layout.source.reprint or len(layout.source.pages) >= layout.source.page_count:
         return parse_layout(layout, None)
     pack = parse_layout(layout, (*parts, "meeting", "agenda") if merged else parts)
     return None if _needs_later_pages(pack) else pack.model_copy(update={"quality": None})  # unread pages may be wrong
@@ -107,7 +107,7 @@ def extract_front(
     for count in (FIRST_PAGES, FIRST_PAGES * GROWTH):
         layout = pdf.lay_out_pages(range(1, count + 1))
         front = front_paper(layout, initial_starts(layout))
-        if front is None:
+        if front is None or layout.source.reprint:
             return None
         if front.last_page + PAGES_BEYOND <= count:
             layout.source.is_excerpt = True
@@ -176,6 +176,8 @@ def _lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> Document
         layout = lay_out_pages(range(1, count + 1))
         if layout.source.page_count <= count:
             return layout
+        if layout.source.reprint:  # its pages are inferred from the whole text
+            return lay_out_pages(range(1, layout.source.page_count + 1))
         front = front_paper(layout, initial_starts(layout))
         if front is not None and front.last_page + PAGES_BEYOND <= count:
             return layout

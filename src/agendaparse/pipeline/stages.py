@@ -112,7 +112,8 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
         layout, initial = break_pages(layout, listed)
         ctx = context_of(layout)
         index = index_agenda(layout, initial, ctx)
-    notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
+    of_file = Context() if layout.source.reprint else ctx  # these notes cite the PDF's pages, not the inferred ones
+    notes = [_diagnostic(note, of_file) for note in (*layout.source.notes, *layout.notes)]
     whole = SplitPack(layout, initial, index, index.agenda, (), parts, (*notes, *ctx.diagnostics))
     return split_at(whole, None)
 

@@ -24,7 +24,8 @@ from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.display.review.result import ReviewPage
 from agendaparse.display.status import CELL_FILLS
-from agendaparse.display.tracing import blocks_by_path, has_boxes, number_blocks
+from agendaparse.display.tracing import blocks_by_path, number_blocks
+from agendaparse.document.reprint import as_printed
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
@@ -95,14 +96,15 @@ def review(
             if document.media_type == FORMS["pdf"]:
                 images = page_images(file, password, document.pages, progress)
             layout = lay_out_pack(document)
-            number_blocks(layout, block_numbers)
+            if layout.source.reprint is None:  # the records of a reprint cite boxes
+                number_blocks(layout, block_numbers)
             shown = pack
             traced = None
             if shown is None:
                 layout, _, shown = parse_layout_with_stages(layout, reader)
-            elif not has_boxes(layout):
+            elif layout.source.has_block_numbers:
                 traced = run_stages(layout).pack
-            parts.append(ReviewData(shown, page_blocks(layout, shown), images, traced))
+            parts.append(ReviewData(shown, page_blocks(as_printed(layout), shown), images, traced))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
     return _render_html(combined, corrections, page, lines)
 

@@ -24,7 +24,7 @@ SENTENCE_WORDS = 5  # a shorter cell, such as a name, needs no full stop
 
 def join_cut_rows(table: Table, is_status: Callable[[str], bool]) -> Table:
     """The table with each row that a page break cut joined again, where there is evidence for it."""
-    return join_second_halves(table, _first_rows_of_pages(table), is_status)
+    return join_second_halves(table, first_rows_of_pages(table), is_status)
 
 
 def join_second_halves(table: Table, starts: set[int], is_status: Callable[[str], bool]) -> Table:
@@ -34,7 +34,7 @@ def join_second_halves(table: Table, starts: set[int], is_status: Callable[[str]
     content = _RowContent(table, starts)
     cut = {row for row in starts if content.is_second_half(row) and not content.has_own_status(row, is_status)}
     lower_halves = {row for row in starts if row - 1 not in cut and content.completes_row_above(row)}
-    return _with_rows_joined(table, cut | lower_halves)
+    return with_rows_joined(table, cut | lower_halves)
 
 
 def join_wrapped_rows(table: Table) -> Table:
@@ -42,7 +42,7 @@ def join_wrapped_rows(table: Table) -> Table:
     wrapped = {number for number, (above, row) in enumerate(pairwise(table.rows), 1) if _is_wrapped(above, row)}
     if not wrapped or any(cell.rowspan > 1 for cell in table.cells):
         return table
-    return _with_rows_joined(table, wrapped)
+    return with_rows_joined(table, wrapped)
 
 
 def _is_wrapped(above: Sequence[Cell], row: Sequence[Cell]) -> bool:
@@ -54,7 +54,7 @@ def _is_wrapped(above: Sequence[Cell], row: Sequence[Cell]) -> bool:
     return all((cell.page, cell.box) in drawn and not is_numeric(cell.text) for cell in filled)
 
 
-def _with_rows_joined(table: Table, cut: set[int]) -> Table:
+def with_rows_joined(table: Table, cut: set[int]) -> Table:
     """The table with each row whose index is in `cut` joined to the one above."""
     if not cut:
         return table
@@ -69,7 +69,7 @@ def _with_rows_joined(table: Table, cut: set[int]) -> Table:
     return replace(table, cells=[cells[position] for position in sorted(cells)])
 
 
-def _first_rows_of_pages(table: Table) -> set[int]:
+def first_rows_of_pages(table: Table) -> set[int]:
     """The rows that start a later page. Only these can be second halves."""
     starts: set[int] = set()
     if len({cell.page for cell in table.cells}) < 2:

@@ -1,0 +1,145 @@
+"""Turn a reprint back into a source without pages, whose blocks cite the printed lines as their source lines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from itertools import accumulate, pairwise
+
+from agendaparse.document import Cell, Document, Furniture, Item, Line, Notice, Page, PageLayout, SourceLine, Table
+from agendaparse.document.reprint import Reprint
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.rag_tables.sections import slice_rows
+from agendaparse.grammar.furniture.stamps import read_stamp
+from agendaparse.grammar.numbers.pages import page_stamp
+from agendaparse.layout import lay_out
+from agendaparse.layout.furniture.stamps import DIGITS
+from agendaparse.layout.lines import lines_of
+from agendaparse.layout.page_breaks import add_block, join_blocks
+from agendaparse.layout.stages import page_layout, prepare_pages, without_position
+from agendaparse.layout.tables.cut_rows import first_rows_of_pages, join_cut_rows, with_rows_joined
+from agendaparse.layout.tables.normal_columns import with_normal_columns
+from agendaparse.layout.tables.stitch import add_table
+from agendaparse.layout.wording import Wording
+from agendaparse.pipeline.reprints.detect import has_markup, is_typed
+from agendaparse.pipeline.reprints.unwrap import unwrap
+from agendaparse.readers.alignment import set_source_lines
+from agendaparse.readers.markdown.reader import read_markdown
+from agendaparse.utils.grouping import group_by
+
+OWN_FURNITURE_SHARE = 0.9  # of the pages have the printer's own header or footer
+MIN_BARRED_RUNS = 3  # that show a table with bars between its cells
+
+
+def as_conversion(document: Document, wording: Wording) -> Document:
+    """The blocks and tables of a reprint, without its pages."""
+    pages = document.pages
+    is_raw = is_typed(pages) and (has_markup(pages) or _has_bars(pages))
+    furniture = group_by(_take_own_furniture(pages), lambda own: own.page)
+    empty_pages = {page.number: page_layout(page, [], furniture[page.number]) for page in pages}
+    read, lines = _read_as_markdown(document) if is_raw else _read_blocks(document, wording)
+    message = (
+        f"This PDF appears to be printed from a text, so it was read as {'Markdown' if is_raw else 'converted text'}. "
+        "Its own page breaks were not used to find its papers."
+    )
+    return replace(
+        read,
+        paged=False,
+        measured=False,
+        drawn=False,
+        has_source_lines=True,
+        tags=[],
+        outline=[],
+        notes=[*read.notes, Notice("read-as-text", message)],
+        reprint=Reprint(empty_pages, [(line.page, line.box) for line in lines]),
+    )
+
+
+def _has_bars(pages: Sequence[Page]) -> bool:
+    return sum(" | " in run.text for page in pages for run in page.runs) >= MIN_BARRED_RUNS
+
+
+def _take_own_furniture(pages: Sequence[Page]) -> list[Furniture]:
+    """Remove what the printer put at the same edge of nearly every page. All other furniture is the conversion's."""
+    edges: list[Line] = []
+    for page in pages:
+        lines = lines_of(page.runs, page.number)
+        edges += lines if len(lines) < 2 else [lines[0], lines[-1]]
+    repeated = group_by(edges, lambda line: (round(line.box.bottom), DIGITS.sub("#", line.text)))
+    needed = max(2, OWN_FURNITURE_SHARE * len(pages))
+    own = [line for copies in repeated.values() if len(copies) >= needed for line in copies]
+    taken = {id(run) for line in own for run in line.runs}
+    for page in pages:
+        page.runs = [run for run in page.runs if id(run) not in taken]
+    return list(map(_as_furniture, own))
+
+
+def _as_furniture(line: Line) -> Furniture:
+    stamp = read_stamp(line.text)
+    if stamp is None:
+        return Furniture("artifact", line.text, line.page, line.box)
+    return Furniture(stamp.kind, line.text, line.page, line.box, value=stamp.value)
+
+
+def _read_as_markdown(document: Document) -> tuple[Document, list[Line]]:
+    """Give the text of the pages to the Markdown reader."""
+    notes = prepare_pages(document)
+    lines = [line for page in document.pages for line in lines_of(page.runs, page.number)]
+    typed = list(unwrap(lines, document.pages[0].width))
+    read = read_markdown("\n".join(line.text for line in typed))
+
+    # The reader has counted the lines of the text, but a record should cite only the printed lines that it is on.
+    firsts = list(accumulate((line.printed_lines for line in typed), initial=1))
+    for furniture in read.furniture or ():
+        furniture.source_lines = tuple(line._replace(number=firsts[line.number - 1]) for line in furniture.source_lines)
+    set_source_lines(read, "\n".join(line.text for line in lines))
+    notes = [*document.notes, *notes]
+    return replace(document, pages=read.pages, items=read.items, furniture=read.furniture, notes=notes), lines
+
+
+def _read_blocks(document: Document, wording: Wording) -> tuple[Document, list[Line]]:
+    """Lay out the pages as usual, but leave the furniture among the blocks, as it is in HTML."""
+    layout = lay_out(replace(document, furniture=[]), wording)
+    items = _joined_across_pages(layout.pages, wording)
+    lines = [line for block in blocks_in(items) for line in block.lines]
+    for number, line in enumerate(lines, 1):
+        next(line.runs).source_lines = (SourceLine(number, line.text),)
+    notes = [*document.notes, *layout.notes]
+    return replace(document, pages=[], items=list(map(without_position, items)), notes=notes), lines
+
+
+def _joined_across_pages(pages: Iterable[PageLayout], wording: Wording) -> list[Item]:
+    """Join the paragraphs and tables that the printer cut. A stamp continues none."""
+    items: list[Item] = []
+    for item in (item for page in pages for item in page.items):
+        if isinstance(item, Table):
+            for table in _split_at_gaps(item):
+                add_table(items, table)
+        elif any(read_stamp(other.text) for other in (*items[-1:], item)):
+            items.append(item)
+        else:
+            add_block(items, item)
+    return [_with_whole_rows(item, wording) if isinstance(item, Table) else item for item in items]
+
+
+def _split_at_gaps(table: Table) -> list[Table]:
+    """Two grids that are close together are read as one, with an empty row where the old page ended."""
+    gaps = [at for at, row in enumerate(table.rows) if row and not any(cell.blocks or cell.fill for cell in row)]
+    edges = pairwise([-1, *gaps, len(table.rows)])
+    return [slice_rows(table, gap + 1, end) for gap, end in edges if end > gap + 1] if gaps else [table]
+
+
+def _with_whole_stamp(cell: Cell) -> Cell:
+    """Join "Page" and "12" in a narrow cell, where the wrapped number looks like the label of a paragraph."""
+    for at, (above, below) in enumerate(pairwise(cell.blocks)):
+        if page_stamp(f"{above.text.rpartition(' ')[2]} {below.full_text}"):
+            return replace(cell, blocks=[*cell.blocks[:at], join_blocks(above, below), *cell.blocks[at + 2 :]])
+    return cell
+
+
+def _with_whole_rows(table: Table, wording: Wording) -> Table:
+    """Join the rows that the printer cut. A group's heading is cut too, since it wraps in the narrow first column."""
+    table = replace(table, cells=list(map(_with_whole_stamp, table.cells)))
+    table = join_cut_rows(with_normal_columns(table), wording.is_status)
+    headings = {at for at, row in enumerate(table.rows) if len(row) > 2 and not any(cell.text for cell in row[1:])}
+    return with_rows_joined(table, {at for at in first_rows_of_pages(table) if {at - 1, at} <= headings})
