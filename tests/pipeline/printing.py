@@ -34,16 +34,17 @@ def raw(text, width=90, **options):
     return drawn(*(lines[at : at + LINES_ON_PAGE] for at in range(0, len(lines), LINES_ON_PAGE)), **options)
 
 
-def typeset(text, gap=12):
+def typeset(text, widths=()):
     """A text with bold type for its markup, and ruled tables. A form feed between empty lines starts a page."""
     story = []
+    widths = iter(widths)  # of the columns of each table
     for block in re.split(r"\n(?: *\n)+", re.sub(r"(?m)^-[-\t]+$\n?", "", text).strip("\n")):
         if block == "\f":
             story.append(platypus.PageBreak())
         elif "\t" in block:
             rows = [[_paragraph(cell, 7) for cell in line.split("\t")] for line in block.split("\n")]
             style = [("GRID", (0, 0), (-1, -1), 0.5, "black"), ("VALIGN", (0, 0), (-1, -1), "TOP")]
-            story += [platypus.Table(rows, style=style), platypus.Spacer(1, gap)]
+            story += [platypus.Table(rows, next(widths, None), style=style), platypus.Spacer(1, 12)]
         else:
             story += [_paragraph(line.strip(), 10) for line in re.split(r"\n(?= *- )", block)]
     platypus.SimpleDocTemplate(file := BytesIO(), leftMargin=40, rightMargin=40).build(story)

@@ -59,7 +59,11 @@ class TableParts:
                 return True  # the caption again, tagged as a table of its own
             table = slice_rows(table, 1, len(table.rows))
         header = find_header(table)
-        if any(header.columns) and list(_header_starts(header).values()) == list(_header_starts(self._header).values()):
+        if top := self._rows_above_header(table, header):
+            self._add_part(slice_rows(table, 0, top), range(table.width), [group.text] if group else [], skipped=0)
+            self._add_part(table, self._columns_by_header(header), [], skipped=header.rows)
+            return True
+        if any(header.columns) and self._is_repeated(header):
             if group is None:
                 seen = (*self._header.captions[:1], *self._captions)
                 titles = [text for text in header.captions if CONTINUED.sub("", text) not in seen]
@@ -75,6 +79,18 @@ class TableParts:
             return False
         self._add_part(table, columns, [group.text] if group else [], skipped=0)
         return True
+
+    def _is_repeated(self, header: TableHeader) -> bool:
+        return list(_header_starts(header).values()) == list(_header_starts(self._header).values())
+
+    def _rows_above_header(self, table: Table, header: TableHeader) -> int:
+        """How many rows of the body a part has before it repeats the header. Unlike titles, they have a status."""
+        if header.rows < 2 or not self._is_repeated(header):
+            return 0
+        top = next((at for at, row in enumerate(table.rows[: header.rows]) if names_columns(row)), 0)
+        rows = (row for row in table.rows[:top] if len(row) == self.parts[0].width and not _is_key(row))
+        _, reading = self._first_status(cell for row in rows for cell in row if cell.column == self._status)
+        return top if reading else 0
 
     def _add_part(self, table: Table, columns: Sequence[int], groups: Sequence[str], *, skipped: int) -> None:
         """Append a heading row for each of `groups`, then the table without its first `skipped` rows."""
@@ -94,7 +110,7 @@ class TableParts:
             return True
         row, reading = self._first_status(cell for cell in table.cells if columns[cell.column] == self._status)
         if reading is None:
-            return len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
+            return len(table.rows) == 1 and (table.pages[0] != self.parts[-1].pages[-1] or _ends_row(table.rows[0]))
         if not any(header.columns):
             return True
         # An emphasised first row is another table's header, unless it has a status or, in Markdown, a blank cell.
@@ -163,6 +179,16 @@ class TableParts:
         )
         is_clear = len(scored) > 1 and scored[-1][0] > scored[-2][0]
         return scored[-1][1] if is_clear else []
+
+
+def _is_key(row: Sequence[Cell]) -> bool:
+    """Whether most cells of a row are statuses: " | Red | Amber | Green"."""
+    return 2 * sum(is_status(cell.text) for cell in row) > sum(bool(cell.text) for cell in row)
+
+
+def _ends_row(row: Sequence[Cell]) -> bool:
+    """Whether a row has no first cell and continues a sentence: " | the north quay | | "."""
+    return not row[0].text and any(cell.text[:1].islower() for cell in row)
 
 
 def with_insets_last(items: Sequence[Item]) -> Iterator[Item]:
