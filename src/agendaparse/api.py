@@ -27,7 +27,8 @@ from agendaparse.pipeline.parts import (
     parse_front,
 )
 from agendaparse.pipeline.profile import using_profile
-from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, read_papers, run_stages, split_pack
+from agendaparse.pipeline.split import SplitPack, split_pack
+from agendaparse.pipeline.stages import Stages, check_pack, read_papers, run_stages
 from agendaparse.readers import (
     Engine,
     Form,

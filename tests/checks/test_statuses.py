@@ -8,8 +8,9 @@ import agendaparse
 from agendaparse.checks.statuses import check_statuses
 from agendaparse.document import Block, Box, Line, Segment, Shape
 from agendaparse.models import RagRow, RagTable
+from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.pipeline.stages import context_of, run_stages
+from agendaparse.pipeline.stages import run_stages
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
 from tests.extractors.rag_tables.builders import COLOURS, heading, paragraph, status_findings, table

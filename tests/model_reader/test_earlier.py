@@ -6,7 +6,7 @@ import agendaparse
 from agendaparse.model_reader import requests
 from agendaparse.model_reader.pointers import anchor, locate
 from agendaparse.model_reader.text import NumberedEntry, NumberedText
-from agendaparse.pipeline import stages
+from agendaparse.pipeline import split
 from tests.model_reader.samples import (
     MINUTES,
     MINUTES_ANSWER,
@@ -122,12 +122,12 @@ def parse_under_two_splits(folder, monkeypatch, *, is_joined_first):
     """Store answers and use them, with the rules missing the second of two reports in one of the parses."""
     titles = ["Harbour Dues", "Lifebelt Survey"]
     paper = joining.markdown(joining.front(*titles), *(saved_work.report(title, "labelled") for title in titles))
-    find_starts = stages.initial_starts
+    find_starts = split.initial_starts
     for model, is_joined in ((saved_work.model, is_joined_first), (None, not is_joined_first)):
         with monkeypatch.context() as patch:
             if is_joined:
-                patch.setattr(stages, "initial_starts", lambda *given: find_starts(*given)[:-1])
-                patch.setattr(stages, "with_listed_starts", lambda _layout, starts, _agenda: starts)
+                patch.setattr(split, "initial_starts", lambda *given: find_starts(*given)[:-1])
+                patch.setattr(split, "with_listed_starts", lambda _layout, starts, _agenda: starts)
             pack = agendaparse.parse(paper, model=model, answers=folder)
         assert len(pack.sections) == (2 if is_joined else 3)
     return pack

@@ -11,6 +11,7 @@ from agendaparse.model_reader.merge.records import completed_applications
 from agendaparse.models import Application
 from agendaparse.pipeline import stages
 from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.pipeline.split import split_at, split_pack
 from agendaparse.readers import read
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, codes, parse
 from tests.readers.pdf.build import text
@@ -135,11 +136,9 @@ def test_a_new_start_leaves_the_structure_of_other_papers():
     lines = [line.lstrip("# ").replace("£", "") for line in MINUTES.splitlines() if line]
     pages = [lines, ["Hedges"], ["Ditches"]]
     pdf = make_pdf(*("".join(text(one, y=760 - 40 * n) for n, one in enumerate(page)).encode() for page in pages))
-    first = stages.split_at(stages.split_pack(lay_out_pack(read(pdf))), {(1, 0): "minutes", (2, 0): "other"})
+    first = split_at(split_pack(lay_out_pack(read(pdf))), {(1, 0): "minutes", (2, 0): "other"})
     before = stages.read_papers(first)
-    after = stages.read_papers(
-        stages.split_at(first, {(1, 0): "minutes", (2, 0): "other", (3, 0): "other"}), before.labelled
-    )
+    after = stages.read_papers(split_at(first, {(1, 0): "minutes", (2, 0): "other", (3, 0): "other"}), before.labelled)
     assert len(after.pack.sections) == 3
     assert after.labelled.minutes[0][1] is before.labelled.minutes[0][1]
 

@@ -17,7 +17,7 @@ from agendaparse.document import (
     PageLayout,
     Table,
 )
-from agendaparse.pipeline.stages import split_pack
+from agendaparse.pipeline.split import split_pack
 from agendaparse.split import initial_starts, papers
 
 BOX = Box(0, 0, 10, 10)

@@ -31,7 +31,7 @@ STAGES = {
     "check": ("checked",),
 }
 """The functions that make up each stage."""
-STAGE_MODULES = ("agendaparse.api", "agendaparse.pipeline.stages")  # which call them
+STAGE_MODULES = ("agendaparse.api", "agendaparse.pipeline.split", "agendaparse.pipeline.stages")  # which call them
 
 FRAMES = ("agenda", "attendance", "decisions", "recommendations", "rag_rows")
 

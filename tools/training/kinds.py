@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from unittest.mock import patch
 
-from agendaparse.pipeline.stages import split_pack
+from agendaparse.pipeline.split import split_pack
 from agendaparse.split.pages import kinds as classifier
 from agendaparse.split.pages.features import features
 from agendaparse.utils.grouping import group_by

@@ -32,7 +32,9 @@ from agendaparse.model_reader.requests import (
 from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.models.section import FRONT_KINDS
-from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at
+from agendaparse.pipeline.context import context_of
+from agendaparse.pipeline.split import SplitPack, split_at
+from agendaparse.pipeline.stages import Stages, check_pack, read_papers
 from agendaparse.split import Paper, Place, whole_paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}

@@ -14,7 +14,8 @@ from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fr
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
 from agendaparse.models.navigation import SectionIndex
-from agendaparse.pipeline.stages import SplitPack, check_pack, read_papers, split_at
+from agendaparse.pipeline.split import SplitPack, split_at
+from agendaparse.pipeline.stages import check_pack, read_papers
 from agendaparse.split import Place
 
 MAX_FRAGMENT_WORDS = 1000  # outside tables; a longer paper shows its own kind

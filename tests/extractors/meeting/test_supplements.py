@@ -3,7 +3,8 @@
 import pytest
 
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.pipeline.stages import read_papers, split_pack
+from agendaparse.pipeline.split import split_pack
+from agendaparse.pipeline.stages import read_papers
 from agendaparse.readers import read
 from tests.matching.papers import HEAD, agenda, report
 

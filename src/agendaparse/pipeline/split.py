@@ -1,0 +1,193 @@
+"""The split stage: find the agenda, cut the pages into papers, and give each paper its item and its kind."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from agendaparse.document import DocumentLayout, Notice
+from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet
+from agendaparse.models import Diagnostic, PartName, SectionKind
+from agendaparse.models.section import FRONT_KINDS
+from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
+from agendaparse.pipeline.context import context_of
+from agendaparse.pipeline.front import PackFront, front_sources, label_front
+from agendaparse.pipeline.kinds import resolve_kinds
+from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_reports
+from agendaparse.pipeline.later_packs import find_second_pack
+from agendaparse.pipeline.parts import ALL_PARTS
+from agendaparse.pipeline.profile import with_profile_kind
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.split import (
+    Paper,
+    Place,
+    Start,
+    break_pages,
+    cut_papers,
+    first_pack,
+    infer_printed_pages,
+    initial_starts,
+    link_papers,
+    paging_before,
+    papers_to_match,
+    revise_papers,
+    with_form_starts,
+    with_listed_starts,
+    without_own_numbers,
+)
+from agendaparse.split.papers import Cut
+
+logger = logging.getLogger(__name__)
+
+
+class SplitPack(NamedTuple):
+    """A document that is cut into papers.
+
+    Attributes:
+        layout: Its pages.
+        initial: The starts that are known before the agenda's page ranges are used.
+        agenda_index: The agenda that was found before the split.
+        agenda: The same, unless its pages are no longer a front sheet.
+        papers: Its papers.
+        parts: The parts that are wanted; None for all.
+        notes: The diagnostics up to the split.
+        diagnostics: Those of the split.
+        labelled: The papers that were labelled to decide their items and kinds.
+        front: The front sheet, if it was labelled for that too.
+    """
+
+    layout: DocumentLayout
+    initial: Sequence[Start]
+    agenda_index: AgendaIndex
+    agenda: Agenda
+    papers: Sequence[Paper]
+    parts: tuple[PartName, ...] | None
+    notes: Sequence[Diagnostic]
+    diagnostics: Sequence[Diagnostic] = ()
+    labelled: LabelledPack | None = None
+    front: PackFront | None = None
+
+
+class Matches(NamedTuple):
+    """The item of each paper that was matched by its title, and what was labelled to find it."""
+
+    items: Mapping[Place, str]
+    front: PackFront | None = None
+    reports: Sequence[LabelledReport] = ()
+
+
+def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> SplitPack:
+    """Find the agenda, and with its help the start and the kind of each paper."""
+    checkpoint()
+    layout = infer_printed_pages(layout)
+    layout, initial = break_pages(layout, initial_starts(layout))
+    layout = without_own_numbers(layout, [start.page for start in initial if start.kind == "report"])
+    ctx = context_of(layout)
+    index = index_agenda(layout, initial, ctx)
+    listed = with_listed_starts(layout, initial, index.listing)
+    listed = with_form_starts(layout, listed, index.listing)
+    if listed != initial:  # the front sheet may now end sooner, and a text has new pages
+        layout, initial = break_pages(layout, listed)
+        ctx = context_of(layout)
+        index = index_agenda(layout, initial, ctx)
+    of_file = Context() if layout.source.reprint else ctx  # these notes cite the PDF's pages, not the inferred ones
+    notes = [_diagnostic(note, of_file) for note in (*layout.source.notes, *layout.notes)]
+    whole = SplitPack(layout, initial, index, index.agenda, (), parts, (*notes, *ctx.diagnostics))
+    return split_at(whole, None)
+
+
+def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> SplitPack:
+    """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
+    checkpoint()
+    index = pack.agenda_index
+    ctx = context_of(pack.layout)
+    cut = _cut_into_papers(pack, starts, ctx)
+    matches = match_pack(first_pack(cut.papers), index.agenda, ctx)
+    linked = link_papers(cut, index.listing, matches.items, paged=pack.layout.paged)
+    labelled = _decide_kinds(pack, linked.papers, matches.reports, starts, ctx)
+
+    notes = [_diagnostic(note, ctx) for note in linked.notes if "sections" in (pack.parts or ALL_PARTS)]
+    has_same_front = starts is None and front_sources(labelled.papers) == front_sources(cut.papers)
+    return pack._replace(
+        agenda=labelled.agenda,
+        papers=labelled.papers,
+        diagnostics=(*notes, *ctx.diagnostics),
+        labelled=labelled,
+        front=matches.front if has_same_front else None,
+    )
+
+
+def _cut_into_papers(pack: SplitPack, starts: Mapping[Place, SectionKind] | None, ctx: Context) -> Cut:
+    """Cut the pages into papers. If a second pack is bound behind the first, its page numbers must not count."""
+    listing = pack.agenda_index.listing
+    cut = cut_papers(pack.layout, pack.initial, listing, starts)
+    second_pack = ctx.guarded(find_second_pack, cut.papers, listing, ctx)
+    if not second_pack:
+        return cut
+    paging = paging_before(second_pack, pack.layout, listing)
+    if not cut.fits(paging, listing):
+        cut = cut_papers(pack.layout, pack.initial, listing, starts, paging)
+    return cut.with_second_pack(second_pack, paging)
+
+
+def match_pack(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> Matches:
+    """Label the front sheet and the reports that have no item yet, and match the papers to the items."""
+    unmatched = papers_to_match(papers) if agenda.listed else []
+    if not unmatched:
+        return Matches({})
+    from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
+
+    front = label_front(papers, agenda, ctx)
+    reports = label_reports(unmatched, (), ctx.fresh())  # `read_papers` reports a failure
+    return Matches(ctx.guarded(match_papers, papers, front, reports, ctx) or {}, front, reports)
+
+
+def _decide_kinds(
+    pack: SplitPack,
+    papers: Sequence[Paper],
+    reports: Sequence[LabelledReport],
+    given: Mapping[Place, SectionKind] | None,
+    ctx: Context,
+) -> LabelledPack:
+    """Give each paper its kind: by its text, by the report before it, and then as the caller or the profile says."""
+    index = pack.agenda_index
+    has_items = bool(index.agenda.listed)
+    papers, minutes = resolve_kinds(papers, ctx, has_agenda=has_items, front=index.front, reports=reports)
+    if any(paper.kind == "report" for paper in papers[:-1]):
+        from agendaparse.pipeline.attached_reports import attach_documents  # slow to import
+
+        papers, reports = attach_documents(papers, reports, index.listing, ctx)
+    if given is not None:
+        papers = _with_decisions(papers, given, pack.papers)
+    papers = list(with_profile_kind(papers, ctx))
+    for paper in papers:
+        logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
+    has_front_sheet = any(paper.kind in FRONT_KINDS for paper in papers)
+    return LabelledPack(papers, index.agenda if has_front_sheet else Agenda(), FrontSheet(), minutes, reports)
+
+
+def _with_decisions(
+    papers: Sequence[Paper], kinds: Mapping[Place, SectionKind], earlier: Sequence[Paper]
+) -> list[Paper]:
+    """Give each paper the kind that was decided for it. One with the same pages as before keeps its blocks."""
+    items = {_extent(paper): paper.items for paper in earlier}
+
+    def decided(paper: Paper) -> Paper:
+        paper = replace(paper, items=items.get(_extent(paper), paper.items))
+        kind = kinds.get(paper.place, paper.kind)
+        return paper if kind == paper.kind else replace(paper, kind=kind, kind_probabilities={kind: 1.0}, parent=None)
+
+    return revise_papers(papers, decided)
+
+
+def _extent(paper: Paper) -> tuple[Place, int, int]:
+    return paper.place, paper.last_page, len(paper.pages[-1].items)
+
+
+def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
+    where = () if note.page is None else ctx.cite_page(note.page, note.box)
+    return Diagnostic(code=note.code, message=note.message, counts=note.counts or {}, where=where)
