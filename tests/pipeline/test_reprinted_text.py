@@ -193,3 +193,12 @@ def test_the_heading_of_a_group_may_be_cut_by_a_new_page():
     ]
     (table,) = agendaparse.parse(typeset("\n\n".join(parts))).rag_tables
     assert {row.group for row in table.rows} == {"Quays and Sea Walls"}
+
+
+@pytest.mark.parametrize(
+    ("top", "is_own"),
+    [("pack.md", True), ("Agenda Item 4", False), ("Ref      Action      Lead      Status", False)],
+)
+def test_a_line_at_the_top_of_every_page_may_be_the_printers(top, is_own):
+    layout = lay_out_pack(read(drawn([top, *PROSE, BLANK, *PROSE], [top, *CUT])))
+    assert bool(layout.source.reprint.pages[2].furniture) == is_own

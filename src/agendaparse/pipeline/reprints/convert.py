@@ -11,7 +11,7 @@ from agendaparse.document.reprint import Reprint
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.furniture.stamps import read_stamp
-from agendaparse.grammar.numbers.pages import page_stamp
+from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
 from agendaparse.layout import lay_out
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.lines import lines_of
@@ -24,6 +24,7 @@ from agendaparse.layout.wording import Wording
 from agendaparse.pipeline.reprints.detect import has_markup, is_typed
 from agendaparse.pipeline.reprints.unwrap import unwrap
 from agendaparse.readers.alignment import set_source_lines
+from agendaparse.readers.furniture import MAX_HEAD_COLUMNS
 from agendaparse.readers.markdown.reader import read_markdown
 from agendaparse.utils.grouping import group_by
 
@@ -65,6 +66,7 @@ def _take_own_furniture(pages: Sequence[Page]) -> list[Furniture]:
     for page in pages:
         lines = lines_of(page.runs, page.number)
         edges += lines if len(lines) < 2 else [lines[0], lines[-1]]
+    edges = list(filter(_may_be_own, edges))
     repeated = group_by(edges, lambda line: (round(line.box.bottom), DIGITS.sub("#", line.text)))
     needed = max(2, OWN_FURNITURE_SHARE * len(pages))
     own = [line for copies in repeated.values() if len(copies) >= needed for line in copies]
@@ -72,6 +74,11 @@ def _take_own_furniture(pages: Sequence[Page]) -> list[Furniture]:
     for page in pages:
         page.runs = [run for run in page.runs if id(run) not in taken]
     return list(map(_as_furniture, own))
+
+
+def _may_be_own(line: Line) -> bool:
+    """Whether a printer may have added a line. It adds neither "Agenda Item 4" nor the header of a table."""
+    return item_stamp(line.text) is None and len(line.segments) <= MAX_HEAD_COLUMNS
 
 
 def _as_furniture(line: Line) -> Furniture:
