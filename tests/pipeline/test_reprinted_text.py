@@ -202,3 +202,11 @@ def test_the_heading_of_a_group_may_be_cut_by_a_new_page():
 def test_a_line_at_the_top_of_every_page_may_be_the_printers(top, is_own):
     layout = lay_out_pack(read(drawn([top, *PROSE, BLANK, *PROSE], [top, *CUT])))
     assert bool(layout.source.reprint.pages[2].furniture) == is_own
+
+
+def test_the_end_of_a_row_does_not_join_a_header_at_the_foot_of_a_page():
+    first = f"{HEADER}H1\tDredge\tClerk\tGreen\nH2\tPaint the railings along\tWarden\tRed"
+    rest = "\tthe north quay\t\t\nH3\tWeed\tClerk\tAmber"
+    parts = [*PROSE, *PROSE, BLANK, "# Action Plan", first, HEADER.strip(), "\f", rest]
+    (table,) = agendaparse.parse(typeset("\n\n".join(parts))).rag_tables
+    assert table.rows[1].title == "Paint the railings along the north quay"

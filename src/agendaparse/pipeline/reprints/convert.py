@@ -2,26 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from itertools import accumulate, pairwise
+from itertools import accumulate
 
-from agendaparse.document import Cell, Document, Furniture, Item, Line, Notice, Page, PageLayout, SourceLine, Table
+from agendaparse.document import Document, Furniture, Line, Notice, Page, SourceLine
 from agendaparse.document.reprint import Reprint
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.furniture.stamps import read_stamp
-from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.layout import lay_out
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.page_breaks import add_block, join_blocks
 from agendaparse.layout.stages import page_layout, prepare_pages, without_position
-from agendaparse.layout.tables.cut_rows import first_rows_of_pages, join_cut_rows, with_rows_joined
-from agendaparse.layout.tables.normal_columns import with_normal_columns
-from agendaparse.layout.tables.stitch import add_table
 from agendaparse.layout.wording import Wording
 from agendaparse.pipeline.reprints.detect import has_markup, is_typed
+from agendaparse.pipeline.reprints.rejoin import joined_across_pages
 from agendaparse.pipeline.reprints.unwrap import unwrap
 from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.furniture import MAX_HEAD_COLUMNS
@@ -107,46 +103,9 @@ def _read_as_markdown(document: Document) -> tuple[Document, list[Line]]:
 def _read_blocks(document: Document, wording: Wording) -> tuple[Document, list[Line]]:
     """Lay out the pages as usual, but leave the furniture among the blocks, as it is in HTML."""
     layout = lay_out(replace(document, furniture=[]), wording)
-    items = _joined_across_pages(layout.pages, wording)
+    items = joined_across_pages(layout.pages, wording)
     lines = [line for block in blocks_in(items) for line in block.lines]
     for number, line in enumerate(lines, 1):
         next(line.runs).source_lines = (SourceLine(number, line.text),)
     notes = [*document.notes, *layout.notes]
     return replace(document, pages=[], items=list(map(without_position, items)), notes=notes), lines
-
-
-def _joined_across_pages(pages: Iterable[PageLayout], wording: Wording) -> list[Item]:
-    """Join the paragraphs and tables that the printer cut. A stamp continues none."""
-    items: list[Item] = []
-    for item in (item for page in pages for item in page.items):
-        if isinstance(item, Table):
-            for table in _split_at_gaps(item):
-                add_table(items, table)
-        elif any(read_stamp(other.text) for other in (*items[-1:], item)):
-            items.append(item)
-        else:
-            add_block(items, item)
-    return [_with_whole_rows(item, wording) if isinstance(item, Table) else item for item in items]
-
-
-def _split_at_gaps(table: Table) -> list[Table]:
-    """Two grids that are close together are read as one, with an empty row where the old page ended."""
-    gaps = [at for at, row in enumerate(table.rows) if row and not any(cell.blocks or cell.fill for cell in row)]
-    edges = pairwise([-1, *gaps, len(table.rows)])
-    return [slice_rows(table, gap + 1, end) for gap, end in edges if end > gap + 1] if gaps else [table]
-
-
-def _with_whole_stamp(cell: Cell) -> Cell:
-    """Join "Page" and "12" in a narrow cell, where the wrapped number looks like the label of a paragraph."""
-    for at, (above, below) in enumerate(pairwise(cell.blocks)):
-        if page_stamp(f"{above.text.rpartition(' ')[2]} {below.full_text}"):
-            return replace(cell, blocks=[*cell.blocks[:at], join_blocks(above, below), *cell.blocks[at + 2 :]])
-    return cell
-
-
-def _with_whole_rows(table: Table, wording: Wording) -> Table:
-    """Join the rows that the printer cut. A group's heading is cut too, since it wraps in the narrow first column."""
-    table = replace(table, cells=list(map(_with_whole_stamp, table.cells)))
-    table = join_cut_rows(with_normal_columns(table), wording.is_status)
-    headings = {at for at, row in enumerate(table.rows) if len(row) > 2 and not any(cell.text for cell in row[1:])}
-    return with_rows_joined(table, {at for at in first_rows_of_pages(table) if {at - 1, at} <= headings})
