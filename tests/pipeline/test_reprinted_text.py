@@ -10,7 +10,7 @@ import agendaparse
 from agendaparse.api import parse_document
 from agendaparse.cli import app
 from agendaparse.display.review.pages import page_blocks
-from agendaparse.document import Box, Image
+from agendaparse.document import Box, Image, Tag
 from agendaparse.document.reprint import as_printed
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.reprints.detect import is_reprint
@@ -210,3 +210,12 @@ def test_the_end_of_a_row_does_not_join_a_header_at_the_foot_of_a_page():
     parts = [*PROSE, *PROSE, BLANK, "# Action Plan", first, HEADER.strip(), "\f", rest]
     (table,) = agendaparse.parse(typeset("\n\n".join(parts))).rag_tables
     assert table.rows[1].title == "Paint the railings along the north quay"
+
+
+def test_the_short_lines_of_a_tagged_paragraph_stay_apart():
+    lines = ["Councillor Ash, in the Chair.", "Councillor Elm, Vice Chair."]
+    document = read(drawn([*lines, "", *PROSE, BLANK, *PROSE]))
+    for run in document.pages[0].runs[:2]:
+        run.mcid = 0
+    document.tags = [Tag("P", [(1, 0)])]
+    assert [block.text for block in lay_out_pack(document).pages[0].items[:2]] == lines

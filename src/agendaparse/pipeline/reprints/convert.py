@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
 from agendaparse.document import Document, Furniture, Line, Notice, Page, SourceLine
 from agendaparse.document.reprint import Reprint
+from agendaparse.document.tags import Tag
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.furniture.stamps import read_stamp
 from agendaparse.grammar.numbers.pages import item_stamp
@@ -102,10 +103,19 @@ def _read_as_markdown(document: Document) -> tuple[Document, list[Line]]:
 
 def _read_blocks(document: Document, wording: Wording) -> tuple[Document, list[Line]]:
     """Lay out the pages as usual, but leave the furniture among the blocks, as it is in HTML."""
-    layout = lay_out(replace(document, furniture=[]), wording)
+    layout = lay_out(replace(document, furniture=[], tags=list(_table_tags(document.tags))), wording)
     items = joined_across_pages(layout.pages, wording)
     lines = [line for block in blocks_in(items) for line in block.lines]
     for number, line in enumerate(lines, 1):
         next(line.runs).source_lines = (SourceLine(number, line.text),)
     notes = [*document.notes, *layout.notes]
     return replace(document, pages=[], items=list(map(without_position, items)), notes=notes), lines
+
+
+def _table_tags(tags: Iterable[Tag]) -> Iterator[Tag]:
+    """Only tables keep their tags. That of a paragraph would join its short lines: "4 June 2030 / 7.00 pm"."""
+    for tag in tags:
+        if tag.role == "Table":
+            yield tag
+        else:
+            yield from _table_tags(child for child in tag.children if isinstance(child, Tag))
