@@ -20,7 +20,7 @@ from agendaparse.document.rows import group_into_columns
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.margins import baseline_of, size_of
-from agendaparse.layout.tolerances import ALIGNED_PT, FULL_LINE_SHARE
+from agendaparse.layout.tolerances import ALIGNED_PT, FULL_LINE_SHARE, MAX_LABEL_GAP_PT
 from agendaparse.utils.grouping import group_consecutive
 
 SAME_STEP_SHARE = 0.1  # of the leading: steps between baselines that differ by less are equal
@@ -71,9 +71,14 @@ def _baseline(line: Line) -> float:
     return baseline_of(line.segments[0])
 
 
+def _has_later_column(line: Line) -> bool:
+    """Whether a line has a number, and a cell that is too far from it to be its title."""
+    return line.segments[-1].box.x0 - line.segments[0].box.x1 > MAX_LABEL_GAP_PT and _starts_with_number(line)
+
+
 def _numbered_tables(lines: Sequence[Line]) -> Iterator[slice]:
-    """Each series of lines that start with a number or to the right of the numbers, if a row has three cells."""
-    numbered = next((line for line in lines if len(line.segments) > 2 and _starts_with_number(line)), None)
+    """Each series of lines that start with a number or to the right of the numbers, if a row has a later column."""
+    numbered = next((line for line in lines if len(line.segments) > 1 and _has_later_column(line)), None)
     if numbered is None:
         return
     edge = numbered.segments[0].box.x1

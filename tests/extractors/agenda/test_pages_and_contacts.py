@@ -47,6 +47,12 @@ def aligned(*rows):
         ("Interests Any not yet declared", "Interests / Any not yet declared"),
         (f"{LONG}\nSummer 2031/32 (Pages 3 - 6)", f"{LONG} Summer 2031/32 / 3"),
         ("Referrals from the Cabinet\n(if any)", "Referrals from the Cabinet (if any)"),
+        (f"Fees (Pages 3 - 6) Ann de Ash\n{TEL}", "Fees / 3 / Ann de Ash 01632 960221"),
+        (
+            "Fees Members are asked to comment. (Pages 3 - 6) Ann Ash",
+            "Fees / Members are asked to comment. / 3 / Ann Ash",
+        ),
+        (f"Fees (Pages 3 - 6) Dr Ann Ash in Parks {TEL}", f"Fees in Parks / 3 / Dr {ASH}"),
         # These stay as they are printed.
         ("Fees - The Next Steps (Pages 3 - 6)", "Fees - The Next Steps / 3"),
         ("Review of (Pages 3 - 6) Fees", "Review of Fees / 3"),
@@ -100,6 +106,12 @@ def test_other_text_under_a_full_line_is_no_part_of_the_title(line):
     assert items(lines)[0] == f"{LONG} / {line} / 3 / {ASH}"
 
 
+@pytest.mark.parametrize("end", ["Officer", "summer and in the following winter"])
+def test_the_end_of_a_title_above_a_description(end):
+    rows = (f"1.|{LONG}|(Pages 3 - 6)|Ann Ash", f"|{end}||{TEL}", "|Members are asked to set them.||", "2.|Pier||")
+    assert items(aligned(*rows))[0] == f"{LONG} {end} / Members are asked to set them. / 3 / {ASH}"
+
+
 def test_a_table_without_a_header_has_contacts_after_its_pages():
     rows = f"1. <b>Minutes</b>\t(Pages 1 - 2)\tAnn Ash {TEL}\n2. <b>Fees</b>\t(Pages 3 - 6)\tBo Elm"
     assert summary(parse_text(f"# Harbour Committee\n\n## Agenda\n\n{rows}").agenda[1]) == "Fees / 3 / Bo Elm"
@@ -113,9 +125,9 @@ def test_a_table_without_a_header_has_contacts_after_its_pages():
 def test_cells_of_a_pdf(drop, leading, padding, is_ruled):
     rows = [
         "No.|Item|Pages|Contact",
-        "1.|Minutes|(Pages 1 - 2)|",
+        "1.|Minutes||",
         f"2.|{LONG}^Consultation Results|(Pages 3 - 6)|Ann Ash^{TEL}",
-        f"3.|Pier^To consider its repair.|(Pages 7 - 8)|Ann Ash^{TEL}",
+        f"3.|4G Mast^To consider its repair.|(Pages 7 - 8)|Ann Ash^{TEL}",
     ]
     page = text("Canal Committee", 60, 740) + text("4 June 2030 at 7pm", 60, 720) + text("Agenda", 60, 690, "/B 14 Tf")
     top = 660
@@ -130,9 +142,9 @@ def test_cells_of_a_pdf(drop, leading, padding, is_ruled):
                 page += f"{x - 4} {top + 14} {width} {-height} re S\n"
         top -= height
     assert list(map(summary, parse(pdf_of(page)).agenda)) == [
-        "Minutes / 1",
+        "Minutes",
         f"{LONG} Consultation Results / 3 / {ASH}",
-        f"Pier / To consider its repair. / 7 / {ASH}",
+        f"4G Mast / To consider its repair. / 7 / {ASH}",
     ]
 
 

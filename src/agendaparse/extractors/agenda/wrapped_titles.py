@@ -124,7 +124,8 @@ def _has_title_words(text: str) -> bool:
 
 
 def _is_heading(text: str) -> bool:
-    return group_heading(text) is not None or is_standing_title(text) or ends_agenda(text) or is_council_name(text)
+    is_note = ends_agenda(text) and (" " in text or not is_job_title(text))  # "the Monitoring" / "Officer"
+    return group_heading(text) is not None or is_standing_title(text) or is_note or is_council_name(text)
 
 
 def _is_presenter(text: str) -> bool:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, is_name_with_post
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range
 from agendaparse.grammar.reports.contact_labels import LABEL, is_team, kind_of_label
@@ -88,5 +89,6 @@ def split_last_name(text: str) -> tuple[str, str]:
 
 def split_first_name(text: str) -> tuple[str, str]:
     """A name and the next line of the title beside it, which ran together: "Ann Ash and Charges"."""
-    *name, rest = text.split(" ", NAME_WORDS)
+    words = NAME_WORDS + 1 if starts_with_person(text) else NAME_WORDS  # "Dr Ann Ash"
+    *name, rest = text.split(" ", words)
     return (" ".join(name), rest) if is_name(" ".join(name)) else ("", text)
