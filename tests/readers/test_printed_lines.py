@@ -57,6 +57,7 @@ def test_plain_text_is_rejoined_too() -> None:
     [
         pytest.param("Background\nThe roof leaks.", 2, id="a plain heading"),
         pytest.param(f"{FULL}\nWeather: Fine", 2, id="any field"),
+        pytest.param("Borough of Ambry\n**Harbour Committee**", 2, id="a bold committee"),
         pytest.param("Minutes of the Harbour Board held on 4 May 2031\n58. Moorings", 2, id="a lone number"),
         pytest.param("**Review of Harbour Dues and Mooring Fees in the Estuary**\nAnn Ash", 2, id="a bold title"),
         pytest.param("\n".join([*PROSE[:2], FULL.lower(), "Recommendation to Harbour", "Board: Sell."]), 2, id="label"),

@@ -86,9 +86,11 @@ def test_only_the_label_of_the_same_line_is_restored():
         ("Date - 6 May\nWeather - Fine\n\nPier - Repairs", "Date: 6 May\nWeather: Fine\n\nPier - Repairs"),
         ("date: 6 May\n\nweather: Fine", "Date: 6 May\n\nWeather: Fine"),
         ("- Action - Clerk", "- Action: Clerk"),
+        ("It leaks.\n- Author: Ann Ash\n- Date: 6 May", "It leaks.\nAuthor: Ann Ash\nDate: 6 May"),
+        ("Action: Mend it.\n- Title: Pier\n- Date: 6 May", "Action: Mend it.\nTitle: Pier\nDate: 6 May"),
     ],
 )
-def test_unknown_labels_and_lone_bullets(text, expected):
+def test_unknown_labels_and_bullets(text, expected):
     assert with_plain_fields(text)[0] == expected
 
 
