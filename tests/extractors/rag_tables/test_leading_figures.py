@@ -20,6 +20,7 @@ def rows_under(header, texts, target=""):
         ("Quarter 2", ["62% so far", "97%"], ""),
         ("Quarter 2", ["Done", "Held up by gales"], ""),
         ("Quarter 2", ["A quiet summer", "140 visitors"], ""),
+        ("Quarter 2", ["On track", "40% complete", "On track"], ""),
         ("Comments", ["14 painted", "9 are late"], "20"),
     ],
 )
@@ -73,3 +74,9 @@ def test_a_figure_with_its_unit_or_level_is_no_title(figures):
 def test_progress_is_no_status(text, status):
     found = read_one(table(["Action", "Status"], ["Dredge", text], ["Paint", "Green"], ["Mend", "Amber"]))
     assert found.rows[0].status == status
+
+
+def test_a_result_with_words_does_not_give_way_to_an_older_one():
+    rows = (["Lamps fitted", "20", "34 to date", "Green"], ["Calls answered", "91%", "93%", "Amber"])
+    found = read_one(table(["Indicator", "Quarter 1", "Quarter 2", "Status"], *rows))
+    assert [row.actual for row in found.rows] == ["34 to date", "93%"]

@@ -35,9 +35,7 @@ _NOT_A_RESULT = regex.compile(
 )
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
 _RATE = regex.compile(r"%|\d\.\d")  # as opposed to a score
-_NO_RESULT = regex.compile(
-    r"^not? |\b(?:data|annual(?:ly)?|indicator|measure)\b", regex.I
-)  # "Not due", "Awaiting data"
+_NO_RESULT = regex.compile(r"(?i)^not? |\b(?:data|annual(?:ly)?|indicator|measure)\b")  # "Not due", "Awaiting data"
 _BARE_DATE = regex.compile(r"(?:date|dyddiad)\W*", regex.I)
 
 COLOURED_FIELDS = ("ref", "title", "due", "commentary")
@@ -46,14 +44,17 @@ COLOURED_FIELDS = ("ref", "title", "due", "commentary")
 
 def correct_roles(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], status: RagColumn) -> None:
     """Set each column's role from its own cells, and then those of result and target from each other's."""
-    has_targets = any(c.role == "target" and c.is_numeric and not (c.holds_times or c.is_text) for c in columns)
+    has_figures = any(map(_holds_plain_figures, columns))
     for column in columns:
+        is_commentary = column.role == "period" and _holds_statements(column, has_figures=has_figures)
         if column in ratings and not _is_coloured_field(column):
             is_result = column.is_result or "actual" in column.header.lower()  # "Actual and RAG"
             column.role = "actual" if is_result and column.number_count else "status"
+            if is_commentary and column.role == "actual" and column is not status:  # "On track", "40% complete"
+                column.role = column.declared_role or "commentary"
         elif column.role == "status" and column.lights and status.is_numeric:
             column.role = "other"  # another score
-        elif column.role == "period" and _holds_statements(column, has_targets=has_targets):
+        elif is_commentary:
             column.role = column.declared_role or "commentary"
         elif column.texts or column.holds_arrows:
             column.role = column.declared_role or _role_by_content(column)
@@ -120,12 +121,19 @@ def _value_role(column: RagColumn) -> ColumnRole | None:
     return column.role
 
 
-def _holds_statements(column: RagColumn, *, has_targets: bool) -> bool:
+def _holds_plain_figures(column: RagColumn) -> bool:
+    """Whether a column has numeric targets, or the results of a period, to compare other periods with."""
+    if column.role not in ("target", "period") or not column.is_numeric or column.holds_times or column.is_text:
+        return False
+    return column.role == "target" or not _holds_statements(column, has_figures=False)
+
+
+def _holds_statements(column: RagColumn, *, has_figures: bool) -> bool:
     """Whether a period's column is commentary although its cells may start with figures: "40 are in place".
 
-    Beside targets, it must be mostly sentences. Elsewhere "34 trained" is a comment too, and half are enough.
+    Beside other figures, it must be mostly sentences. Elsewhere "34 trained" is a comment too, and half are enough.
     """
-    if has_targets:
+    if has_figures:
         return column.mostly(is_sentence)
     statements = [text for text in column.texts if is_sentence(text) or states_progress(text) or _is_remark(text)]
     figures = column.number_count - sum(map(is_value, statements))
