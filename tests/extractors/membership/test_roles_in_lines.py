@@ -45,3 +45,10 @@ def test_a_ward_is_whole(ward, form):
     listed = [("Ann Ash", "Green", "Quay Ward"), ("Bo Elm", "Labour", ward), ("Cy Oak", "Labour", "Castle Ward")]
     found = members("\n".join(["Members:", *(form.format(*member) for member in listed)]))
     assert [(member.name, member.party, member.ward) for member in found] == listed
+
+
+@pytest.mark.parametrize("header", ["Members      Reserves", "**Members:**   **Reserves:**"])
+def test_reserves_beside_the_members_in_markdown(header):
+    lists = f"{header}\nCllr Ash     Cllr Oak\nCllr Elm"
+    found = parse_text(f"# Harbour Committee\n\n4 June 2030\n\n{lists}\n\n## Agenda\n\n1. Minutes\n2. Fees").membership
+    assert {member.name: member.role for member in found} == {"Ash": "member", "Elm": "member", "Oak": "substitute"}

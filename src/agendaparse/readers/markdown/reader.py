@@ -47,6 +47,7 @@ from agendaparse.readers.numerals import BULLET
 from agendaparse.readers.part_headings import with_parts_apart
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs, with_empty_lines
 from agendaparse.readers.tab_tables import TabTable, find_tab_tables
+from agendaparse.readers.text.member_tables import find_lists_side_by_side
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 from agendaparse.runtime.deadline import checkpoint
@@ -191,6 +192,8 @@ def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, TabTable], set[int
     Those are the entries of a rated list and the line after it. Layout makes a table of them, as in any other format.
     """
     tables = {table.lines.start: table for table in find_tab_tables(lines)}
+    for span, rows in find_lists_side_by_side(lines):
+        tables.setdefault(span.start, TabTable(span, rows))
     listed: set[int] = set()
     for typed in find_typed_tables(lines):
         if typed.has_header:
