@@ -124,7 +124,10 @@ def ends_mid_phrase(text: str, *endings: Ending) -> bool:
 
 def continues_title(above: str, line: str) -> bool:
     """Return whether a line in a list of titles is the rest of the one above: "Pier lease / (Stage 1)"."""
-    return line[:1].islower() or line.startswith(("(", "&")) or ends_mid_phrase(above)
+    if line[:1].islower() or line.startswith(("(", "&")):
+        return not starts_point(line)
+    ends_in_compound = "-" in above.rpartition(" ")[2] and above[-1].isalpha()  # "Call-in"
+    return ends_mid_phrase(above) and not ends_in_compound
 
 
 def needs_next_word(text: str) -> bool:

@@ -44,6 +44,7 @@ def drawn(*columns, title=TITLE, leading=12):
         f"{JUNE}\t{AUTUMN}\nFees\tPier lease\nDredging",
         f"{JUNE}\t{AUTUMN}\nFees; Dredging\tPier lease",
         f"{JUNE} | Fees; Dredging\n{AUTUMN} | Pier lease",
+        f"{JUNE}     Fees; Dredging\n{AUTUMN}     Pier lease",
         f"Meeting\tItems\n{JUNE}\tFees; Dredging\n{AUTUMN}\tPier lease",
     ],
 )
@@ -101,3 +102,13 @@ def test_columns_that_make_no_table_give_no_wrong_date():
     assert "Fees" not in planned(pack).get("9 July 2031", [])
     pack = parse_text(f"Harbour Committee Business Planner\n\n{SPACED}")
     assert "Fees" not in " ".join(planned(pack).get(AUTUMN, []))
+
+
+def test_a_drawn_row_for_each_meeting():
+    assert planned(drawn(f"{JUNE}\n\n{AUTUMN}\n\nDates may change.", "Fees; Dredging\n\nPier lease")) == PLAN
+
+
+@pytest.mark.parametrize(("first", "second"), [("Pier Call-in", "Fees"), ("(a) Lamps", "(b) Fees")])
+def test_titles_that_only_seem_to_wrap(first, second):
+    table = f"{JUNE:20}{AUTUMN}\n{first:20}Lease\n{second:20}Ferry"
+    assert len(planned(parse_text(f"{TITLE}\n\n{table}"))[JUNE]) == 2

@@ -211,13 +211,17 @@ def _meeting_rows(date: Block, listed: Sequence[Block]) -> list[PlanRow]:
     titles: list[Cell] = []
     officers: dict[int, Cell] = {}
     has_list = any(block.kind == "list_item" for block in listed)
+    is_row = bool(listed) and _are_on_one_line(date, listed[0])
     for block in listed:
-        if has_list and block.kind == "paragraph" and not block.emphasised and _NOTE.search(block.text):
+        is_outside = has_list or (is_row and block.left < (date.left + listed[0].left) / 2)
+        if is_outside and block.kind == "paragraph" and not block.emphasised and _NOTE.search(block.text):
             continue
         if titles and _beside(titles[-1].blocks[0], block):
             officers[id(titles[-1])] = Cell(0, 0, [block])
         else:
             titles.append(Cell(0, 0, [replace(block, label=None)]))
+    if is_row and not officers:
+        titles = [part for title in titles for part in split_list(title)]
     rows = [PlanRow({"date": Cell(0, 0, [date])})]
     for title in item_titles(titles):
         rows.append(PlanRow({"title": title}, group=date.text))
