@@ -53,7 +53,10 @@ def aligned(*rows):
             "Fees / Members are asked to comment. / 3 / Ann Ash",
         ),
         (f"Fees (Pages 3 - 6) Dr Ann Ash in Parks {TEL}", f"Fees in Parks / 3 / Dr {ASH}"),
+        ("Fees - A list will be tabled.", "Fees / A list will be tabled."),
+        ("| Fees | (Pages 3 - 6) |", "Fees / 3"),
         # These stay as they are printed.
+        ("Fees - A plan for change (Pages 3 - 6)", "Fees - A plan for change / 3"),
         ("Fees - The Next Steps (Pages 3 - 6)", "Fees - The Next Steps / 3"),
         ("Review of (Pages 3 - 6) Fees", "Review of Fees / 3"),
         (f"Update from Ann Ash {TEL}", f"Update from Ann Ash {TEL}"),
@@ -155,3 +158,30 @@ def test_unnumbered_apologies_are_an_item_with_any_punctuation(end):
 
 def test_apologies_above_names_are_no_item():
     assert items("Apologies:\nCllr Ash\n1. Minutes\n2. Fees") == ["Minutes", "Fees"]
+
+
+@pytest.mark.parametrize("form", ["{} ({})\n   {}", "{}    ({})\n   {}", "{}\n({})\n{}"])
+def test_a_name_under_each_title_is_its_contact(form):
+    title = f"{LONG} Summer Season"
+    lines = f"2. {form.format(title, 'Pages 3 - 6', 'Ann Ash')}\n3. {form.format('Pier', 'Pages 7 - 8', 'Bo Elm')}"
+    assert items(f"{MINUTES}{lines}\n4. Lido")[1:3] == [f"{title} / 3 / Ann Ash", "Pier / 7 / Bo Elm"]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "2. Pier\nAlder Holt\n3. Lido",
+        "2. Pier\nCllr Ann Ash\n3. Lido\nCllr Bo Elm",
+        "2. Tribute to\nAnn Ash\n3. Award for\nBo Elm",
+        "2. 31/00441/FUL\nAlder Holt\n3. 31/00442/FUL\nAlder Holt",
+        f"2. {LONG}\nAlder Holt\n3. {LONG}\nAlder Holt",
+    ],
+)
+def test_other_names_under_titles_are_no_contacts(lines):
+    assert not any(item.contacts for item in parse_text(f"{HEAD}{MINUTES}{lines}\n4. Ferry").agenda)
+
+
+@pytest.mark.parametrize("header", ["", "No | Item | Pages\n"])
+def test_a_description_under_the_last_row_with_bars(header):
+    rows = "1. | Minutes | (Pages 1 - 2)\n2. | Fees | (Pages 3 - 6)\n3. | Pier | (Pages 7 - 8)"
+    assert items(f"{header}{rows}\nTo consider its repair.")[-1] == "Pier / To consider its repair. / 7"

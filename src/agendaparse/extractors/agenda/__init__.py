@@ -4,7 +4,8 @@
 
 1. `sheets` finds the front sheet. `label` runs the next five steps on its blocks and tables, in `read_agenda`.
 2. `entries` turns them into paragraphs, with `paragraphs` and `typed_rows`, and attaches the `columns` beside them.
-   `side_text` attaches the pages and contacts that have no column, and `wrapped_titles` rejoins titles.
+   `side_text` and `names_below` attach the pages and contacts that have no column.
+   `wrapped_titles` rejoins titles.
 3. `readings` chooses the titles of the items. `numbers`, `list_order` and `unnumbered` propose them.
 4. `classify` gives the other entries their roles, with `headings` and `title_style`.
 5. `subitems` tells sub-items from clauses, and `profile` applies the headings that a profile lists.

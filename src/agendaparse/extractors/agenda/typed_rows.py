@@ -23,6 +23,11 @@ def with_typed_tables(items: Iterable[Item]) -> Iterator[Item]:
             yield Table(cells, "source", pages=rows[0].pages)
 
 
+def without_outer_bars(entry: Block) -> Block:
+    """A numbered row that is in no table, without the bars at the ends of its text: "2. | Fees | (Pages 3 - 5) |"."""
+    return replace(entry, text=entry.text.strip("| ")) if entry.label and "|" in entry.text else entry
+
+
 def _is_next_row(above: Item, item: Item) -> bool:
     """Whether two lines have as many bars. A numbered row may leave out its last cells."""
     if not (isinstance(above, Block) and isinstance(item, Block) and "|" in above.full_text and "|" in item.full_text):

@@ -1,0 +1,77 @@
+"""Attach the contacts of an agenda that prints only a name under each title.
+
+    3. Mooring Fees (Pages 5 - 9)
+       Ann Ash
+
+The end of a wrapped title may look like a name too. So there must be several, and one under a title too short to wrap.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.agenda.paragraphs import MIN_WRAP_CHARS, is_on_next_line
+from agendaparse.extractors.common.wrapped_lines import line_texts
+from agendaparse.grammar.attendance.membership import COUNCILLOR
+from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.names.posts import is_name
+from agendaparse.grammar.numbers.pages import without_page_range
+from agendaparse.grammar.numbers.references import find_reference
+
+MIN_NAMES = 2
+
+
+class _NamedItem(NamedTuple):
+    title: Block
+    name: Block
+    others: list[Block]
+
+
+def with_names_attached(items: Sequence[list[Block]]) -> list[list[Block]]:
+    """The entries of each item, with the name under its title as its contact."""
+    result = list(items)
+    named = {index: found for index, item in enumerate(items) if (found := _split_at_name(item))}
+    is_habit = len(named) >= MIN_NAMES and not all(map(_may_wrap, named.values()))
+    if not (is_habit or any(_has_contact_below(item[0]) for item in items)):
+        return result
+    for index, (title, name, others) in named.items():
+        title.attach(RoleName.CONTACT, name.excerpt(name.text, lines=[]))
+        title.sources += name.sources
+        result[index] = [title, *others]
+    return result
+
+
+def _split_at_name(entries: Sequence[Block]) -> _NamedItem | None:
+    """An item whose title, or the page range under it, has a name on the next line."""
+    title, *under = entries
+    is_application = find_reference(title.text) is not None  # its village may be below it
+    if title.numeral is None or title.attached(RoleName.CONTACT) or is_application:
+        return None
+    *above, last = line_texts(title)
+    if above and not title.visibly_emphasised and title.text.endswith(last) and _is_contact(last, above[-1]):
+        shortened = replace(title, text=title.text.removesuffix(last).rstrip())
+        return _NamedItem(shortened, replace(title.excerpt(last), side_blocks=()), under)
+    at = 1 if len(under) > 1 and not without_page_range(under[0].text) else 0
+    if under and is_on_next_line(entries[at], under[at]) and _is_contact(under[at].text, title.text):
+        return _NamedItem(title, under[at], under[:at] + under[at + 1 :])
+    return None
+
+
+def _has_contact_below(title: Block) -> bool:
+    """Whether an item's whole contact is a name under its title, as the page range before it has already shown."""
+    contacts = title.attached(RoleName.CONTACT)
+    if len(contacts) != 1 or not is_name(contacts[0].text):
+        return False
+    return contacts[0].text in (line_texts(title)[-1], *contacts[0].wrapped_lines[1:])
+
+
+def _is_contact(line: str, above: str) -> bool:
+    """Whether a line is a name that completes no phrase. A councillor presents an item, and is not its contact."""
+    return is_name(line) and not COUNCILLOR.search(line) and not ends_mid_phrase(without_page_range(above))
+
+
+def _may_wrap(item: _NamedItem) -> bool:
+    return len(f"{without_page_range(item.title.text)} {item.name.text.partition(' ')[0]}") > MIN_WRAP_CHARS
