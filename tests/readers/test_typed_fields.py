@@ -53,8 +53,9 @@ def parse_retyped(request):
     return parse
 
 
-def test_attendance(parse_retyped):
-    [minutes] = parse_retyped(MINUTES).minutes
+@pytest.mark.parametrize("next_page", ["", "\f{0}2. Pond\n\nResolved: That it be dug.\n"], ids=["one page", "two"])
+def test_attendance(parse_retyped, next_page):
+    [minutes] = parse_retyped(MINUTES + next_page).minutes
     statuses = {entry.person.name: entry.status for entry in minutes.attendance}
     assert statuses == {"Ash": "present", "Oak": "present", "Elm": "apologies"}
     assert [decision.text for decision in minutes.items[0].resolutions] == ["That the roof be painted."]
@@ -75,6 +76,12 @@ def test_a_record_quotes_its_label_as_typed():
     assert minutes.items[0].paragraphs[0].text == "Resolved - That the roof be painted."
 
 
+def test_lists_of_people_may_have_tabs_where_decisions_have_colons():
+    text = MINUTES.format("").replace(": Cllr", "\tCllr") + "\n2. Pond\n\nResolved: That it be dug.\n"
+    [minutes] = parse_text(text).minutes
+    assert [entry.person.name for entry in minutes.attendance if entry.status == "apologies"] == ["Elm"]
+
+
 def test_only_the_label_of_the_same_line_is_restored():
     label = TypedLabel(2, "Action:", "action -", "•", "<b>Mayor</b>")
     assert as_typed("Action: Clerk Action: Mayor", [label]) == "Action: Clerk • action - Mayor"
@@ -85,6 +92,8 @@ def test_only_the_label_of_the_same_line_is_restored():
     [
         ("Date - 6 May\nWeather - Fine\n\nPier - Repairs", "Date: 6 May\nWeather: Fine\n\nPier - Repairs"),
         ("date: 6 May\n\nweather: Fine", "Date: 6 May\n\nWeather: Fine"),
+        ("Date - 6 May\n\fAuthor - Ann Ash", "Date: 6 May\n\fAuthor: Ann Ash"),
+        ("Details:\n- Date: 6 May\n- Author: Ann Ash\n\f", "Details:\nDate: 6 May\nAuthor: Ann Ash\n\f"),
         ("- Action - Clerk", "- Action: Clerk"),
         ("It leaks.\n- Author: Ann Ash\n- Date: 6 May", "It leaks.\nAuthor: Ann Ash\nDate: 6 May"),
         ("Action: Mend it.\n- Title: Pier\n- Date: 6 May", "Action: Mend it.\nTitle: Pier\nDate: 6 May"),
@@ -99,7 +108,11 @@ def test_unknown_labels_and_bullets(text, expected):
     [
         pytest.param("Date: 6 May\nAuthor: Ann Ash\n\nMembers - Allowances", id="not the author's habit"),
         pytest.param("Subject:     Pier\n" + "It leaks.\n" * 50, id="too rare for a habit"),
-        pytest.param("Date - 6 May\n\f", id="pages"),
+        pytest.param("Date:     6 May\n\f", id="columns of a print"),
+        pytest.param("Clerk : Ann Ash\n\f", id="running foot"),
+        pytest.param("- Apologies: to note\n- Chair: to elect one\n- Allotments", id="part of a list"),
+        pytest.param("The fair is planned as follows:\n- Date: 4 June\n- Contact: Bo Elm", id="list with a lead-in"),
+        pytest.param("Date: 6 May\n\nMembers\tAllowances", id="lone tab"),
         pytest.param(" " * 30 + "Lead officer - Ann Ash", id="in a column"),
         pytest.param("Present:   Cllr Ash\n           Cllr Elm", id="hanging value"),
         pytest.param("Members:    Substitutes:", id="two columns"),
