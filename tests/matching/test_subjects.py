@@ -29,6 +29,14 @@ def fields(line, *values):
 SAVED_OVER = {
     "ward": (*fields("Wards affected: {}", "Quay", "Elm"), "reports", "two"),
     "division": (*fields("Electoral division: {}", "Quay", "Elm"), "reports", "two"),
+    "longer ward": (*fields("Wards affected: {}", "Quay", "Quay North"), "reports", "two"),
+    "shorter ward": (*fields("Wards affected: {}", "Old Quay", "Quay"), "reports", "two"),
+    "ward in full": (*fields("Wards affected: {}", "Quay", "Quay Ward"), "reports", "one"),
+    "wrapped ward": (*fields("Wards affected: {}", "Quay\n\n## North", "Quay North"), "reports", "one"),
+    "wards in capitals": (*fields("Wards affected: {}", "QUAY", "QUAY AND ELM"), "reports", "one"),
+    "ward in a revision": (paper(field="Ward: Quay"), paper(field="Ward: Elm", top="REVISED"), "reports", "conflict"),
+    "redacted applicant": (*fields("Applicant: {}", "Jo Teal", "[redacted]"), "reports", "one"),
+    "redacted recipient": (paper(to="Jo Teal"), paper(to="REDACTED"), "reports", "one"),
     "house number": (*fields("Site address: {} Weir Road", 2, 4), "reports", "two"),
     "site of a list": (*(f"Site: {site}\n\n{LIST}" for site in ("Quay", "Mill")), "sections", "two"),
     "payee": (LIST, LIST.replace("Teal", "Wren"), "sections", "conflict"),
@@ -56,6 +64,7 @@ SAVED_OVER = {
 }
 BESIDE = {
     "place": ("1.md", QUAY, "2 FINAL.md", ELM, "reports", "two"),
+    "ward": ("1.md", paper(field="Ward: Quay"), "2.md", paper(field="Ward: Elm", top="REVISED"), "reports", "two"),
     "place in a draft": ("1.md", paper(about="the Quay", top="DRAFT"), "2.md", ELM, "reports", "conflict"),
     "recipient in a revision": (
         "1.md",

@@ -30,10 +30,15 @@ _FIELD: Final = regex.compile(
     (?: s | \(s\) )? (?: \ (?: affected | name | address ) )? \ ? [:|] (.+)  # "Wards affected: Quay", "Site | Old Mill"
     """
 )
-_NO_SUBJECT: Final = regex.compile(r"(?i)\W*(?:all(?! saints)|none|n/a|not applicable|tbc|to be)\b")  # "All wards"
+_NO_SUBJECT: Final = regex.compile(  # "All wards", "[redacted]"
+    r"(?i)\W*(?:all(?! saints)|none|n/a|not applicable|tbc|to be|redacted)\b"
+)
+_ONE_WARD: Final = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?: (?!AND )\p{Lu}[\p{L}'’.-]*+)*+")  # "Quay North"; not a list
 _CAPITALISED: Final = regex.compile(r"\b\p{Lu}\p{L}{2,}+\b")
 _NAME: Final = regex.compile(r"(?<=[\p{L}\d,:–-] )\p{Lu}\p{L}{2,}+\b")  # "to Elm Scouts", but not a first word
-_NOT_NAMES: Final = frozenset({*MONTHS, *WEEKDAYS, "red", "amber", "green", "yes", "version", "published", "issued"})
+_NOT_NAMES: Final = frozenset(
+    {*MONTHS, *WEEKDAYS, "red", "amber", "green", "yes", "version", "published", "issued", "redacted"}
+)
 _BEFORE_QUARTER: Final = regex.compile(r"(?=Q[1-4]\b)")  # "TrackerQ2"
 _YEAR_AND_MONTH: Final = regex.compile(r"\b(20\d\d)[ .-](0[1-9]|1[0-2])\b")  # "2030-05"
 
@@ -46,11 +51,12 @@ class Subject:
 
     def is_other_than(self, other: Subject) -> bool:
         """Whether two records are different papers, however similar their text is."""
+        first, second = self.edition, other.edition
         if self.has_other_field(other):
-            return True
+            # A "Revised report" under the same file name may correct the field, so the two get a warning.
+            return first.marks.version == second.marks.version or self._file_name != other._file_name
         if not (self._is_alone and other._is_alone):
             return False
-        first, second = self.edition, other.edition
         if not self._is_dated and name_other_periods([first.file.name], [second.file.name]):
             return True
         # A draft may differ from its final text in any name, and two papers may reprint one table.
@@ -69,7 +75,9 @@ class Subject:
             own, others = self._names_in_decisions, other._names_in_decisions
         first = next((name for name in own if not other._prints(name)), None)
         second = next((name for name in others if not self._prints(name)), None)
-        return [f"{second!r} in one and {first!r} in the other"] if first and second else []
+        if first and second:
+            return [f"{second!r} in one and {first!r} in the other"]
+        return ["another ward, site or recipient"] if self.has_other_field(other) else []
 
     def has_unrelated_file_name(self, other: Subject) -> bool:
         """Whether each file's name has a word that the other name and the title lack: "Quay" and "Elm FINAL"."""
@@ -80,10 +88,17 @@ class Subject:
 
     def has_other_field(self, other: Subject) -> bool:
         """Whether they give another ward, site or recipient. "Quay" may be revised to "Quay and Elm"."""
+        if self._extends_ward_of(other) or other._extends_ward_of(self):
+            return True
         return any(
             all(_differ(*values) for values in product(self._fields[label], other._fields[label]))
             for label in self._fields.keys() & other._fields.keys()
         )
+
+    def _extends_ward_of(self, other: Subject) -> bool:
+        """Whether its ward is "Quay North", and the other's is "Quay" with no "North" on a wrapped line."""
+        is_longer = bool(other._ward) and set(other._ward) < set(self._ward)
+        return is_longer and "".join(self._ward) not in "".join(folded_words(other._text))
 
     def _prints(self, name: str) -> bool:
         return self._vocabulary.issuperset(folded_words(name))
@@ -111,6 +126,14 @@ class Subject:
         """Its words. Neighbours are also joined, because a converter may split a word."""
         words = folded_words(f"{self._text}\n{self.edition.text}")
         return {*words, *map("".join, pairwise(words))}
+
+    @cached_property
+    def _ward(self) -> list[str]:
+        """The words in the name of a report's ward, if it has only one."""
+        record = self.edition.record
+        if isinstance(record, Report) and record.wards and _ONE_WARD.fullmatch(record.wards):
+            return [word for word in folded_words(record.wards) if word not in ("ward", "division")]
+        return []
 
     @cached_property
     def _fields(self) -> dict[str, list[frozenset[str]]]:
