@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Annotated, Literal, Unpack
 
@@ -149,7 +150,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
             f"{verb} review. Run: agendaparse check {quote(archive)}"
         )
-    elif summary.parsed and not (summary.conflicts or summary.corrections_hidden):
+    elif summary.parsed and not summary.conflicts:
         yield "None of the papers parsed needs review."
     if summary.parsed and summary.skipped:
         yield f"That leaves out the {_counted(summary.skipped, 'unchanged file')}; `check` covers the whole archive."
@@ -164,9 +165,10 @@ def _lines_on_editions(summary: Summary, archive: str) -> Iterator[str]:
             f"Replaced by an edition that differs: {_counted(summary.replaced, 'paper')} in the archive. "
             f"For a list, run: agendaparse query {quote(archive, _REPLACED_QUERY)}"
         )
-    if summary.conflicts:
+    kept = Counter(summary.conflicts) - Counter(summary.corrections_hidden)  # two files may have one name
+    if kept:
         yield (
-            f"Warning: editions of a paper differ in {_files(summary.conflicts)}, and nothing "
+            f"Warning: editions of a paper differ in {_files(tuple(kept.elements()))}, and nothing "
             f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
         )
     if summary.corrections_hidden:

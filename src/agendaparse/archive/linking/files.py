@@ -316,19 +316,15 @@ def count_replaced(catalogue: Catalogue) -> int:
 
 
 def files_in_conflict(catalogue: Catalogue) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Return the names of the files that are kept beside another edition, and of those that lack its correction."""
+    """Return the names of the files with a `CONFLICT`, and of those among them that only lack a correction."""
     files = rows_in(catalogue, "files", "pack", "name", "review_reasons")
     names = {row["pack"]: row["name"] or "" for row in files if CONFLICT in (row["review_reasons"] or ())}
     if not names:
         return (), ()
     warnings = [row for row in rows_in(catalogue, "diagnostics", "pack", "code", "message") if row["code"] == CONFLICT]
     kept = {row["pack"] for row in warnings if not row["message"].startswith(HIDDEN_CORRECTION)}
-    uncorrected = {row["pack"] for row in warnings if row["message"].startswith(HIDDEN_CORRECTION)}
-
-    def names_of(packs: set[str]) -> tuple[str, ...]:
-        return tuple(sorted(name for pack, name in names.items() if pack in packs))
-
-    return names_of(kept), names_of(uncorrected)
+    uncorrected = (name for pack, name in names.items() if pack not in kept)
+    return tuple(sorted(names.values())), tuple(sorted(uncorrected))
 
 
 def meetings_not_held(catalogue: Catalogue) -> int:
