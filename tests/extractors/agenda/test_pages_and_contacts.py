@@ -168,17 +168,25 @@ def test_a_name_under_each_title_is_its_contact(form):
 
 
 @pytest.mark.parametrize(
-    "lines",
+    ("title", "line", "pages"),
     [
-        "2. Pier\nAlder Holt\n3. Lido",
-        "2. Pier\nCllr Ann Ash\n3. Lido\nCllr Bo Elm",
-        "2. Tribute to\nAnn Ash\n3. Award for\nBo Elm",
-        "2. 31/00441/FUL\nAlder Holt\n3. 31/00442/FUL\nAlder Holt",
-        f"2. {LONG}\nAlder Holt\n3. {LONG}\nAlder Holt",
+        ("Pier", "Alder Holt", ""),
+        ("Pier", "Cllr Ann Ash", "(Pages 7 - 8)"),
+        ("Tribute to", "Ann Ash", "(Pages 7 - 8)"),
+        ("31/00441/FUL", "Alder Holt", "(Pages 7 - 8)"),
+        (LONG, "Alder Holt", "(Pages 7 - 8)"),
     ],
 )
-def test_other_names_under_titles_are_no_contacts(lines):
-    assert not any(item.contacts for item in parse_text(f"{HEAD}{MINUTES}{lines}\n4. Ferry").agenda)
+def test_other_names_under_titles_are_no_contacts(title, line, pages):
+    lines = aligned(f"1.|{title}|(Pages 3 - 6)|", f"|{line}||", f"2.|{title}|{pages}|", f"|{line}||", "3.|Ferry||")
+    assert [item.contacts for item in parse_text(HEAD + lines).agenda] == [(), (), ()]
+
+
+@pytest.mark.parametrize(("words", "title"), [("Summer", f"{LONG} Summer"), ("Parks Manager", LONG), ("To note", LONG)])
+def test_columns_of_spaces_in_markdown(words, title):
+    rows = ("||Pages|Contact", "|Apologies||", "|||", f"1.|{LONG}|(Pages 3 - 6)|Ann Ash", f"|{words}||{TEL}")
+    agenda = parse_text(f"# Harbour Committee\n\n## Agenda\n\n{aligned(*rows)}\n\n2.  Pier").agenda
+    assert [item.title for item in agenda] == ["Apologies", title, "Pier"]
 
 
 @pytest.mark.parametrize("header", ["", "No | Item | Pages\n"])

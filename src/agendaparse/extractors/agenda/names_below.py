@@ -3,7 +3,8 @@
     3. Mooring Fees (Pages 5 - 9)
        Ann Ash
 
-The end of a wrapped title may look like a name too. So there must be several, and one under a title too short to wrap.
+A note or the end of a wrapped title may look like a name too. So several items with papers must have one, and one of
+their titles must be too short to wrap.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from agendaparse.extractors.common.wrapped_lines import line_texts
 from agendaparse.grammar.attendance.membership import COUNCILLOR
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.posts import is_name
-from agendaparse.grammar.numbers.pages import without_page_range
+from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.numbers.references import find_reference
 
 MIN_NAMES = 2
@@ -34,7 +35,8 @@ def with_names_attached(items: Sequence[list[Block]]) -> list[list[Block]]:
     """The entries of each item, with the name under its title as its contact."""
     result = list(items)
     named = {index: found for index, item in enumerate(items) if (found := _split_at_name(item))}
-    is_habit = len(named) >= MIN_NAMES and not all(map(_may_wrap, named.values()))
+    papers = [item for item in named.values() if _has_pages(item)]
+    is_habit = len(papers) >= MIN_NAMES and not all(map(_may_wrap, papers))
     if not (is_habit or any(_has_contact_below(item[0]) for item in items)):
         return result
     for index, (title, name, others) in named.items():
@@ -71,6 +73,11 @@ def _has_contact_below(title: Block) -> bool:
 def _is_contact(line: str, above: str) -> bool:
     """Whether a line is a name that completes no phrase. A councillor presents an item, and is not its contact."""
     return is_name(line) and not COUNCILLOR.search(line) and not ends_mid_phrase(without_page_range(above))
+
+
+def _has_pages(item: _NamedItem) -> bool:
+    blocks = (item.title, *item.others)
+    return bool(item.title.attached(RoleName.PAGES)) or any(find_page_range(block.text) for block in blocks)
 
 
 def _may_wrap(item: _NamedItem) -> bool:
