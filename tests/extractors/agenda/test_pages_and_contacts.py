@@ -193,3 +193,8 @@ def test_columns_of_spaces_in_markdown(words, title):
 def test_a_description_under_the_last_row_with_bars(header):
     rows = "1. | Minutes | (Pages 1 - 2)\n2. | Fees | (Pages 3 - 6)\n3. | Pier | (Pages 7 - 8)"
     assert items(f"{header}{rows}\nTo consider its repair.")[-1] == "Pier / To consider its repair. / 7"
+
+
+@pytest.mark.parametrize("names", ["Ann Ash, Bo Elm", "Ann Ash & Bo Elm"])
+def test_several_presenters_under_a_full_line_are_no_part_of_the_title(names):
+    assert items(f"1. {LONG}\n\n{names}\n\n(Pages 3 - 6)\n\n2. Pier")[0] == f"{LONG} / {names} / 3"

@@ -23,6 +23,7 @@ _TITLE_END = regex.compile(
     """,
     regex.VERBOSE,
 )
+_BETWEEN_NAMES = regex.compile(r", | (?:and|&) ")  # "Ann Ash & Bo Elm"
 _IF_ANY = "(if any)"
 
 
@@ -129,4 +130,5 @@ def _is_heading(text: str) -> bool:
 
 
 def _is_presenter(text: str) -> bool:
-    return bool(TITLED_NAME.match(text) or parse_standalone_name(text) or parse_role(text) or is_job_title(text))
+    are_names = all(map(parse_standalone_name, _BETWEEN_NAMES.split(text))) or parse_standalone_name(text)
+    return bool(are_names or TITLED_NAME.match(text) or parse_role(text) or is_job_title(text))
