@@ -323,7 +323,7 @@ class _ListParser:
         is_open = self.office.title is not None and not self.office.closed and not self.sentence
         if not is_open and (in_post or not self._continues_surnames(index, segment)):
             return None
-        if in_post and self.office.spread < 2:
+        if in_post and self.office.spread < 2 and not (self.office.plural and _has_post_in_brackets(self.found[-1])):
             return None
         is_member = (self.listed or is_open) and _is_profile_surname(segment)
         if not is_member and not self._may_be_surname(index, segment):
@@ -636,6 +636,11 @@ def _is_everyday_name(text: str) -> bool:
 def _is_members_post(post: str) -> bool:
     """Whether a councillor can hold a post: "Cabinet Member for Parks", "Deputy Leader", "Treasurer"."""
     return (post_kind(post) or is_job_title(post)) in ("elected", True) or HONORARY_POST.fullmatch(post) is not None
+
+
+def _has_post_in_brackets(person: PersonText) -> bool:
+    """Whether a bracket shows where a post ends: "Cllrs Ash (Cabinet Member for Parks), Elm and Oak"."""
+    return person.raw.endswith(f"({person.position})")
 
 
 def _continues_post(last: PersonText, segment: NameSegment) -> bool:

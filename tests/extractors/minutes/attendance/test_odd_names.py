@@ -27,3 +27,32 @@ def test_a_list_goes_on_after_a_first_name_that_is_not_read():
 def test_a_note_is_about_one_person():
     assert names("Cllrs. Oak, Fir and Yew (substitute for Cllr. Box)", "present") == ["Oak", "Fir", "Yew"]
     assert names("Cllrs. Oak and Yew (apologies for lateness) were also present.", "also_present") == ["Oak", "Yew"]
+
+
+def test_a_nickname_is_left_out_of_its_name():
+    assert names('Cllrs. "Bob" Yew, Oak and Joan ‘Jo’ Fir', "present") == ["Yew", "Oak", "Joan Fir"]
+
+
+def test_a_portfolio_ends_at_its_bracket():
+    assert names("Cllrs. Yew (Cabinet Member for Parks), Oak and Fir", "present") == ["Yew", "Oak", "Fir"]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "remote"),
+    [
+        ("Cllrs. Oak and Yew - via video link were also present.", ["Yew"]),
+        ("Cllrs. Oak via Teams and Yew were also present.", ["Oak"]),
+        ("Cllrs. Oak and Yew via Teams were also present.", ["Oak", "Yew"]),
+        ("Cllrs. Oak (by telephone) and Yew were also present remotely.", ["Oak", "Yew"]),
+    ],
+)
+def test_one_visitor_may_attend_remotely(sentence, remote):
+    assert names(sentence, "virtual") == remote
+    assert names(sentence, "also_present") == [name for name in ("Oak", "Yew") if name not in remote]
+
+
+@pytest.mark.parametrize("name", ["R. ffrench", "Mrs. d'Arcy"])
+def test_apologies_without_a_stop_take_no_visitors(name):
+    text = f"Apologies for absence were received from Cllrs. Fir and Yew\nCllrs. {name} and Box were also present."
+    assert names(text, "apologies") == ["Fir", "Yew"]
+    assert names(text, "also_present") == [name, "Box"]

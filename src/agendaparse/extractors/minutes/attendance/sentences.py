@@ -30,6 +30,7 @@ _REMOTE = regex.compile(
     r"""(?ix) \b (?: virtual(?:ly)? | remote(?:ly)? | online
       | (?:via|by|over|on) \s+ (?:zoom|(?:ms\s+|microsoft\s+)?teams|video\s*(?:link|conference)?|telephone) ) \b"""
 )
+_NOTE_MARK = regex.compile(r"\s[-–—]\s|[(\[]")  # "Ash - via Teams", "Ash [remote]"
 _ATTENDED = regex.compile(
     r"""
     \b (?:was|were|had)? \s*
@@ -232,8 +233,33 @@ def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonTex
     found = _find_attendance(sentence, roster)
     if found is None:
         return _read_chair(sentence, sources, roster)
+    if found[0] == "virtual" and (mixed := _partly_remote(sentence, roster)):
+        for person, kind in mixed:
+            _add_people([person], kind, sources, absent, roster)
+        return True
     _add_people(found[1], found[0], sources, absent, roster)
     return bool(found[1])
+
+
+def _partly_remote(sentence: str, roster: Roster) -> list[tuple[PersonText, AttendanceKind]]:
+    """Each person's status in "Cllrs Ash - via Teams and Elm were also present". Empty if all attended remotely."""
+    verb = _ALSO_PRESENT.search(sentence)
+    if verb is None or _REMOTE.search(sentence, verb.start()):
+        return []
+    people = people_listed(sentence[: verb.start()].rstrip())
+    remote = {person.name for person in people if _REMOTE.search(" ".join((person.raw, *person.notes)))}
+    if not remote:
+        return []
+    if remote == {people[-1].name} and not _NOTE_MARK.search(people[-1].raw):  # "Cllrs Ash and Elm via Teams"
+        return []
+    in_room = _kind_of_presence(verb, roster)
+    return [(person, "virtual" if person.name in remote else in_room) for person in people]
+
+
+def _kind_of_presence(verb: regex.Match[str], roster: Roster) -> AttendanceKind:
+    """A plain "were present" lists the members, unless they have been listed."""
+    members_known = any(attendee.status == "present" for attendee in roster.entries)
+    return "also_present" if verb["plain"] is None or members_known else "present"
 
 
 def _excused(sentence: str, roster: Roster) -> list[PersonText]:
@@ -278,10 +304,9 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
         return "apologies", people
     if verb is None:
         verb = _ALSO_PRESENT.search(sentence)
-        members_known = any(attendee.status == "present" for attendee in roster.entries)
-        kind = "also_present" if verb is None or verb["plain"] is None or members_known else "present"
-    if verb is None:
-        return None
+        if verb is None:
+            return None
+        kind = _kind_of_presence(verb, roster)
     subject = sentence[: verb.start()]
     if verb.group().endswith("from"):
         return kind, people_listed(sentence[verb.end() :].strip())
