@@ -135,3 +135,57 @@ def test_a_generation_is_no_item_number(line, title):
 def test_subheadings_may_have_colons():
     text = "Key Implications\nFinancial:\nIt pays.\nSavings include:\n- Fuel.\nTourism:\nIt helps."
     assert [implication.kind for implication in report(ADVICE + text).implications] == ["Financial", "Tourism"]
+
+
+@pytest.mark.parametrize(
+    ("gap", "post"),
+    [(" ", "Lead Officer"), ("\t", "Director"), ("\t", "Chief Officer: Parks"), (": ", "Chief Officer: Parks")],
+)
+def test_a_post_may_end_like_a_label(post, gap):
+    assert report(ADVICE, TOP.replace(" Harbour Master", gap + post)).author == post
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("Contact Officer Wiranto Ext. 4410", [("Wiranto", "4410")]),
+        ("Contact Officer Tel Reed Ext. 7", [("Tel Reed", "7")]),
+        ("Contact Officer Ida Reed 4410", [("Ida Reed", "4410")]),
+        ("Contact Officer Hope Street 01632 960123", [("Hope Street", "01632 960123")]),
+        ("Contact: Hope Street 01632 960123", [(None, "01632 960123")]),
+        ("Contact Officer: Various", []),
+        ("Contact Officer Ida Reed 2035", []),
+    ],
+)
+def test_the_label_of_an_officer_shows_a_name_and_a_number(line, expected):
+    officers = report(f"{line}\n{ADVICE}").contact_officers
+    assert [(officer.name, officer.telephone) for officer in officers] == expected
+
+
+@pytest.mark.parametrize(
+    "topics",
+    [
+        "Wards Financial",
+        "Financial Wards Tourism",
+        "FINANCIAL TOURISM LEGAL",
+        "GDPR Financial Tourism",
+        "Financial GDPR Tourism TUPE",
+    ],
+)
+@pytest.mark.parametrize("mark", ["", "### "])
+def test_a_subheading_may_be_in_capitals_or_name_a_field(topics, mark):
+    text = "".join(f"{mark}{topic}\n\nNone\n\n" for topic in topics.split())
+    found = report(f"{ADVICE}\nKey Implications\n\n{text}Appendices None")
+    assert [implication.kind for implication in found.implications] == topics.split()
+
+
+def test_wards_after_the_conclusions_are_only_a_field():
+    text = "# Key Implications\n# Financial\nNone\n# Conclusions\nFees should rise.\n# Wards\nQuay"
+    found = report(f"{ADVICE}{text}".replace("\n", "\n\n"))
+    assert found.wards == "Quay"
+    assert "Quay" not in found.text
+
+
+def test_the_next_field_is_not_the_post():
+    found = report(ADVICE, TOP.replace(" Harbour Master", "\n\nCabinet Member: Cllr Ida Reed"))
+    assert [person.name for person in found.portfolio_holders] == ["Ida Reed"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from statistics import median_low
 from typing import NamedTuple
 
@@ -13,7 +13,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.reports.flow_blocks import number_stem
 from agendaparse.extractors.reports.sections import TEXT_SECTIONS, ReportSection
 from agendaparse.grammar.numbers.labels import integers_in
-from agendaparse.grammar.reports.headings import MAX_ACRONYM_CHARS, is_opening_heading
+from agendaparse.grammar.reports.headings import is_opening_heading, may_be_acronym, resumes_body
 
 _NO_LEVEL = 9  # ranks below every heading level
 _MIN_INDENT_PT = 12
@@ -74,9 +74,10 @@ def rank_headings(sections: Sequence[ReportSection]) -> list[RankedHeading]:
         if section.heading
     ]
     standalone = [heading for heading in headings if not heading.section.run_in]
-    for above, heading in pairwise(standalone):
-        if heading.section.kind == "topic" and len(heading.block.text) <= MAX_ACRONYM_CHARS:
-            heading.rank = heading.rank._replace(capitals=above.rank.capitals)
+    for index, group in enumerate(standalone):
+        if group.section.kind == "implications" and not group.section.items:
+            later = (standalone[at] for at in range(index + 1, len(standalone)))
+            _correct_topic_styles(group, list(takewhile(_may_be_topic, later)))
     _correct_odd_styles(standalone)
     _mark_main_styles(headings)
     if all((heading.block.tag or "").startswith("H") for heading in standalone):  # most authors tag only a few
@@ -117,6 +118,23 @@ def _depth(section: ReportSection) -> int:
 
 def _number(heading: RankedHeading) -> int:
     return integers_in(heading.section.number or "")[0]
+
+
+def _may_be_topic(heading: RankedHeading) -> bool:
+    section = heading.section
+    return section.kind in ("body", "topic", "implication") and not (section.number or resumes_body(heading.block.text))
+
+
+def _correct_topic_styles(group: RankedHeading, topics: Sequence[RankedHeading]) -> None:
+    """Keep the headings directly below "Key Implications" from outranking it ("FINANCIAL") or each other ("ICT")."""
+    style = next((topic.rank for topic in topics if not may_be_acronym(topic.block.text)), group.rank)
+    for topic in topics:
+        if may_be_acronym(topic.block.text):
+            topic.rank = topic.rank._replace(capitals=style.capitals)
+        if topic.rank > style:
+            return
+        if topic.rank == style:
+            topic.rank = min(style, group.rank)
 
 
 def _correct_odd_styles(headings: Sequence[RankedHeading]) -> None:

@@ -7,12 +7,11 @@ Subheadings and their texts take turns there. So "Tourism" heads the line below 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
 
 from agendaparse.document import Block, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, run_in_kind, section_kind_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.headings import MAX_ACRONYM_CHARS, resumes_body
+from agendaparse.grammar.reports.headings import may_be_acronym, resumes_body
 from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
 from agendaparse.grammar.sentences import has_finite_verb, is_finished, is_unfinished
 
@@ -31,8 +30,7 @@ def mark_implication_headings(flow: Flow) -> None:
     """Make headings of the plain subheadings in each list of implications, and text of the lines that they head."""
     for index, group in enumerate(flow):
         if isinstance(group, Block) and _heads_group(group):
-            items = list(takewhile(_may_be_in_group, (flow[at] for at in range(index + 1, len(flow)))))
-            for heading, text in _subheadings(items):
+            for heading, text in _subheadings(list(_items_under(group, flow, index + 1))):
                 _make_heading(heading, group)
                 if text.is_plain_text:  # its reader may have taken it for a heading
                     text.kind = "list_item" if text.label else "paragraph"
@@ -43,13 +41,26 @@ def _heads_group(block: Block) -> bool:
     return block.word_count <= _MAX_GROUP_WORDS and section_kind_of(block) == "implications"
 
 
-def _may_be_in_group(item: Block | Table) -> bool:
-    """Whether an item is neither emphasised nor the start of another usual part, such as "Appendices None"."""
-    if isinstance(item, Table):
-        return True
-    if item.sources[0].visibly_emphasised and len(item.text) > MAX_ACRONYM_CHARS and not _says_nothing(item.text):
-        return False
-    return (section_kind_of(item) or run_in_kind(item)) in (None, *_TOPIC_KINDS)
+def _items_under(group: Block, flow: Flow, start: int) -> Iterator[Block | Table]:
+    """The items before the next emphasised line or usual part, such as "Appendices None".
+
+    If the first line of plain text is in capitals and the group's heading is not, capitals mark the subheadings.
+    """
+    has_capitals = False
+    for at in range(start, len(flow)):
+        item = flow[at]
+        if isinstance(item, Block):
+            if at == start:
+                has_capitals = item.is_plain_text and _stands_out(item) and not group.capitals
+            is_other_part = (section_kind_of(item) or run_in_kind(item)) not in (None, *_TOPIC_KINDS)
+            if is_other_part or (_stands_out(item) and not has_capitals):
+                return
+        yield item
+
+
+def _stands_out(line: Block) -> bool:
+    """Whether a line is emphasised. The capitals of "ICT" and "NONE" do not count."""
+    return line.sources[0].visibly_emphasised and not (may_be_acronym(line.text) or _says_nothing(line.text))
 
 
 def _subheadings(items: Sequence[Block | Table]) -> Iterator[tuple[Block, Block]]:

@@ -10,6 +10,7 @@ from agendaparse.extractors.reports.flow_blocks import run_in_heading
 from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORDS, SIDE_HEADED_SECTIONS
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.names.parse import is_job_title, names_somebody
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
 from agendaparse.grammar.reports.field_lines import has_typical_value
@@ -109,6 +110,8 @@ class _LabelGrid:
             return is_option(below[0][0].text)  # "Public report" is complete unless a yes or no follows
         if len(cells) == 1 and labels[0].field == "key_decision" and is_option(below[0][0].text):
             return True  # the answer "Non-key" reads like a label itself
+        if len(cells) == 1 and _runs_into_post(labels[0], below[0][0].text):
+            return True
         return not any(label.known for cell in below if (label := self._cell_label(cell) or self._label(cell[0])))
 
     def read_row(self, cells: Cells) -> None:
@@ -291,6 +294,16 @@ def _is_set_off(label: LabelText, block: Block) -> bool:
 
 def _is_bold_above_plain(cells: Cells, below: Cells) -> bool:
     return all(cell[0].bold for cell in cells) and not any(_starts_bold(cell[0]) for cell in below)
+
+
+def _runs_into_post(label: LabelText, below: str) -> bool:
+    """Whether "Report of" has no colon and is above a post, which may read like a label itself: "Director"."""
+    if label.marked or fold(label.label) != "report of":
+        return False
+    post, colon, remit = below.partition(":")
+    if colon and (not remit or names_somebody(remit.strip())):  # "Director: Ann Ash" is the next field
+        return False
+    return is_job_title(post)
 
 
 def _are_prompts(cells: Cells, below: Cells) -> bool:

@@ -32,6 +32,7 @@ from agendaparse.grammar.reports.contact_labels import (
 )
 from agendaparse.grammar.reports.contact_names import PUNCTUATION, split_name_and_role, split_people
 from agendaparse.grammar.reports.contacts import (
+    BARE_EXTENSION,
     find_details,
     find_telephones,
     join_broken_addresses,
@@ -49,9 +50,7 @@ _MAX_EXTENSION_CHARS = 6
 _DIGITS = regex.compile(r"[\d ()+\-]{4,20}")
 _LOCAL_NUMBER = regex.compile(r"(?:^|[\s(/]{1,3})(?:x ?(?P<number>\d{3,6})|(?P<number>\d{3}[ \-]?\d{2,4}))\)?$")
 _LEADING_WORDS = regex.compile(r"^(?:and|or|&|name)\s+(?=(?-i:\p{Lu}))", regex.IGNORECASE)
-_BEFORE_EXTENSION = regex.compile(  # "Hope Street" in "Hope Street, Ext. 204"
-    r"\b\p{Lu}\p{L}++(?: \p{Lu}\p{L}++){1,3}(?=[ ,(–-]{1,3}(?i:ext(?:ension|n)?)\b)"
-)
+_CAPITALISED_WORDS = regex.compile(r"\p{Lu}\p{Ll}\p{L}*+(?: \p{Lu}\p{L}++){0,3}")  # "Hope Street", "Sukarno"
 _FAX = regex.compile(r"\b(?:fax|facsimile)(?:\s+no)?\.?\s*:?\s*[\d ()+\-]{6,20}", regex.IGNORECASE)
 
 
@@ -60,11 +59,13 @@ class ContactLine(Generic[T]):
     """One printed line, or a column's part of one, with the sources that a contact read from it cites.
 
     `kind` is "name", "role", "telephone" or "email" if a label says so, and "signed" for the name in a signature.
+    `is_officer` says that the label announces a person ("Contact Officer"), so that the line starts with no address.
     """
 
     text: str
     sources: Sequence[T]
     kind: str | None = None
+    is_officer: bool = False
 
 
 @dataclass(slots=True)
@@ -313,6 +314,8 @@ class _ContactReader(Generic[T]):
         if not (words or self.pending_role) or not (trusted or self.distance <= 1) or self._is_postal_address(words):
             return
         local = _LOCAL_NUMBER.search(words) if trusted else None
+        if local is None and line.is_officer:
+            local = BARE_EXTENSION.search(words)
         count = len(self.found)
         words = words[: local.start()].rstrip(PUNCTUATION) if local else words
         for part in [words] if self.role_separator else split_people(words, self.telephones, is_column=self.is_column):
@@ -357,8 +360,8 @@ class _ContactReader(Generic[T]):
                 return None, words
         is_labelled = names_contact(line.text) or (self.only_contacts and (line.kind == "name" or last is None))
         name, post = split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
-        if is_labelled and not (name or post) and words in _BEFORE_EXTENSION.findall(line.text):
-            return words, None  # its place shows that it is a name, however it reads
+        if not (name or post) and _is_name_by_place(words, line):
+            return words, None
         return name, post
 
     def _set_name(self, name: str, line: ContactLine[T]) -> None:
@@ -398,6 +401,13 @@ class _ContactReader(Generic[T]):
             person.telephone = last.telephone
             person.email = last.email
             person.cite(self.found.pop().sources)
+
+
+def _is_name_by_place(words: str, line: ContactLine[T]) -> bool:
+    """Whether words are between "Contact Officer" and a number or address, and so are a name however they read."""
+    if not (line.is_officer and line.text.startswith(words) and _CAPITALISED_WORDS.fullmatch(words)):
+        return False
+    return _is_details(line.text.removeprefix(words))
 
 
 def is_in_mailbox(name: str | None, email: str) -> bool:

@@ -42,16 +42,18 @@ _TELEPHONE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_TWO_DIGITS = regex.compile(r"\d[ \-]*\d")
+_POSSIBLE_NUMBER = regex.compile(r"\d(?:[ \-]*\d|(?<=(?i:extn?)\W{1,3}\d))")  # two digits, or "Ext. 7"
 _EXTENSION = regex.compile(
     r"""
     \b (?: ext (?:ension|n)? \b \.? ) (?: \s+ (?:no|number) \b \.? )?
     \s* [:.]? \s* (?P<number>\d{3,6}) \b  # "Ext. 204", "extension no: 4417"
     | \b (?: extn? \b \.? | extension (?=\ \d\d\)?$) )
-      :? \ ? (?P<number>\d\d) \b (?! [\ ./-]\d )  # "Ext. 12", but not "the extension 12 metres long"
+      :? \ ? (?P<number>\d\d?) \b (?! [\ ./-]\d )  # "Ext. 12", but not "the extension 12 metres long"
     """,
     regex.IX,
 )
+BARE_EXTENSION: regex.Pattern[str] = regex.compile(r" (?P<number>(?!19|20)\d{4})$")
+"""The end of "Ann Ash 4410", unless it may be a year. It is an extension only after an officer's label."""
 _LABELLED = regex.compile(
     rf"""
     \b (?:{regex.any_of(TELEPHONE_LABELS)}) \b \.? \s* [:.]? \s*  # "Tel: 960111"
@@ -77,7 +79,7 @@ _BROKEN = (  # the end of a line inside an address or a number, the start of the
 
 def find_telephones(text: str) -> list[ContactDetail]:
     """Find telephone numbers in UK forms, as printed, and extensions ("Ext. 1234" gives "1234")."""
-    if not _TWO_DIGITS.search(text):
+    if not _POSSIBLE_NUMBER.search(text):
         return []
     found = [
         ContactDetail(m.group().strip(), m.start(), m.start() + len(m.group().strip()))

@@ -10,7 +10,7 @@ from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION, may_be_service
-from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.contacts import BARE_EXTENSION, find_details
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, read_label
 from agendaparse.grammar.reports.nil_values import is_nil_value
@@ -76,7 +76,9 @@ def is_officer_with_name(label: LabelText) -> bool:
 def _names_officer(text: str) -> bool:
     if not text[:1].isupper():
         return False
-    return starts_contact(text) or is_job_title(text) or bool(find_details(text)) or bool(_SHORT_EXTENSION.search(text))
+    if starts_contact(text) or is_job_title(text):
+        return True
+    return bool(find_details(text) or _SHORT_EXTENSION.search(text) or BARE_EXTENSION.search(text))
 
 
 def _is_name_with_details(text: str) -> bool:

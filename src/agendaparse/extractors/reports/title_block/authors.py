@@ -15,13 +15,14 @@ from agendaparse.grammar.reports.answers import ticked_option
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import name_with_role
 from agendaparse.grammar.reports.contacts import find_details
-from agendaparse.grammar.reports.label_words import AUTHOR_FIELDS
+from agendaparse.grammar.reports.label_words import AUTHOR_FIELDS, REPORT_OF
 from agendaparse.grammar.reports.labels import label_field, labels_responsible_officer, read_unknown_label
 from agendaparse.grammar.reports.meeting_lines import EDGE_PUNCTUATION, EMPTY_VALUES, parse_author_line
 from agendaparse.grammar.reports.title_lines import is_department_name, line_kind, names_portfolio_holder, split_subject
 from agendaparse.grammar.text import fold
 
 _RANK = regex.compile(rf"{RANK} ")
+_POST_IN_LABEL = regex.compile(rf"{REPORT_OF} (?P<post>\w+ \w+)", regex.I)  # "Report of Lead Officer", without a name
 _DIRECTOR = regex.compile(r"\b(?:directors?|chief executive)\b(?!['’])", regex.IGNORECASE)
 _APPROVED_BY = regex.compile(r"\b(?:authori[sz]ed|approved|cleared|signed off|sponsored) by$|\blead$", regex.IGNORECASE)
 _NOT_RESPONSIBLE = regex.compile(r"contact|consult|comment|legal|monitoring|151|^financ", regex.IGNORECASE)
@@ -43,6 +44,9 @@ def author_candidates(segments: Segmentation, identity: Identity) -> Iterator[st
         yield from filter(starts_with_person, lines)
     yield from (text for text in lines if line_kind(text) == "post" and not names_portfolio_holder(text))
     yield from filter(_is_post_alone, _responsible_officers(segments))  # an officer with a name is a contact
+    for entry in labels:
+        if entry.kind == "author" and not entry.value and (label := _POST_IN_LABEL.fullmatch(entry.label)):
+            yield label["post"]
 
 
 def _continues_heading(entry: LabelledValue, segments: Segmentation) -> bool:
