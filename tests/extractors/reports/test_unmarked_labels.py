@@ -169,7 +169,7 @@ def test_the_label_of_an_officer_shows_a_name_and_a_number(line, expected):
         "Financial Wards Tourism",
         "FINANCIAL TOURISM LEGAL",
         "GDPR Financial Tourism",
-        "Financial GDPR Tourism TUPE",
+        "Financial GDPR Wards Tourism TUPE",
     ],
 )
 @pytest.mark.parametrize("mark", ["", "### "])
@@ -189,3 +189,8 @@ def test_wards_after_the_conclusions_are_only_a_field():
 def test_the_next_field_is_not_the_post():
     found = report(ADVICE, TOP.replace(" Harbour Master", "\n\nCabinet Member: Cllr Ida Reed"))
     assert [person.name for person in found.portfolio_holders] == ["Ida Reed"]
+
+
+def test_the_officer_may_be_named_at_the_end():
+    [officer] = report(f"{ADVICE}\nContact Officer: Hope Street Ext. 4410").contact_officers
+    assert officer.name == "Hope Street"

@@ -44,8 +44,8 @@ def author_candidates(segments: Segmentation, identity: Identity) -> Iterator[st
         yield from filter(starts_with_person, lines)
     yield from (text for text in lines if line_kind(text) == "post" and not names_portfolio_holder(text))
     yield from filter(_is_post_alone, _responsible_officers(segments))  # an officer with a name is a contact
-    for entry in labels:
-        if entry.kind == "author" and not entry.value and (label := _POST_IN_LABEL.fullmatch(entry.label)):
+    for text in (*lines, *(entry.label for entry in labels if not entry.value)):
+        if (label := _POST_IN_LABEL.fullmatch(text)) and label_field(text) == "author":
             yield label["post"]
 
 
