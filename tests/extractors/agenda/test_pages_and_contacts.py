@@ -198,3 +198,9 @@ def test_a_description_under_the_last_row_with_bars(header):
 @pytest.mark.parametrize("names", ["Ann Ash, Bo Elm", "Ann Ash & Bo Elm"])
 def test_several_presenters_under_a_full_line_are_no_part_of_the_title(names):
     assert items(f"1. {LONG}\n\n{names}\n\n(Pages 3 - 6)\n\n2. Pier")[0] == f"{LONG} / {names} / 3"
+
+
+def test_a_bold_contact_above_the_next_item_is_no_group():
+    lines = ["1. **MINUTES**", "To agree them.", f"**Contact Officer: {ASH}**", "2. **FEES**", "To set them."]
+    minutes, fees = parse_text("\n\n".join(["# Harbour Committee", "# Agenda", *lines])).agenda
+    assert (summary(minutes), fees.group) == (f"MINUTES / To agree them. / {ASH}", None)
