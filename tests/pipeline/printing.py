@@ -1,5 +1,6 @@
 """Print a converter's text as a PDF, as a user would who has only that text."""
 
+import html
 import re
 import textwrap
 from io import BytesIO
@@ -32,6 +33,21 @@ def raw(text, width=90, **options):
     """The lines of a text with their markup, wrapped at the margin and with bars for tabs."""
     lines = [part for line in text.replace("\t", " | ").split("\n") for part in textwrap.wrap(line, width) or [""]]
     return drawn(*(lines[at : at + LINES_ON_PAGE] for at in range(0, len(lines), LINES_ON_PAGE)), **options)
+
+
+def spaced(text, *, has_headings=False):
+    """Each line of a text as a paragraph, with bars for tabs. A line with only a form feed starts a page."""
+    sheet = styles.getSampleStyleSheet()
+    story = []
+    for line in filter(None, html.escape(text).replace("\t", " | ").split("\n")):
+        if line == "\f":
+            story.append(platypus.PageBreak())
+        elif has_headings and line.startswith("#"):
+            story.append(platypus.Paragraph(line.lstrip("# "), sheet["Heading2"]))
+        else:
+            story.append(platypus.Paragraph(line, sheet["BodyText"]))
+    platypus.SimpleDocTemplate(file := BytesIO()).build(story)
+    return file.getvalue()
 
 
 def typeset(text, widths=()):

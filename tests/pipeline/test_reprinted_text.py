@@ -16,7 +16,7 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.reprints.detect import is_reprint
 from agendaparse.readers import read
 from tests.invariance.edits import differences, facts_of
-from tests.pipeline.printing import drawn, raw, typeset
+from tests.pipeline.printing import drawn, raw, spaced, typeset
 
 TEXT = (Path(__file__).parents[2] / "fixtures/converted/pack.md").read_text("utf8")
 PROSE = ["The warden has walked the whole length of the sea wall, and has found it to be sound."] * 3
@@ -45,6 +45,12 @@ def page_with(words, way):
 @both_ways
 def test_the_facts_are_those_of_the_text(way):
     assert differences(facts_of(agendaparse.parse_text(TEXT)), facts_of(parsed(way))) == []
+
+
+@pytest.mark.parametrize("has_headings", [False, True])
+def test_each_line_may_be_set_as_a_paragraph(has_headings):
+    pack = agendaparse.parse(spaced(TEXT, has_headings=has_headings))
+    assert differences(facts_of(parsed(raw)), facts_of(pack)) == []
 
 
 @pytest.mark.parametrize(("way", "name"), [(raw, "Markdown"), (typeset, "converted text")])
@@ -178,6 +184,34 @@ def test_the_wrapped_rows_of_a_printed_table_are_restored(name):
     text = HEADINGS + TABLES[name]
     (expected,) = rag_rows(agendaparse.parse_text(text))
     assert rag_rows(agendaparse.parse(raw(text, width=64))) == [expected]
+
+
+@pytest.mark.parametrize("cut", ["tides\tClerk", "H5"])
+def test_a_new_page_may_start_in_a_spaced_row_or_after_it(cut):
+    rows = "".join(f"H{n}\tPaint\tWarden\tRed\n" for n in (1, 2, 3))
+    text = f"{HEADINGS}{HEADER}{rows}H4\t{LONG[19:]}\tClerk\tGreen\nH5\tWeed\tClerk\tAmber"
+    assert rag_rows(agendaparse.parse(spaced(text.replace(cut, f"\n\f\n{cut}")))) == rag_rows(
+        agendaparse.parse_text(text)
+    )
+
+
+def test_a_spaced_paragraph_continues_on_a_new_page_unless_its_words_start_one():
+    apologies = "Apologies for absence were received from Cllrs. Ash and Elm"
+    table = HEADER + "H1\tPaint\tWarden\tRed\n"
+    text = HEADINGS + table + "\n".join([CUT[0], "\f", CUT[1], apologies, "\f", "Cllr. Oak was also present."])
+    texts = [item.text for item in lay_out_pack(read(spaced(text))).pages[-1].items[-3:]]
+    assert texts == [" ".join(CUT), apologies, "Cllr. Oak was also present."]
+
+
+def test_bold_type_is_no_markup_if_every_line_has_it():
+    layout = lay_out_pack(read(raw(HEADINGS + PROSE[0], font="Courier-Bold")))
+    assert not layout.pages[-1].items[-1].bold
+
+
+def test_a_bar_in_a_footer_does_not_make_a_typeset_text_raw():
+    text = "\n".join([*PROSE, BLANK, "# Walls", *PROSE, *(f"{n} | Page" for n in (1, 2, 3))])
+    notes = agendaparse.parse(spaced(text, has_headings=True)).diagnostics
+    assert any("read as converted text" in note.message for note in notes)
 
 
 def test_the_heading_of_a_group_may_be_cut_by_a_new_page():

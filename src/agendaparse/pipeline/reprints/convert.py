@@ -17,7 +17,7 @@ from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.stages import page_layout, prepare_pages, without_position
 from agendaparse.layout.wording import Wording
-from agendaparse.pipeline.reprints.detect import has_markup, is_typed
+from agendaparse.pipeline.reprints.detect import has_markup, is_typed, is_typed_under_headings
 from agendaparse.pipeline.reprints.rejoin import joined_across_pages
 from agendaparse.pipeline.reprints.unwrap import unwrap
 from agendaparse.readers.alignment import set_source_lines
@@ -32,7 +32,7 @@ MIN_BARRED_RUNS = 3  # that show a table with bars between its cells
 def as_conversion(document: Document, wording: Wording) -> Document:
     """The blocks and tables of a reprint, without its pages."""
     pages = document.pages
-    is_raw = is_typed(pages) and (has_markup(pages) or _has_bars(pages))
+    is_raw = _is_raw(pages)
     furniture = group_by(_take_own_furniture(pages), lambda own: own.page)
     empty_pages = {page.number: page_layout(page, [], furniture[page.number]) for page in pages}
     read, lines = _read_as_markdown(document) if is_raw else _read_blocks(document, wording)
@@ -53,8 +53,15 @@ def as_conversion(document: Document, wording: Wording) -> Document:
     )
 
 
-def _has_bars(pages: Sequence[Page]) -> bool:
-    return sum(" | " in run.text for page in pages for run in page.runs) >= MIN_BARRED_RUNS
+def _is_raw(pages: Sequence[Page]) -> bool:
+    """Whether the lines of the text were printed as they are, or with only their headings typeset."""
+    if is_typed(pages):
+        return has_markup(pages) or _has_bars(pages, 1)
+    return _has_bars(pages, 2) and is_typed_under_headings(pages)  # "3 | Page" is no reason to lose the positions
+
+
+def _has_bars(pages: Sequence[Page], count: int) -> bool:
+    return sum(run.text.count(" | ") >= count for page in pages for run in page.runs) >= MIN_BARRED_RUNS
 
 
 def _take_own_furniture(pages: Sequence[Page]) -> list[Furniture]:

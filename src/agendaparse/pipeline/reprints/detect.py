@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Document, Page
+from agendaparse.document import Document, Line, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.lines import FurnitureText
 from agendaparse.grammar.furniture.stamps import read_stamp
@@ -69,6 +69,19 @@ def is_typed(pages: Sequence[Page]) -> bool:
     styles = ((run.style.size, run.style.bold) for page in pages for run in page.runs[EDGE_LINES:-EDGE_LINES])
     first = next(styles, None)
     return all(style == first for style in styles)
+
+
+def is_typed_under_headings(pages: Sequence[Page]) -> bool:
+    """Whether a program drew the lines of a text file in one style, except for whole lines in bold."""
+    if any(page.shapes for page in pages):
+        return False
+    lines = (line for page in pages for line in lines_of(page.runs, page.number)[1:-1])
+    return len({(run.style.size, run.style.bold) for line in lines if not is_bold(line) for run in line.runs}) == 1
+
+
+def is_bold(line: Line) -> bool:
+    """Whether all of a line is bold."""
+    return all(run.style.bold for run in line.runs)
 
 
 def has_markup(pages: Sequence[Page]) -> bool:

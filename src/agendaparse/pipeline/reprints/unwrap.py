@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import accumulate, chain, pairwise
+from statistics import median
 from typing import NamedTuple
 
 from agendaparse.document import Line, Run
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.paragraph_starts import starts_paragraph
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.lines import cut_segment
 from agendaparse.layout.typed_tables import spaced_text
+from agendaparse.pipeline.reprints.detect import is_bold
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_consecutive
 
@@ -53,11 +56,26 @@ class _Printer:
         self._width = max(line.box.x1 for line in lines) - self._left
         self._chars = max(len(spaced_text(line)) for line in lines)
         self._min_wrapped = MIN_WRAPPED_WIDTH * page_width
+        self._size = median(map(_size, lines))
+        self._is_all_bold = all(map(is_bold, lines))
 
     def is_next(self, above: Sequence[Line], line: Line) -> bool:
         """Whether no empty line is above a line, on its page or at the foot of the one before."""
         drop = _baseline(line) - _baseline(above[-1]) + self._page_depth * (line.page - above[-1].page)
-        return drop < EMPTY_LINE * self._pitch
+        size = min(_size(above[-1]), _size(line))  # the lines of a large heading are further apart
+        return drop * self._size < EMPTY_LINE * self._pitch * size
+
+    def is_next_on_page(self, above: Sequence[Line], line: Line) -> bool:
+        """Whether a line is directly below the last one, with no page break between them."""
+        return line.page == above[-1].page and self.is_next(above, line)
+
+    def prose(self, paragraph: Sequence[Line]) -> Iterator[TypedLine]:
+        """The lines of a paragraph. Bold type that replaced their markup becomes markup again: "**Agenda**"."""
+        for wrapped in group_consecutive(paragraph, self.is_wrapped):
+            line = _typed_line(wrapped)
+            if all(map(is_bold, wrapped)) and not self._is_all_bold and not line.text.startswith(("#", "*")):
+                line = line._replace(text=f"**{line.text.strip()}**{HARD_BREAK}")
+            yield line
 
     def is_wrapped(self, above: Sequence[Line], line: Line) -> bool:
         """Whether a line's first word did not fit on the line above. A program may count points or characters."""
@@ -76,6 +94,9 @@ def unwrap(lines: Sequence[Line], page_width: float) -> Iterator[TypedLine]:
         return
     printer = _Printer(lines, page_width)
     paragraphs = list(group_consecutive(lines, printer.is_next))
+    if _has_paragraphs_for_rows(paragraphs, printer):
+        yield from _unwrap_paragraphs(lines, printer)
+        return
     has_bars_for_tabs = _has_bars_for_tabs(paragraphs)
     bars_in_row = None
     for paragraph in paragraphs:
@@ -87,8 +108,57 @@ def unwrap(lines: Sequence[Line], page_width: float) -> Iterator[TypedLine]:
         elif rows := _spaced_rows([[line] for line in paragraph]) or _spaced_rows(typed):
             yield from rows
         else:
-            yield from map(_typed_line, typed)
+            yield from printer.prose(paragraph)
         yield TypedLine("", 0)
+
+
+def _has_paragraphs_for_rows(paragraphs: Sequence[Sequence[Line]], printer: _Printer) -> bool:
+    """Whether the printer put space between rows, so that most bars are in one wrapped line, next to a like one."""
+    tables = (rows for rows in group_consecutive(paragraphs, _is_next_row) if len(rows) > 1)
+    rows = (row for row in chain.from_iterable(tables) if len(list(group_consecutive(row, printer.is_wrapped))) == 1)
+    return 2 * sum(map(_bars, rows)) > sum(map(_bars, paragraphs))
+
+
+def _is_next_row(rows: Sequence[Sequence[Line]], paragraph: Sequence[Line]) -> bool:
+    return _bars(rows[-1]) == _bars(paragraph) > 0
+
+
+def _unwrap_paragraphs(lines: Sequence[Line], printer: _Printer) -> Iterator[TypedLine]:
+    """The lines of a text that were each set as a paragraph. Those with equally many bars are the rows of a table."""
+    blocks = list(group_consecutive(_whole_paragraphs(lines, printer), _is_next_row))
+    has_bars_for_tabs = _has_bars_for_tabs([list(chain.from_iterable(block)) for block in blocks])
+    for block in blocks:
+        checkpoint()
+        if _bars(block[0]):
+            yield from (_typed_line(row, has_bars_for_tabs) for row in block)
+        else:
+            yield from printer.prose(block[0])
+        yield TypedLine("", 0)
+
+
+def _whole_paragraphs(lines: Sequence[Line], printer: _Printer) -> list[list[Line]]:
+    """Join the paragraphs that a page break cut. The space between two is not printed there."""
+    parts = list(group_consecutive(lines, printer.is_next_on_page))
+    paragraphs = [list(parts[0])]
+    in_row_before = 0
+    in_row = _bars(parts[0])
+    for above, below in pairwise(parts):
+        may_be_cut = above[-1].page != below[0].page and printer.is_wrapped(above, below[0])
+        if may_be_cut and _is_rest(above, below, missing_bars=in_row_before - in_row):
+            paragraphs[-1] += below
+            in_row += _bars(below)
+        else:
+            paragraphs.append(list(below))
+            in_row_before = in_row
+            in_row = _bars(below)
+    return paragraphs
+
+
+def _is_rest(above: Sequence[Line], below: Sequence[Line], *, missing_bars: int) -> bool:
+    """Whether the top of a page has just the bars that the last row lacks, or words that start no paragraph."""
+    if bars := _bars(below):
+        return bars == missing_bars
+    return not starts_paragraph([line.text for line in above], [line.text for line in below])
 
 
 def _typed_line(wrapped: Sequence[Line], has_bars_for_tabs: bool = False) -> TypedLine:
@@ -175,6 +245,10 @@ def _bars(lines: Sequence[Line]) -> int:
 
 def _baseline(line: Line) -> float:
     return next(line.runs).baseline
+
+
+def _size(line: Line) -> float:
+    return next(line.runs).style.size
 
 
 def _char_width(line: Line) -> float:
