@@ -83,6 +83,13 @@ def test_a_paragraph_knows_where_the_new_page_starts():
     assert (block.text, block.page_breaks) == (" ".join(CUT), ((len(CUT[0]) + 1, 2),))
 
 
+@both_ways
+def test_paragraphs_with_a_gap_are_not_on_consecutive_lines(way):
+    text = HEADINGS + "\n\n".join([" ".join(PROSE), BLANK, *PROSE])
+    above, below = lay_out_pack(read(way(text))).pages[-1].items[-2:]
+    assert below.source_lines[0].number == above.source_lines[-1].number + 2
+
+
 def test_the_label_is_the_old_page_unless_the_printer_numbers_its_own():
     assert parsed(raw).rag_tables[1].rows[0].where[0].label == "11"
     numbered = agendaparse.parse(raw(TEXT, numbered=True))

@@ -18,15 +18,16 @@ class Reprint:
 
     Attributes:
         pages: The PDF's pages by number, with the printer's own furniture and no items.
-        locations: The page and box of each printed line. The `source_lines` of blocks count these, from 1.
+        locations: The page and box of each printed line, by its number in the `source_lines` of blocks. As in a text,
+            the space between two paragraphs takes a number too.
     """
 
     pages: dict[int, PageLayout]
-    locations: list[tuple[int, Box]]
+    locations: dict[int, tuple[int, Box]]
 
     def locate(self, line: SourceLine) -> tuple[int, Box]:
         """The PDF page and the box of a line."""
-        return self.locations[line.number - 1]
+        return self.locations[line.number]
 
     def printed_block(self, block: Block) -> Block:
         """A copy of a block with its PDF pages, and lines that have boxes."""

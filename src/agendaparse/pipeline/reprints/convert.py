@@ -6,10 +6,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
-from agendaparse.document import Document, Furniture, Line, Notice, Page, SourceLine
+from agendaparse.document import Block, Document, Furniture, Line, Notice, Page, SourceLine
 from agendaparse.document.reprint import Reprint
 from agendaparse.document.tags import Tag
 from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.agenda.paragraphs import is_on_next_line
 from agendaparse.grammar.furniture.stamps import read_stamp
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.layout import lay_out
@@ -23,7 +24,7 @@ from agendaparse.pipeline.reprints.unwrap import unwrap
 from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.furniture import MAX_HEAD_COLUMNS
 from agendaparse.readers.markdown.reader import read_markdown
-from agendaparse.utils.grouping import group_by
+from agendaparse.utils.grouping import group_by, group_consecutive
 
 OWN_FURNITURE_SHARE = 0.9  # of the pages have the printer's own header or footer
 MIN_BARRED_RUNS = 3  # that show a table with bars between its cells
@@ -49,7 +50,7 @@ def as_conversion(document: Document, wording: Wording) -> Document:
         tags=[],
         outline=[],
         notes=[*read.notes, Notice("read-as-text", message)],
-        reprint=Reprint(empty_pages, [(line.page, line.box) for line in lines]),
+        reprint=Reprint(empty_pages, {number: (line.page, line.box) for number, line in lines.items()}),
     )
 
 
@@ -92,7 +93,7 @@ def _as_furniture(line: Line) -> Furniture:
     return Furniture(stamp.kind, line.text, line.page, line.box, value=stamp.value)
 
 
-def _read_as_markdown(document: Document) -> tuple[Document, list[Line]]:
+def _read_as_markdown(document: Document) -> tuple[Document, dict[int, Line]]:
     """Give the text of the pages to the Markdown reader."""
     notes = prepare_pages(document)
     lines = [line for page in document.pages for line in lines_of(page.runs, page.number)]
@@ -100,23 +101,34 @@ def _read_as_markdown(document: Document) -> tuple[Document, list[Line]]:
     read = read_markdown("\n".join(line.text for line in typed))
 
     # The reader has counted the lines of the text, but a record should cite only the printed lines that it is on.
-    firsts = list(accumulate((line.printed_lines for line in typed), initial=1))
+    firsts = list(accumulate((line.printed_lines or 1 for line in typed), initial=1))
+    numbers = (first + at for first, line in zip(firsts, typed, strict=False) for at in range(line.printed_lines))
+    numbered = dict(zip(numbers, lines, strict=True))
     for furniture in read.furniture or ():
         furniture.source_lines = tuple(line._replace(number=firsts[line.number - 1]) for line in furniture.source_lines)
-    set_source_lines(read, "\n".join(line.text for line in lines))
+    set_source_lines(read, "\n".join(numbered[at].text if at in numbered else "" for at in range(1, firsts[-1])))
     notes = [*document.notes, *notes]
-    return replace(document, pages=read.pages, items=read.items, furniture=read.furniture, notes=notes), lines
+    return replace(document, pages=read.pages, items=read.items, furniture=read.furniture, notes=notes), numbered
 
 
-def _read_blocks(document: Document, wording: Wording) -> tuple[Document, list[Line]]:
+def _read_blocks(document: Document, wording: Wording) -> tuple[Document, dict[int, Line]]:
     """Lay out the pages as usual, but leave the furniture among the blocks, as it is in HTML."""
     layout = lay_out(replace(document, furniture=[], tags=list(_table_tags(document.tags))), wording)
     items = joined_across_pages(layout.pages, wording)
-    lines = [line for block in blocks_in(items) for line in block.lines]
-    for number, line in enumerate(lines, 1):
+    lines = dict(_numbered(blocks_in(items)))
+    for number, line in lines.items():
         next(line.runs).source_lines = (SourceLine(number, line.text),)
     notes = [*document.notes, *layout.notes]
     return replace(document, pages=[], items=list(map(without_position, items)), notes=notes), lines
+
+
+def _numbered(blocks: Iterable[Block]) -> Iterator[tuple[int, Line]]:
+    """Number the lines, and skip a number at each gap. The rules for text ask whether a block is on the next line."""
+    number = 1
+    for adjacent in group_consecutive(blocks, lambda above, block: is_on_next_line(above[-1], block)):
+        lines = [line for block in adjacent for line in block.lines]
+        yield from enumerate(lines, number)
+        number += len(lines) + 1
 
 
 def _table_tags(tags: Iterable[Tag]) -> Iterator[Tag]:
