@@ -94,3 +94,9 @@ def test_a_committee_a_date_and_members_are_a_front_sheet(end):
 def test_a_report_that_lists_members_is_no_front_sheet():
     pack = parse_text(f"Harbour Committee\n4 June 2030\nReport of the Clerk\n\n{MEMBERS}\n\nRecommendation: To note.")
     assert len(pack.reports) == 1
+
+
+@pytest.mark.parametrize(("below", "count"), [("Meeting on Tuesday 4 June 2030", 0), ("Published on 28 May 2030", 1)])
+def test_half_an_invitation_is_no_notice(below, count):
+    lines = ["Harbour Committee", "4 June 2030 at 7pm", "The public are welcome to attend this", below]
+    assert len(parse_text("\n\n".join([*lines, "Agenda", "1. Minutes", "2. Fees"])).meeting.notices) == count

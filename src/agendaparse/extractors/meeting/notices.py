@@ -32,13 +32,16 @@ _NO_NOTICE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_REST_OF_INVITATION = regex.compile(r"(?:(?:\S+ )?[Mm]eeting )?(?:on|at|to be held) ")  # "Annual Meeting on 4 June"
 MIN_WORDS = 5
 
 
-def _is_sentence(text: str) -> bool:
+def _is_sentence(text: str, below: Block | None) -> bool:
     """Whether a text is no heading and is not cut short. "The meeting will be filmed" needs no full stop."""
     if text.rstrip(" )”\"'*").endswith((".", "!", ":")):
         return True
+    if below is not None and _REST_OF_INVITATION.match(below.text):
+        return False
     return is_statement(text) and not ends_mid_phrase(text, Ending.VERB)
 
 
@@ -48,7 +51,7 @@ def notices_of(front: FrontMatter) -> list[tuple[str, Block]]:
     for lines in front.blocks:
         block = lines[0].sources[0]
         text = block.text
-        if len(text.split()) < MIN_WORDS or not _is_sentence(text):
+        if len(text.split()) < MIN_WORDS or not _is_sentence(text, front.after(lines[-1])):
             continue
         if text.startswith("(") or not _NOTICE.search(text) or _NO_NOTICE.search(text):
             continue
