@@ -194,3 +194,19 @@ def test_the_next_field_is_not_the_post():
 def test_the_officer_may_be_named_at_the_end():
     [officer] = report(f"{ADVICE}\nContact Officer: Hope Street Ext. 4410").contact_officers
     assert officer.name == "Hope Street"
+
+
+def test_the_last_word_of_a_sentence_is_no_heading():
+    text = (
+        "1. Equality implications\n\nNobody who uses the outer harbour or its slipway will lose by it, as is shown in\n"
+        "Table B. The new fees were tested in one further\nEQIA.\n2.\n\nConclusion\n\nFees should rise."
+    )
+    assert "one further EQIA." in report(f"{ADVICE}\n{text}").implications[0].text
+
+
+def test_a_statement_in_a_form_does_not_end_its_fields():
+    found = build.report(
+        "# Mooring Fees\n| Report of: | Clerk\n| Wards: | All\n| Summary | Fees rise.\n"
+        "| The owners of boats were asked for their views\n| Was it agreed? | no"
+    )
+    assert found.header["Was it agreed?"] == "no"
