@@ -59,6 +59,7 @@ def test_plain_text_is_rejoined_too() -> None:
         pytest.param("Report of the District Councillor\nNo report was received", 2, id="a heading with an office"),
         pytest.param("Councillors Ash, Elm and Oak\n……… 3", 1, id="dot leaders"),
         pytest.param("That grants be paid to\nAmbry Scouts £100\nAmbry Band £200", 1, id="short rows of amounts"),
+        pytest.param("The Board had a report from the Harbour Master.\nDecision\nTo sell.", 3, id="a one-word heading"),
         pytest.param(f"{FULL}\nWeather: Fine", 2, id="any field"),
         pytest.param("Borough of Ambry\n**Harbour Committee**", 2, id="a bold committee"),
         pytest.param("Minutes of the Harbour Board held on 4 May 2031\n58. Moorings", 2, id="a lone number"),
