@@ -210,3 +210,8 @@ def test_a_statement_in_a_form_does_not_end_its_fields():
         "| The owners of boats were asked for their views\n| Was it agreed? | no"
     )
     assert found.header["Was it agreed?"] == "no"
+
+
+def test_references_below_a_stray_heading_are_no_implications():
+    text = "Impact\nHB4 - 02\nThe pier is shut.\nHB4 - 03\nThe buoys are new.\nAppendices None"
+    assert not report(f"{ADVICE}{text}".replace("\n", "\n\n")).implications

@@ -128,6 +128,9 @@ def _may_be_topic(heading: RankedHeading) -> bool:
 def _correct_topic_styles(group: RankedHeading, topics: Sequence[RankedHeading]) -> None:
     """Keep the headings directly below "Key Implications" from outranking it ("FINANCIAL") or each other ("ICT")."""
     style = next((topic.rank for topic in topics if not may_be_acronym(topic.block.text)), group.rank)
+    has_usual_topic = any(topic.rank == style and topic.section.kind != "body" for topic in topics)
+    if style > group.rank and not has_usual_topic:  # then they are chapters, below a stray word such as "Impact"
+        return
     for topic in topics:
         if may_be_acronym(topic.block.text):
             topic.rank = topic.rank._replace(capitals=style.capitals)

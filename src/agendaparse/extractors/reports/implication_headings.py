@@ -14,6 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import may_be_acronym, resumes_body
 from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
 from agendaparse.grammar.sentences import has_finite_verb, is_finished, is_unfinished
+from agendaparse.grammar.values import has_digits
 
 _TOPIC_KINDS = ("implication", "topic")
 _MAX_GROUP_WORDS = 4
@@ -51,11 +52,16 @@ def _items_under(group: Block, flow: Flow, start: int) -> Iterator[Block | Table
         item = flow[at]
         if isinstance(item, Block):
             if at == start:
-                has_capitals = item.is_plain_text and _stands_out(item) and not group.capitals
+                has_capitals = _is_topic_in_capitals(item) and not group.capitals
             is_other_part = (section_kind_of(item) or run_in_kind(item)) not in (None, *_TOPIC_KINDS)
             if is_other_part or (_stands_out(item) and not has_capitals):
                 return
         yield item
+
+
+def _is_topic_in_capitals(line: Block) -> bool:
+    """Whether a line of plain text is one such as "TOURISM", unlike the reference "HB4 - 02"."""
+    return line.is_plain_text and _stands_out(line) and not has_digits(line.text)
 
 
 def _stands_out(line: Block) -> bool:
