@@ -6,6 +6,7 @@ from agendaparse import parse_text
 from agendaparse.grammar.reports.contacts import find_telephones
 from agendaparse.grammar.reports.field_lines import starts_report_field
 from agendaparse.grammar.reports.headings import addressed_label
+from agendaparse.grammar.reports.labels import read_label
 from tests.extractors.reports import build
 
 TOP = "Harbour Committee - 4 June 2035\nReport of Harbour Master\nKey Decision: No\n"
@@ -215,3 +216,7 @@ def test_a_statement_in_a_form_does_not_end_its_fields():
 def test_references_below_a_stray_heading_are_no_implications():
     text = "Impact\nHB4 - 02\nThe pier is shut.\nHB4 - 03\nThe buoys are new.\nAppendices None"
     assert not report(f"{ADVICE}{text}".replace("\n", "\n\n")).implications
+
+
+def test_a_second_label_beside_report_of_is_no_post():
+    assert read_label("Report of Wards involved").field != "author"
