@@ -73,3 +73,16 @@ def test_each_rule_decides_its_example(rule):
 def test_the_words_alone_show_some_starts(case):
     above, *later = (STARTS | NOT_SHOWN)[case].split(" / ")
     assert starts_paragraph([above], later) == (case in STARTS)
+
+
+@pytest.mark.parametrize(
+    ("stop", "line", "is_start"),
+    [
+        (".", "Members asked:", False),
+        ("", "Members asked:", True),
+        (".", "Recommendation:", True),
+        (".", "Recommendation: That it be closed.", True),
+    ],
+)
+def test_a_lead_in_may_end_the_paragraph_above(stop, line, is_start):
+    assert starts_paragraph([f"The surveyor described the state of the pier{stop}"], [line]) is is_start
