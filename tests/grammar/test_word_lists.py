@@ -250,6 +250,8 @@ MAY_SPELL_OUT = {
     "corrections/decisions.py", "matching/titles.py",  # stop words
     "readers/meeting_page/site.py",  # a menu of a web site
     "models/common.py", "pipeline/single_part.py",  # examples for the user
+    "grammar/break_rules.py",  # examples of rules, which match nothing
+    "grammar/line_starts.py",  # the noun in a heading, which "Cllr" is not
 }  # fmt: skip
 
 

@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS
 from agendaparse.grammar.meetings.editions import name_without_marks
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in, year_of
+from agendaparse.grammar.tables.status import RAG_NAMES
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.editions import OPENING_BLOCKS, Edition
 from agendaparse.matching.titles import spaced_stem, terms_of
@@ -36,9 +37,7 @@ _NO_SUBJECT: Final = regex.compile(  # "All wards", "[redacted]"
 _ONE_WARD: Final = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?: (?!AND )\p{Lu}[\p{L}'’.-]*+)*+")  # "Quay North"; not a list
 _CAPITALISED: Final = regex.compile(r"\b\p{Lu}\p{L}{2,}+\b")
 _NAME: Final = regex.compile(r"(?<=[\p{L}\d,:–-] )\p{Lu}\p{L}{2,}+\b")  # "to Elm Scouts", but not a first word
-_NOT_NAMES: Final = frozenset(
-    {*MONTHS, *WEEKDAYS, "red", "amber", "green", "yes", "version", "published", "issued", "redacted"}
-)
+_NOT_NAMES: Final = frozenset({*MONTHS, *WEEKDAYS, *RAG_NAMES, "yes", "version", "published", "issued", "redacted"})
 _BEFORE_QUARTER: Final = regex.compile(r"(?=Q[1-4]\b)")  # "TrackerQ2"
 _YEAR_AND_MONTH: Final = regex.compile(r"\b(20\d\d)[ .-](0[1-9]|1[0-2])\b")  # "2030-05"
 

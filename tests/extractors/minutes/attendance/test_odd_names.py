@@ -2,13 +2,13 @@
 
 import pytest
 
-from agendaparse import extract_minutes
+from agendaparse import parse_text
 from agendaparse.grammar.names.attendees import people_listed
 
 
 def names(lines, status):
     top = "Minutes of the meeting held on 4 May 2031\n\nPresent: Cllr. Ash (Chairman)"
-    [minutes] = extract_minutes(text=f"{top}\n\n{lines}\n\n1. Fees\n\nResolved: That they rise.")
+    [minutes] = parse_text(f"{top}\n\n{lines}\n\n1. Fees\n\nResolved: That they rise.").minutes
     return [entry.person.name for entry in minutes.attendance[1:] if entry.status == status]
 
 
