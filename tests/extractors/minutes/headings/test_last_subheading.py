@@ -46,6 +46,7 @@ def test_a_subheading_does_not_replace_the_title_above_it(monkeypatch):
         (f"{REPORT}## Visiting Yachts{NOTE}{DECISION}", []),
         (f"{REPORT}{DECISION}## Visiting Yachts{NOTE}{DECISION}", ["Visiting Yachts"]),
         (f"{REPORT}## Any Other Business{NOTE}{DECISION}", ["Any Other Business"]),
+        (f"{REPORT}## General Business{NOTE}{DECISION}", ["General Business"]),
         (f"{REPORT}## Visiting Yachts{NOTE}{DECISION}## 10. Buoys|{DECISION}", ["Visiting Yachts", "Buoys"]),
         (f"{REPORT}## VISITING YACHTS{NOTE}{DECISION}", ["VISITING YACHTS"]),
     ],
