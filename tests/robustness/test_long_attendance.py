@@ -1,10 +1,12 @@
 """A list of attendees takes time in proportion to its length."""
 
+import textwrap
 import time
 from itertools import islice, product
 
 import pytest
 
+from agendaparse import parse_text
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.list_lines import ListLine
 from agendaparse.extractors.minutes.attendance.name_list import NameList, add_list
@@ -14,10 +16,26 @@ MAX_GROWTH = 8  # for four times the people: 4 if linear, 16 if quadratic
 TRIES = 2
 
 
-def seconds(count):
+def officer_lines(count):
+    starts = islice(product("BDFGHKLMNPRST", "aeiou", "lmnrstdkpg", "aeiou", "nr"), count)
+    return [f"Mr A {''.join(start)}ley (Parks Officer)" for start in starts]
+
+
+def seconds_for_paragraph(count):
+    officers = textwrap.fill(", ".join(officer_lines(count)), 70)
+    started = time.thread_time()
+    pack = parse_text(
+        "Harbour Committee\nMinutes of the meeting held on 4 June 2030\n\n"
+        f"Present: Cllr Ash\n\nOfficers: {officers}\n\n1. Fees\n\nResolved: That fees be raised."
+    )
+    assert len(pack.minutes[0].attendance) == count + 1
+    return time.thread_time() - started
+
+
+def seconds_for_lines(count):
     officers = NameList("officer")
-    for letters in islice(product("BDFGHKLMNPRST", "aeiou", "lmnrstdkpg", "aeiou", "nr"), count):
-        officers.add(ListLine(Block("paragraph", f"Mr A {''.join(letters)}ley (Parks Officer)"), is_names=True))
+    for line in officer_lines(count):
+        officers.add(ListLine(Block("paragraph", line), is_names=True))
     roster = Roster()
     started = time.thread_time()
     add_list(officers, roster, has_present_label=True)
@@ -26,6 +44,7 @@ def seconds(count):
 
 
 @pytest.mark.timing
-def test_attending_officers_take_linear_time():
+@pytest.mark.parametrize("seconds", [seconds_for_lines, seconds_for_paragraph])
+def test_attending_officers_take_linear_time(seconds):
     short, long = (min(seconds(count) for _ in range(TRIES)) for count in (1200, 4800))
     assert long / short < MAX_GROWTH

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
 from operator import attrgetter
-from typing import TYPE_CHECKING, Literal, TypeVar
+from typing import TYPE_CHECKING, Literal
 
 from agendaparse.document.content import Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
+from agendaparse.document.line_search import lines_with
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.role import Role, RoleName
-from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.text_widths import GRID_FONT
 
 if TYPE_CHECKING:
@@ -381,34 +381,6 @@ class Furniture:
 def is_bullet(label: str) -> bool:
     """Whether a printed label is a bullet: "•", "-" or the "o" that word processors use."""
     return label == "o" or not any(c.isalnum() for c in label)
-
-
-AnyLine = TypeVar("AnyLine", Line, SourceLine)
-
-
-def lines_with(lines: Sequence[AnyLine], text: str) -> Sequence[AnyLine]:
-    """Return the fewest consecutive lines that contain `text`, or all lines if it is not found."""
-    if len(lines) < 2:
-        return lines
-    wanted = _alphanumeric_only(text)
-    texts = [_alphanumeric_only(line.text) for line in lines]
-    at = "".join(texts).find(wanted)
-    if at < 0 or not wanted:
-        return lines
-    end = at + len(wanted)
-    position = 0
-    found = []
-    for line, squeezed in zip(lines, texts, strict=True):
-        if position < end and position + len(squeezed) > at:
-            found.append(line)
-        position += len(squeezed)
-    return found or lines
-
-
-@lru_cache(maxsize=4096)  # the same lines are searched for every name in them
-def _alphanumeric_only(text: str) -> str:
-    """Letters and digits only, so that line ends and hyphens do not matter."""
-    return "".join(folded_words(text))
 
 
 def boxes_by_page(

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from agendaparse.document.blocks import Block, Cell, Furniture, Line, Table, lines_with
+from agendaparse.document.blocks import Block, Cell, Furniture, Line, Table
 from agendaparse.document.content import Image, SourceLine
 from agendaparse.document.geometry import Box
 from agendaparse.document.layout import PageLayout
+from agendaparse.document.line_search import lines_with
 
 
 def source_lines_of(things: Iterable[Block | Cell | Table | Line]) -> tuple[SourceLine, ...]:
@@ -37,13 +38,6 @@ def _lines_of_block(block: Block) -> Sequence[SourceLine]:
     if len(block.source_lines) > 1:  # it may be a part of the block that was read
         return lines_with(block.source_lines, block.full_text)
     return block.source_lines or source_lines_of([block.table] if block.table else block.sources)
-
-
-def source_lines_with(things: Iterable[Block | Cell | Table | Line], text: str | None) -> Sequence[SourceLine]:
-    """Return the lines of each thing that contain a text; all its lines if none does or there is no text."""
-    if not text:
-        return source_lines_of(things)
-    return [line for thing in things for line in lines_with(source_lines_of([thing]), text)]
 
 
 def source_lines_on(page: PageLayout) -> list[SourceLine]:

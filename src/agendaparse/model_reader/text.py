@@ -11,8 +11,9 @@ from itertools import accumulate, pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Item, PageLayout, SourceLine, Table
-from agendaparse.document.blocks import boxes_by_page, lines_with
-from agendaparse.document.source_lines import source_lines_with
+from agendaparse.document.blocks import boxes_by_page
+from agendaparse.document.line_search import lines_with
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
@@ -120,7 +121,7 @@ def lines_of(spans: Iterable[Span]) -> Iterator[SourceLine]:
         if fragment.entry.block is None:
             yield from fragment.entry.source_lines
         else:
-            yield from source_lines_with([fragment.entry.block], fragment.text)
+            yield from lines_with(source_lines_of([fragment.entry.block]), fragment.text)
 
 
 def words_of(text: str) -> list[str]:
