@@ -110,6 +110,7 @@ _REQUEST = regex.compile(
     regex.VERBOSE,
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
+# A rating in a line that may be a row of a RAG table.
 _STATUS = regex.compile(
     rf"""
     (?=[RAGOCrag])                                          # a cheap test before the words

@@ -7,12 +7,13 @@ from agendaparse.grammar.line_starts import is_running_text
 
 # A verb after one of these words is in a question or a subordinate clause: "Why the pier is shut".
 _NO_MAIN_CLAUSE = r"(?i:what|why|how|when|where|whether|which|who|that|if|as|reasons?|is|are|does|do|has|have|will)"
+# A subject and its main verb: "The pier is shut", "Gales delayed the work", but not "Why the pier is shut".
 _STATEMENT = regex.compile(
     rf"""(?: (?! {_NO_MAIN_CLAUSE}\  | To\  | [-–—] ) [^\s:(]++ \  ){{1,8}}?   # the subject
          (?<! \b(?:to|and|or|of|[Tt]he|an?)\  | \ (?:we|you|they)\  )      # not "Steps we have taken"
          (?: is | are | was | were | has | have | had | will | would | should | can | could | may | must
            | became | began | came | drew | fell | gave | grew | rose | took | went
-           # A participle or a plural noun has no object: "Options considered", but "Fees reached £40"
+           # Any other verb needs an object: "Fees reached £40", but not the heading "Options considered"
            | (?! across | plus | towards | versus | dated | ended | received | issued )
              (?: \p{{Ll}}{{3,}}ed (?=\ [£\d])
                | (?: \p{{Ll}}{{3,}}(?:ed|s) | kept | made ) (?=\ (?:an?|the|all|some)\ ) )

@@ -46,6 +46,7 @@ _NO_ADDRESS = regex.compile(
     """,
     regex.IX,
 )
+# A possible address inside a description of works. `_is_place` decides whether it is one.
 _ADDRESS_IN_WORKS = regex.compile(
     r"""
     (?: \b(?:at|property\ of)\                    # "New porch at Rose Cottage"

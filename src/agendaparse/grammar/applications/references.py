@@ -37,6 +37,7 @@ _TYPED = regex.compile(
 _CODE = regex.compile(r"(?:(?:[A-Z]{1,5}+(?![A-Z])|\d++)[ ./-]{0,3}+){1,6}")
 _DIGITS = regex.compile(r"\d+")
 _THREE_DIGITS = regex.compile(r"\d[^\s\d]{0,40}+\d[^\s\d]{0,40}+\d")  # in one word: a cheap test before `_TOKEN`
+# A word that may be an application's reference.
 _WORD_WITH_DIGIT = regex.compile(
     r"(?<![A-Z/])[A-Z/]*+\d"  # up to the first digit: "DC/2"
     r"(?:[A-Z\d/_-]"  # "DC/24/0123/FUL"

@@ -32,7 +32,7 @@ _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE_START = (
     r"(?:^|(?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|rai|s[:eu]|ta|wis|wou))"  # a cheap test before the cues
 )
-# Each group is named after the person's role and the `CueForm`.
+# The words that mark a mover or a seconder. Each group is named after the person's role and the `CueForm`.
 _CUE = regex.compile(
     rf"""
     \m {_CUE_START}
@@ -93,6 +93,7 @@ _ARTICLE = regex.compile(  # makes an adjective of the verb: "the proposed decis
     r"(?r)(?:\b(?:[Tt]he|[Aa]n?|[Aa]ny|[Nn]o|its|their|[Tt]hese|those|of|for|to|on|in|with|new|newly)|\w['’]s)\s$"
 )
 _AGENT_NEXT = regex.compile(r"\s?:|\sby\b", regex.IX)
+# "Moved" or "seconded" where it has nothing to do with a motion.
 _OTHER_SENSE = regex.compile(
     r"""
       moved \s (?: on | onto | into | away | out | forward | back   # "moved on"

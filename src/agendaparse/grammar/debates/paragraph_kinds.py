@@ -45,6 +45,7 @@ _ONLY_VERB = regex.compile(
     regex.IX,
 )
 _OPENING_ADVERB = regex.compile(r"^(?:also|further|unanimously)\s+", regex.IGNORECASE)
+# A main verb in the past tense, which marks a paragraph as narrative.
 _PAST_TENSE = regex.compile(
     r"""
     \m(?=\p{Ll}{3})(?<!\b(?:that|which|who|as)\s)                       # not in a relative clause: "those who spoke"

@@ -129,6 +129,7 @@ _IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
 _CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", regex.IX)
+# A word that opens a subordinate clause. The text that is searched ends just before a verb.
 _SUBORDINATOR = regex.compile(
     r"""
     \b(?: (?<!\b(?:after|following)\ )which                           # "the plan which", but not "after which"

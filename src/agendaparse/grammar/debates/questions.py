@@ -20,6 +20,7 @@ Aim = Literal["grant", "refuse", "defer"]
 _STEMS = (  # one of these is in every name for a question
     "amend", "motion", "propos", "recommend", "resolution", "substantive", "closure", "addendum", "gwelliant", "cynnig",
 )  # fmt: skip
+# The name of what a meeting votes on. Each group is a `QuestionKind`.
 _QUESTION = regex.compile(
     r"""
     \b(?: (?P<amendment>

@@ -34,6 +34,7 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
 )
 # The gap between two names whose initials come last: "Ash, A. Elm, B.", "Ash, A.J. and Elm, B.".
 _AFTER_INITIALS = regex.compile(r"[;,]?\s(?<=,\s?(?:\p{Lu}\.?\s?){1,3}[;,]?\s)(?:and\s)?(?=\p{L}[\p{L}'’])")
+# The gap between two entries in a list of people.
 _ENTRY_BREAK = regex.compile(
     r"[;\n]\s*"  # "Ann Ash; Bob Elm"
     r"|\s(?<=\sWard\s)(?=\p{Lu}\S*\s\p{Lu})"  # "North Ward Bob Elm", but not "North Ward Member"
