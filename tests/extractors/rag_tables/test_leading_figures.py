@@ -69,7 +69,14 @@ def test_a_figure_with_its_unit_or_level_is_no_title(figures):
 
 @pytest.mark.parametrize(
     ("text", "status"),
-    [("40% complete", None), ("0% done", None), ("#R 10% complete", "red"), ("100% complete", "complete")],
+    [
+        ("40% complete", None),
+        ("0% done", None),
+        ("#R 10% complete", "red"),
+        ("100% complete", "complete"),
+        ("100.00% complete", "complete"),
+        ("99.5% complete", None),
+    ],
 )
 def test_progress_is_no_status(text, status):
     found = read_one(table(["Action", "Status"], ["Dredge", text], ["Paint", "Green"], ["Mend", "Amber"]))

@@ -63,7 +63,7 @@ def split_status(text: str) -> tuple[str, StatusText | None]:
         return text, None
     if status.strength == "letter" and not (match["status"].isupper() and " " in text.replace("(", " ")):
         return text, None  # "250g", "3A"
-    if status.status == "complete" and match["value"].replace(" ", "") != "100%" and match["value"].endswith("%"):
+    if status.status == "complete" and match["value"].endswith("%") and parse_float(match["value"][:-1]) != 100:
         return text, None  # "40% complete" is progress
     return match["value"], status
 
