@@ -23,9 +23,14 @@ COMMITTEE = "People & Places Advisory Committee"
 @pytest.fixture(scope="module")
 def pack(pytestconfig):
     given = pytestconfig.getoption("--reference-pack")
-    if given is None and not USUAL_PATH.exists():
-        pytest.skip("no reference pack (run `make test-reference PACK=path/to/pack.md`)")
-    return agendaparse.parse(given or USUAL_PATH)
+    if given is None:
+        if not USUAL_PATH.exists():
+            pytest.skip("no reference pack (run `make test-reference PACK=path/to/pack.md`)")
+        return agendaparse.parse(USUAL_PATH)
+    try:
+        return agendaparse.parse(given)
+    except agendaparse.SourceError as error:  # report a wrong path once, not for every test
+        pytest.exit(str(error), pytest.ExitCode.USAGE_ERROR)
 
 
 def names(records):
