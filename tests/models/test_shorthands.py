@@ -72,3 +72,37 @@ def test_an_implication_comes_once_although_only_the_body_has_its_labels():
         implications=(m.Implication(kind="Legal", text=f"{opening} light the pier."),),
     )
     assert report.text.count("light the pier") == 1
+
+
+def part(heading, text):
+    return m.Part(heading=heading, paragraphs=(m.ReportParagraph(text=text),))
+
+
+REPEATS = {
+    "a summary in the body": ({"executive_summary": "It leaks."}, part("SUMMARY", "It leaks."), 1),
+    "another summary": ({"executive_summary": "It leaks."}, part("Finance Summary", "It costs £400."), 1),
+    "a reason in the body": ({"reason_for_recommendation": "It leaks."}, part("Rationale", "It leaks."), 1),
+    "another reason": ({"reason_for_recommendation": "It leaks."}, part("Reason for urgency", "Winter is near."), 1),
+    "the same words elsewhere": ({"reason_for_recommendation": "It leaks."}, part("Risks", "It leaks."), 2),
+    "another implication under its heading": (
+        {"implications": (m.Implication(kind="Risks", text="It leaks."),)},
+        part("Risks", "It may be late."),
+        1,
+    ),
+    "the end of another heading": (
+        {"implications": (m.Implication(kind="Resources", text="It leaks."),)},
+        part("Water Resources", "It leaks."),
+        2,
+    ),
+}
+
+
+@pytest.mark.parametrize(("fields", "body", "count"), REPEATS.values(), ids=REPEATS)
+def test_text_and_markdown_leave_out_only_what_the_body_repeats(fields, body, count):
+    report = m.Report(content=(body,), **fields)
+    assert report.text.count("It leaks.") == count
+    assert report.to_markdown().count("It leaks.") == count
+
+
+def test_a_decision_in_the_body_comes_once():
+    assert m.Report(decision="To wait.", content=(part("Decision taken", "To wait."),)).text.count("To wait.") == 1

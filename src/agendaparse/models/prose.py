@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from agendaparse.models.report import Part, Report
+    from agendaparse.models.report import Implication, Part, Report
 
 OPENING_CHARS = 40  # with its heading, these identify an implication. Further on, the labels of its lists may differ
+REASON_WORDS = ("reason", "rationale", "justification")
 
 
 def with_number(number: str | None, text: str | None) -> str:
@@ -18,20 +20,46 @@ def with_number(number: str | None, text: str | None) -> str:
 
 def report_passages(report: Report) -> Iterator[str]:
     """Yield the prose of a report. A summary, reason or implication that is also in its body comes once, there."""
-    body = [passage for part in report.content for passage in _part_passages(part) if passage]
-    printed = _letters("".join(body))
+    report = without_repeats(report)
+    passages = (
+        report.executive_summary,
+        *(recommendation.full_text for recommendation in report.recommendations),
+        report.reason_for_recommendation,
+        report.decision,
+        *_body_passages(report),
+        *(f"{implication.kind}\n{implication.text}" for implication in report.implications),
+    )
+    return filter(None, passages)
 
-    def unless_in_body(*texts: str | None) -> Iterator[str]:
-        return (text for text in texts if text and _letters(text) not in printed)
 
-    yield from unless_in_body(report.executive_summary)
-    yield from (recommendation.full_text for recommendation in report.recommendations)
-    yield from unless_in_body(report.reason_for_recommendation, report.decision)
-    yield from body
-    for implication in report.implications:
-        opening = implication.kind + implication.text[:OPENING_CHARS]
-        if _letters(opening) not in printed:
-            yield f"{implication.kind}\n{implication.text}"
+def without_repeats(report: Report) -> Report:
+    """A copy of a report without the summary, reason, decision and implications that its body has too.
+
+    Both the heading and the words must be there. "Finance Summary" is not the summary, and "None." may be anywhere.
+    """
+    body = _letters("".join(_body_passages(report)))
+    headings = [_letters(part.heading) for part in report.content if part.heading]
+
+    def unless_in_body(text: str | None, *heading_words: str) -> str | None:
+        has_heading = any(word in heading for heading in headings for word in heading_words)
+        return None if text and has_heading and _letters(text) in body else text
+
+    def is_in_body(implication: Implication) -> bool:
+        heading = _letters(implication.kind)
+        return heading in headings and heading + _letters(implication.text[:OPENING_CHARS]) in body
+
+    fields = {
+        "executive_summary": unless_in_body(report.executive_summary, "summary"),
+        "reason_for_recommendation": unless_in_body(report.reason_for_recommendation, *REASON_WORDS),
+        "decision": unless_in_body(report.decision, "decision"),
+        "implications": tuple(filterfalse(is_in_body, report.implications)),
+    }
+    return report.model_copy(update=fields)
+
+
+def _body_passages(report: Report) -> Iterator[str]:
+    for part in report.content:
+        yield from _part_passages(part)
 
 
 def _part_passages(part: Part) -> Iterator[str]:
@@ -43,4 +71,4 @@ def _part_passages(part: Part) -> Iterator[str]:
 
 def _letters(text: str) -> str:
     """Only the letters of a text, because a field lacks the paragraph numbers that the body has."""
-    return "".join(filter(str.isalpha, text))
+    return "".join(filter(str.isalpha, text.casefold()))

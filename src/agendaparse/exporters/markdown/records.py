@@ -6,11 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.exporters.markdown import syntax as md
 from agendaparse.models import AgendaItem, Attendance, MinuteItem, Minutes, RagRow, RagTable, Resolution, WorkPlan
+from agendaparse.models.prose import with_number
 
 
 def agenda_item_blocks(item: AgendaItem, depth: int = 1) -> Iterator[str]:
     """The entry of an item on the agenda."""
-    yield md.heading(" ".join(filter(None, (item.number, item.title))), depth)
+    yield md.heading(with_number(item.number, item.title), depth)
     yield md.paragraph(item.description or "")
     contacts = (
         filter(None, (contact.name, contact.role, contact.telephone, contact.email)) for contact in item.contacts
@@ -50,7 +51,7 @@ def _attendee(entry: Attendance) -> str:
 
 def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
     """One minute. Tables, resolutions and actions are added only if its paragraphs do not already contain them."""
-    yield md.heading(" ".join(filter(None, (item.number, item.title))) or "Untitled minute", depth)
+    yield md.heading(with_number(item.number, item.title) or "Untitled minute", depth)
     for paragraph in item.paragraphs:
         yield md.labelled(paragraph.label, paragraph.text)
     printed = md.comparable("".join(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs))

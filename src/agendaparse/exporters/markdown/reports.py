@@ -8,9 +8,9 @@ from agendaparse.exporters.markdown import syntax as md
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Contact, Part, Recommendation, Report
+from agendaparse.models.prose import with_number, without_repeats
 
 _EMAIL = regex.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
-_REASON_HEADINGS = ("reason", "rationale", "justification")
 
 
 def report_blocks(report: Report) -> Iterator[str]:
@@ -18,19 +18,19 @@ def report_blocks(report: Report) -> Iterator[str]:
 
     Numbered implications and reasons are also in the report's body. They are printed once, in the body.
     """
-    in_body = {md.comparable(part.heading) for part in report.content if part.heading and part.paragraphs}
+    report = without_repeats(report)
     yield md.heading(report.title or "Untitled report", 1)
     yield _title_block(report)
-    if report.executive_summary and not any("summary" in heading for heading in in_body):
+    if report.executive_summary:
         yield from ("## Executive summary", md.paragraph(report.executive_summary))
     yield from _recommendations(report.recommendations)
-    if report.reason_for_recommendation and not any(heading.startswith(_REASON_HEADINGS) for heading in in_body):
+    if report.reason_for_recommendation:
         yield from ("## Reason for recommendation", md.paragraph(report.reason_for_recommendation))
     for part in report.content:
         yield from _part(part)
-    if implications := [entry for entry in report.implications if md.comparable(entry.kind) not in in_body]:
+    if report.implications:
         yield "## Implications"
-        for entry in implications:
+        for entry in report.implications:
             yield from (md.heading(entry.kind, 3), md.paragraph(entry.text))
     yield from _back_matter(report)
 
@@ -73,7 +73,7 @@ def _recommendations(recommendations: Sequence[Recommendation]) -> Iterator[str]
 
 def _part(part: Part) -> Iterator[str]:
     if part.heading or part.number:
-        yield md.heading(" ".join(filter(None, (part.number, part.heading))), part.level + 1)
+        yield md.heading(with_number(part.number, part.heading), part.level + 1)
     for paragraph in part.paragraphs:
         yield md.labelled(paragraph.number, paragraph.text)
         yield md.bullets(paragraph.bullets)
