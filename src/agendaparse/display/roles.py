@@ -14,7 +14,6 @@ from agendaparse.display.picture import Mark
 from agendaparse.display.readings import describe_choice, describe_scores
 from agendaparse.display.tracing import number_blocks, number_of
 from agendaparse.document import Block, DocumentLayout, Role
-from agendaparse.document.reprint import as_printed
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
@@ -77,7 +76,7 @@ class Roles:
         number_blocks(layout, count(1))
         self._unsplit = layout
         self._layout, self._labelled, self._pack = run_stages(layout)
-        self._shown = as_printed(self._layout)
+        self._reprint = self._layout.source.reprint
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
@@ -111,9 +110,17 @@ class Roles:
     @cached_property
     def _printed_blocks(self) -> dict[int, Block]:
         """The blocks of a reprint on its PDF pages, by the `id` of the originals."""
-        reprint = self._layout.source.reprint
+        if self._reprint is None:
+            return {}
         blocks = (block for page in self._layout.pages for block in blocks_in(page.items))
-        return {id(block): reprint.printed_block(block) for block in blocks} if reprint else {}
+        return {id(block): self._reprint.printed_block(block) for block in blocks}
+
+    @cached_property
+    def _pdf_pages(self) -> list[int | None]:
+        """The numbers of the PDF's pages; only None if the file has no pages."""
+        if self._reprint:
+            return list(self._reprint.pages)
+        return [page.number for page in self._layout.pages] if self._layout.paged else [None]
 
     def text(self, page: int | None) -> str:
         """List the blocks of a page, each with its role, the reason for it and its fields."""
@@ -161,14 +168,15 @@ class Roles:
         """The number of a block, with its page and its lines if it has any."""
         place = f"{explained.number} on PDF page {explained.page}" if explained.page else str(explained.number)
         lines = line_range(source_lines_of([explained.block]))
-        return f"{place} ({describe_lines(lines)})" if lines and self._shown.source.has_source_lines else place
+        is_text_file = self._layout.source.has_source_lines and not self._reprint
+        return f"{place} ({describe_lines(lines)})" if lines and is_text_file else place
 
     def _find(self, page: int | None, query: str) -> list[ExplainedBlock]:
         if query.isdecimal():
             number = int(query)
-            return self.on(page or (1 if self._shown.paged else None))[max(number - 1, 0) : number]
+            return self.on(page or self._pdf_pages[0])[max(number - 1, 0) : number]
         words = f" {' '.join(words_in(query.casefold()))} "
-        pages = [page] if page or not self._shown.paged else [page_layout.number for page_layout in self._shown.pages]
+        pages = [page] if page else self._pdf_pages
         blocks = [explained for number in pages for explained in self.on(number)]
         holding = [explained for explained in blocks if query in explained.fields]
         if holding:
@@ -265,7 +273,7 @@ class Roles:
         """Whether part of a paper is on a PDF page. None stands for the whole document."""
         if page is None:
             return True
-        if self._layout.source.reprint:
+        if self._reprint:
             return any(page in self._printed(block).pages for part in paper.pages for block in blocks_in(part.items))
         return paper.first_page <= page <= paper.last_page
 
