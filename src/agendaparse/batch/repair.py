@@ -10,7 +10,7 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import rows_in
@@ -73,6 +73,13 @@ def _is_damaged(store: Store, name: str) -> bool:
     return False
 
 
+class _Files(NamedTuple):
+    """Rows of the table `files`, and whether a paper has none because its stored result is lost."""
+
+    rows: list[Row]
+    lacks_results: bool
+
+
 class Repair:
     """The repair of some chunks. The caller holds the archive's lock, and links the archive afterwards."""
 
@@ -85,7 +92,6 @@ class Repair:
         self._intact = replace(catalogue, chunks=intact)
         self._stored = list(rows_in(self._intact, "files", "id", "pack", "json"))
         self._removed = {file.content for file in unfinished_removals(self._store)}
-        self._lacks_results = False
 
     def carry_out(self, found: Sequence[FoundFile], files_per_chunk: int, *, may_drop: bool) -> list[str]:
         """Replace the broken chunks, and return warnings about what could not be restored.
@@ -99,12 +105,12 @@ class Repair:
             SourceError: A result is missing or damaged, and `may_drop` is false.
         """
         store = self._store
-        rows = self._files(found)
+        rows, lacks_results = self._files(found)
         mark_unlinked(store)
         for start in range(0, len(rows), files_per_chunk):
             if write_chunk(store, new_chunk(), rows[start : start + files_per_chunk], run=self._setup.run):
-                self._lacks_results = True
-        if self._lacks_results and not may_drop:
+                lacks_results = True
+        if lacks_results and not may_drop:
             raise SourceError(
                 f"The tables of {store.url!r} cannot be rebuilt, because a stored result is missing or damaged too.",
                 remedy="Let any sync of the folder finish, or restore it from a backup. Otherwise, run batch with "
@@ -113,22 +119,25 @@ class Repair:
         commit_tables(store, new_chunk(), {}, self._broken, self._setup.run)
         unplaced = (row["name"] for row in rows if row["source"].startswith(UNKNOWN_FOLDER))
         warnings = [f"Warning: {name} was restored, but its folder is no longer known." for name in unplaced]
-        if self._lacks_results:
+        if lacks_results:
             warnings.append("Warning: the papers that have neither a result nor a source file were left out.")
         return warnings
 
-    def _files(self, found: Sequence[FoundFile]) -> list[Row]:
+    def _files(self, found: Sequence[FoundFile]) -> _Files:
         """The rows of `files` that only the broken chunks had."""
         parts = {chunk: self._read("files", chunk) for chunk, old in self._broken.items() if "files" in old.tables}
         rows = [row for part in parts.values() for row in part]
+        lacks_results = False
         if unlisted := [chunk for chunk, part in parts.items() if not part]:
-            rows += self._recovered(unlisted, [*self._stored, *rows], found)
+            recovered, lacks_results = self._recovered(unlisted, [*self._stored, *rows], found)
+            rows += recovered
         stored = {row["id"] for row in self._stored}
         missing = (row for row in rows if row["id"] not in stored and (row["pack"] or row["id"]) not in self._removed)
         # After a sync, two chunks may have one paper.
-        return list({row["pack"] if row["json"] else row["id"]: row for row in missing}.values())
+        distinct = {row["pack"] if row["json"] else row["id"]: row for row in missing}
+        return _Files(list(distinct.values()), lacks_results)
 
-    def _recovered(self, chunks: Sequence[str], known: Sequence[Row], found: Sequence[FoundFile]) -> list[Row]:
+    def _recovered(self, chunks: Sequence[str], known: Sequence[Row], found: Sequence[FoundFile]) -> _Files:
         """Make the rows for chunks whose part of `files` is lost. The run finds duplicates and failures again."""
         settled = self._removed | {row["pack"] for row in known if row["json"]}
         versions = self._current_versions()
@@ -140,12 +149,13 @@ class Repair:
         locations = self._locations(chunks, found, taken={row["id"] for row in known})
         named = LinkState.load(self._store).councils
         rows = []
+        lacks_results = False
         restored_sections = 0
         for pack in sorted(packs - settled):
             try:
                 result = self._store.read_pack(json_name(pack, versions[pack]))
             except (KeyError, DamagedArchiveError):
-                self._lacks_results = True
+                lacks_results = True
                 continue
             name = result.source.name or pack
             source = result.source.url or f"{UNKNOWN_FOLDER}/{pack[:ID_HASH_CHARS]}/{name}"
@@ -155,8 +165,8 @@ class Repair:
             rows.append(row | {"json": json_name(pack, versions[pack]), "council": council, "added": added})
             restored_sections += len(result.sections)
         if not all(sections) and restored_sections < self._sections_needed(chunks):
-            self._lacks_results = True
-        return sorted(rows, key=lambda row: row["source"])
+            lacks_results = True
+        return _Files(sorted(rows, key=lambda row: row["source"]), lacks_results)
 
     def _sections_needed(self, chunks: Sequence[str]) -> int:
         """The fewest sections that the results of some chunks have. A later chunk may have their papers already."""
