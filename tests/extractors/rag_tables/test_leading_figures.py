@@ -76,6 +76,13 @@ def test_a_figure_with_its_unit_or_level_is_no_title(figures):
         ("100% complete", "complete"),
         ("100.00% complete", "complete"),
         ("99.5% complete", None),
+        (">90% complete", None),
+        ("Complete (40%)", None),
+        ("Completed - 40 %", None),
+        ("Complete (100%)", "complete"),
+        ("Complete - costs fell by 40%", "complete"),
+        ("Complete (12)", "complete"),
+        ("Amber (40%)", "amber"),
     ],
 )
 def test_progress_is_no_status(text, status):

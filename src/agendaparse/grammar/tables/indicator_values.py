@@ -8,7 +8,7 @@ from itertools import groupby, pairwise
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.task_verbs import PAST_VERB
 from agendaparse.grammar.sentences import has_finite_verb, without_brackets
-from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
+from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, is_progress, read_status
 from agendaparse.grammar.values import has_digits, parse_float
 from agendaparse.grammar.vocabulary import cached
 
@@ -63,8 +63,8 @@ def split_status(text: str) -> tuple[str, StatusText | None]:
         return text, None
     if status.strength == "letter" and not (match["status"].isupper() and " " in text.replace("(", " ")):
         return text, None  # "250g", "3A"
-    if status.status == "complete" and match["value"].endswith("%") and parse_float(match["value"][:-1]) != 100:
-        return text, None  # "40% complete" is progress
+    if is_progress(status, match["value"]):
+        return text, None
     return match["value"], status
 
 

@@ -9,6 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import parse_float
 from agendaparse.grammar.vocabulary import WordList, cached, word_or_symbol
 
 Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
@@ -375,13 +376,22 @@ def _leading(text: str) -> StatusText | None:
         if found is not None and found.strength != "letter" and found.status is not None:
             if found.strength == "word" and match.group().strip() in ("/", ","):
                 return None
-            return replace(found, rest=text[match.end() :].strip())
+            rest = text[match.end() :].strip()
+            return None if is_progress(found, rest.rstrip(").")) else replace(found, rest=rest)
     first = text.split(" ", 1)
     if len(first) == 2 and first[0].isupper() and len(first[0]) > 2:  # "AMBER The supplier was late"
         found = _full_match(first[0])
         if found is not None and found.strength == "colour":
             return StatusText(found.status, found.raw, found.strength, first[1].strip())
     return None
+
+
+def is_progress(status: StatusText, figure: str) -> bool:
+    """Whether the figure beside a status shows that work is only partly done: "40% complete", "Complete (40%)"."""
+    if status.status != "complete" or not figure.endswith("%"):
+        return False
+    percent = parse_float(figure[:-1].strip("<>≤≥- "))  # the dash of "Complete - 40%" is no minus
+    return percent is not None and percent < 100
 
 
 def read_answer(text: str, question: str) -> StatusText | None:
