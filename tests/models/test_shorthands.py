@@ -25,17 +25,21 @@ def test_the_text_of_a_report_includes_what_has_a_field_of_its_own():
     report = m.Report(
         title="Pier",
         executive_summary="The pier leaks.",
-        recommendations=(m.Recommendation(lead_in="Members are asked to:", text="mend it."),),
+        recommendations=(
+            m.Recommendation(lead_in="Members are asked to:", text="mend it."),
+            m.Recommendation(to="Council", text="that it pay."),
+        ),
         reason_for_recommendation="Safety.",
         decision="To mend it in May.",
         content=(m.Part(number="1", heading="Background", paragraphs=(paragraph,)),),
         implications=(m.Implication(kind="Financial", text="None."), m.Implication(kind="Legal", text="None.")),
     )
     assert report.text.split("\n\n") == [
-        "The pier leaks.",
-        "Members are asked to: mend it.",
-        "Safety.",
-        "To mend it in May.",
+        "Summary\nThe pier leaks.",
+        "Recommendation\nMembers are asked to: mend it.",
+        "Recommendation to Council\nthat it pay.",
+        "Reason\nSafety.",
+        "Decision\nTo mend it in May.",
         "1 Background",
         "1.1 It needs:\n• planks\n• nails",
         "Financial\nNone.",

@@ -21,15 +21,18 @@ def with_number(number: str | None, text: str | None) -> str:
 def report_passages(report: Report) -> Iterator[str]:
     """Yield the prose of a report. A summary, reason or implication that is also in its body comes once, there."""
     report = without_repeats(report)
-    passages = (
-        report.executive_summary,
-        *(recommendation.full_text for recommendation in report.recommendations),
-        report.reason_for_recommendation,
-        report.decision,
-        *_body_passages(report),
-        *(f"{implication.kind}\n{implication.text}" for implication in report.implications),
-    )
-    return filter(None, passages)
+    if report.executive_summary:
+        yield f"Summary\n{report.executive_summary}"
+    for recommendation in report.recommendations:
+        heading = f"Recommendation to {recommendation.to}" if recommendation.to else "Recommendation"
+        yield f"{heading}\n{recommendation.full_text}"
+    if report.reason_for_recommendation:
+        yield f"Reason\n{report.reason_for_recommendation}"
+    if report.decision:
+        yield f"Decision\n{report.decision}"
+    yield from filter(None, _body_passages(report))
+    for implication in report.implications:
+        yield f"{implication.kind}\n{implication.text}"
 
 
 def without_repeats(report: Report) -> Report:

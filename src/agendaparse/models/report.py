@@ -167,7 +167,7 @@ class Report(MarkdownMixin, Record, WithRecordTuples):
 
     @property
     def text(self) -> str:
-        """Its summary, recommendations, reason, decision, body and implications as plain text.
+        """Its summary, recommendations, reason, decision, body and implications as plain text, each under a heading.
 
         `to_markdown` also has its title block, tables and closing lists. For every word in the printed order, use the
         `text` of its section in `AgendaPack.sections`.
