@@ -52,7 +52,7 @@ SLOW_PATHS = (
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
-    "archive/linking/test_whole_files.py", "batch/test_repair.py",
+    "archive/linking/test_whole_files.py", "batch/test_repair.py", "split/test_titles_in_capitals.py",
     "invariance/test_line_ends.py", "archive/linking/test_repeated_files.py", "split/test_background_papers.py",
     "archive/query/test_ampersands.py", "archive/query/test_similar_names.py",
     "archive/linking/test_whole_sites.py", "archive/query/test_counts.py", "archive/query/test_queries.py",

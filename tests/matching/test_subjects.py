@@ -4,8 +4,8 @@ import pytest
 
 from agendaparse.matching.copies import find_copies
 from agendaparse.matching.editions import Edition
-from agendaparse.matching.subjects import name_other_periods
-from tests.matching.files import LIST, PLAN, again, file_of, pack_of, paper
+from agendaparse.matching.subjects import Subject, name_other_periods
+from tests.matching.files import LIST, PLAN, again, file_of, pack_of, paper, result_of
 from tests.matching.papers import agenda, minutes, tracker
 
 ROADS = tracker("Roads")
@@ -24,6 +24,12 @@ def verdict(old, new, kind):
 
 def fields(line, *values):
     return [paper(field=line.format(value)) for value in values]
+
+
+def decision_for(recipient, top=""):
+    pack = result_of(paper(about=recipient, top=top))
+    decided = pack.reports[0].model_copy(update={"decision": f"To pay {recipient}."})
+    return pack.model_copy(update={"reports": (decided,)})
 
 
 SAVED_OVER = {
@@ -51,6 +57,7 @@ SAVED_OVER = {
     "site in minutes": (*(f"{MINUTES}Site: {site}\n" for site in ("Quay", "Mill")), "minutes", "one"),
     "pack over its report": (QUAY, pack_of(ELM), "reports", "one"),
     "report over its pack": (pack_of(QUAY), ELM, "reports", "one"),
+    "recipient in a decision": (decision_for("Elm"), decision_for("Quay", top="REVISED"), "reports", "conflict"),
     "all wards": (*fields("Wards affected: {}", "all", "Quay"), "reports", "one"),
     "one name fewer": (QUAY, paper(), "reports", "one"),
     "month": (paper(about="it in March"), paper(about="it in April"), "reports", "one"),
@@ -124,3 +131,16 @@ def test_a_replaced_report_differs_even_if_only_in_wording():
 )
 def test_periods_in_file_names(first, second, expected):
     assert name_other_periods([f"{first}.pdf"], [f"{second}.pdf"]) == expected
+
+
+def test_minutes_are_not_told_apart_by_their_sites_or_file_names():
+    quay, mill = (
+        Subject(Edition(file_of(f"{MINUTES}\n\nSite: {site}\n", f"{site}.md"), "minutes")) for site in ("Quay", "Mill")
+    )
+    assert not quay.is_other_than(mill)
+    assert not quay.has_unrelated_file_name(mill)
+
+
+def test_a_ward_that_was_still_to_be_confirmed_is_no_other_ward():
+    first, second = (Subject(Edition(file_of(text), "reports")) for text in fields("Wards affected: {}", "TBC", "Quay"))
+    assert not first.has_other_field(second)
