@@ -26,6 +26,7 @@ from agendaparse.matching.sittings import Outline, are_two_meetings
 from agendaparse.matching.subjects import Subject, person_not_in
 from agendaparse.matching.titles import Terms, same_body, terms_of
 from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, Section, WorkPlan
+from agendaparse.models.prose import with_number
 from agendaparse.models.texts import texts_in
 from agendaparse.utils.grouping import group_by
 
@@ -203,7 +204,7 @@ class _Content:
             return {"": _ComparedPart(self.edition.path, "", record)}
         parts: dict[str, _ComparedPart] = {}
         for index, item in enumerate(record.items):
-            name = " ".join(filter(None, (item.number, item.title))) or "Untitled minute"
+            name = with_number(item.number, item.title) or "Untitled minute"
             page = item.where[0].page if item.where else None
             key = _letters(item.title or item.number or "")
             while key in parts:
