@@ -106,6 +106,7 @@ def pytest_configure(config: pytest.Config) -> None:
         # Without bytecode files, each of the many subprocesses would spend seconds compiling the library.
         patch.delenv("PYTHONDONTWRITEBYTECODE", raising=False)
         patch.setenv("OPENBLAS_NUM_THREADS", "1")  # NumPy's idle threads spin in every process
+        patch.setenv("MATPLOTLIBRC", str(ROOT / "tests" / "matplotlibrc"))
     _count_ocr_pages()
 
 
