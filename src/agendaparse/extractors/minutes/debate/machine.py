@@ -509,14 +509,17 @@ class Debate:
             yield self._pending[-1]
         if not ballot.put:  # "was put to the vote" starts a new vote
             yield from self._just_decided(ballot)
-        yield from sorted(self._pending_that_fit(ballot.reference), key=self._voted_on_next(ballot).__contains__)
+        pending = list(self._pending_that_fit(ballot.reference))
+        voted_on_next = self._voted_on_next(ballot)
+        yield from (question for question in pending if question is not voted_on_next)
+        yield from (question for question in pending if question is voted_on_next)
 
-    def _voted_on_next(self, ballot: Ballot) -> list[Question]:
+    def _voted_on_next(self, ballot: Ballot) -> Question | None:
         """Return the amendment that the next result names, and that "the amendment" therefore does not mean."""
         following = ballot.next_question
         if following is None or ballot.result is None or not ballot.reference.kind == following.kind == "amendment":
-            return []
-        return self._named(following)[:1]
+            return None
+        return next(iter(self._named(following)), None)
 
     def _rivals_resolved(self, ballot: Ballot) -> list[Question]:
         """Return those of rival motions whose candidate or exact words are in what follows a ballot."""
