@@ -5,7 +5,7 @@ In every other way they are the plain types.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from html import escape
 from typing import (
@@ -237,7 +237,7 @@ class WithRecordTuples(Model):
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Copy the model. Pydantic does not validate a copy, so its new tuples are converted here."""
         copy = super().model_copy(update=update, deep=deep)
-        copy._prepare_records(None if deep else update)
+        copy._prepare_records()
         return copy
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
@@ -245,8 +245,8 @@ class WithRecordTuples(Model):
         super().__setstate__(state)
         self._prepare_records()
 
-    def _prepare_records(self, changed: Collection[str] | None = None) -> None:
-        """Convert the tuples. A subclass may also give its records their parent. In a copy, only some are `changed`."""
+    def _prepare_records(self) -> None:
+        """Convert the tuples. A subclass may also give its records their parent."""
         _convert_tuples(self)
 
 

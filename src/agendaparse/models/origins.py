@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final
 
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 _LISTS_OF_PACK: Final = (
     "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections", "diagnostics",
 )  # fmt: skip
-_FIELDS_OF_CHECKS: Final = frozenset({"diagnostics", "parts", "quality"})  # these decide no record's origin
 _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
     AgendaItem: ("applications",),
     Minutes: ("attendance", "items"),
@@ -35,14 +34,13 @@ _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
 }
 
 
-def pass_on_origins(pack: AgendaPack, changed: Collection[str] | None = None) -> None:
-    """Set the origin of the records of a pack that is being built, or of a copy in which some fields are `changed`."""
+def pass_on_origins(pack: AgendaPack) -> None:
+    """Set the origin of the records of a pack that is being built."""
     own = _origin_of_pack(pack)
     later = Origin(own.file)
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
-    is_same_origin = changed is not None and _FIELDS_OF_CHECKS.issuperset(changed)
-    for name in ["diagnostics"] if is_same_origin else _LISTS_OF_PACK:
+    for name in _LISTS_OF_PACK:
         placed = []
         for record in _records(pack, name):
             origin = later if has_later_pack and _is_in_later_pack(record, sections) else own

@@ -34,7 +34,7 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     ctx = context_of(pack.layout)
     front = pack.front or label_front(pack.papers, pack.agenda, ctx)
     labelled = label_pack(pack.papers, front, parts, ctx, [known for known in (pack.labelled, earlier) if known])
-    records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
+    records = extract_pack(pack.layout.source, labelled, pack.parts, ctx)
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
     return Stages(pack.layout, labelled, records.model_copy(update={"diagnostics": diagnostics}))
