@@ -30,6 +30,7 @@ BOTH = {"Ash": "chair", "Elm": "vice_chair"}
         ("Council", "Cllrs Ash (Chair), Elm (Deputy Mayor) and Oak", BOTH),
         ("Council", "Cllrs Ash, Elm (Deputy Mayor) and Oak", {"Elm": "vice_chair"}),
         ("Council", "Cllrs Ash, Elm (Deputy Mayor) and Oak\nMayor Jo Yew", {}),
+        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nMayor Ash (Chair)", BOTH),
         ("Council", "Cllrs Ash (Elected Mayor), Elm (Deputy Mayor) and Oak", {}),
         ("Council", "Cllrs Ash, Elm (Mayor of Oxmere) and Oak", {}),
         ("Harbour Committee", "Cllrs Ash (Mayor), Elm (Deputy Mayor) and Oak", {}),

@@ -25,7 +25,7 @@ from agendaparse.grammar.attendance.membership import (
 )
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.names.attendees import is_confirmed, is_plausible_list
-from agendaparse.grammar.names.civic_offices import EXECUTIVE_MAYOR, is_civic_head, with_civic_roles
+from agendaparse.grammar.names.civic_offices import PostHolder, with_civic_roles
 from agendaparse.grammar.names.columns import (
     ColumnKind,
     gives_parties,
@@ -191,20 +191,20 @@ def with_commas_restored(members: Sequence[ListedMember], blocks: Iterable[Block
 def with_roles(members: Sequence[ListedMember], council: str | None, body: str | None) -> list[ListedMember]:
     """The members with the roles that they have in the body that meets."""
     roles = roles_at(council, body, [(member.person, member.role) for member in members])
-    posts = [_posts_of(member, is_first=index == 0) for index, member in enumerate(members)]
-    roles = with_civic_roles(council, body, list(zip(posts, roles, strict=True)))
+    listed = [
+        PostHolder(_posts_of(member), member.person.office, role) for member, role in zip(members, roles, strict=True)
+    ]
+    roles = with_civic_roles(council, body, listed)
     return [
         member._replace(role=cast("MemberRole", role or "member")) for member, role in zip(members, roles, strict=True)
     ]
 
 
-def _posts_of(member: ListedMember, *, is_first: bool) -> tuple[str, ...]:
+def _posts_of(member: ListedMember) -> tuple[str, ...]:
     """The words that may give a member's post, including the label in "Mayor: Cllr Ash"."""
     person = member.person
     label = member.line.text.partition(person.raw)[0].rstrip(" :-–")
-    office = person.office or ""
-    is_executive = not is_first and is_civic_head(office)  # "Mayor Ash", below the councillors
-    return (label, person.position or "", EXECUTIVE_MAYOR if is_executive else office, *person.notes)
+    return (label, person.position or "", person.office or "", *person.notes)
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.members import mentions_committee
@@ -14,9 +15,26 @@ _OFFICE = regex.compile(
     (?: {CIVIC_HEAD} (?:\s+of\s(?P<place>.*))?    # "The Deputy Lord Mayor", "Mayor of Ambry"
       | (?P<speaker>speaker) | president )"""
 )
-EXECUTIVE_MAYOR = "Executive Mayor"
-"""The post to give `with_civic_roles` for a "Mayor Ash" who is listed below the councillors."""
 _EXECUTIVE_MAYOR = regex.compile(r"(?i)\b(?:elected|executive)\smayor\b")
+
+
+class PostHolder(NamedTuple):
+    """A member in a list.
+
+    Attributes:
+        posts: The words printed with the name that may give a post.
+        office: The office that is printed as a title, such as "Mayor" in "Mayor Ash".
+        role: The member's role so far.
+    """
+
+    posts: Sequence[str]
+    office: str | None
+    role: str | None
+
+    @property
+    def has_no_role(self) -> bool:
+        """Whether the list makes them no more than a member."""
+        return self.role in (None, "member")
 
 
 def is_civic_head(post: str) -> bool:
@@ -30,39 +48,43 @@ def is_whole_council(body: str | None) -> bool:
     return "council" in folded_words(body or "") and not mentions_committee(body)
 
 
-def with_civic_roles(
-    council: str | None, body: str | None, listed: Sequence[tuple[Sequence[str], str | None]]
-) -> list[str | None]:
+def with_civic_roles(council: str | None, body: str | None, listed: Sequence[PostHolder]) -> list[str | None]:
     """Make the Mayor the chair of a whole council and the Deputy Mayor its vice-chair, unless others have these roles.
 
     Args:
         council: The council's name.
         body: The name of the body that meets.
-        listed: The posts that are printed with each member, and the member's role so far.
+        listed: The members, in printed order.
     """
-    roles = [role for _, role in listed]
+    roles = [member.role for member in listed]
     if not is_whole_council(body):
         return roles
-    offices = _presiding_offices(council, [posts for posts, _ in listed])
+    offices = _presiding_offices(council, listed)
     heads = [index for index, office in offices.items() if not office["deputy"]]
     deputies = [index for index, office in offices.items() if office["deputy"]]
     if heads and "chair" in roles and roles.index("chair") not in heads:
         return roles  # a mayor who sits under another chair leads the executive, and so does the deputy
     for role, holders in (("chair", heads), ("vice_chair", deputies)):
-        if len(holders) == 1 and role not in roles and roles[holders[0]] in (None, "member"):
+        if len(holders) == 1 and role not in roles and listed[holders[0]].has_no_role:
             roles[holders[0]] = role
     return roles
 
 
-def _presiding_offices(council: str | None, posts: Sequence[Sequence[str]]) -> dict[int, regex.Match[str]]:
+def _presiding_offices(council: str | None, listed: Sequence[PostHolder]) -> dict[int, regex.Match[str]]:
     """The council's own offices, by the position of their holders. One with an elected mayor has a speaker instead."""
     own_words = {"the", "of", "borough", "city", "town", *folded_words(council or "")}
     offices = {
         index: office
-        for index, held in enumerate(posts)
-        for office in map(_OFFICE.fullmatch, held)
+        for index, member in enumerate(listed)
+        for office in map(_OFFICE.fullmatch, member.posts)
         if office is not None and own_words.issuperset(folded_words(office["place"] or ""))
     }
     speakers = {index: office for index, office in offices.items() if office["speaker"]}
-    has_executive_mayor = any(_EXECUTIVE_MAYOR.search(post) for held in posts for post in held)
-    return speakers if speakers or has_executive_mayor else offices
+    return speakers if speakers or _has_executive_mayor(listed) else offices
+
+
+def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
+    """Whether a list has an "Elected Mayor", or a "Mayor Ash" who is not first, as the one who presides would be."""
+    if any(_EXECUTIVE_MAYOR.search(post) for member in listed for post in member.posts):
+        return True
+    return any(member.has_no_role and is_civic_head(member.office or "") for member in listed[1:])

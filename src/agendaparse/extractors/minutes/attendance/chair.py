@@ -15,7 +15,7 @@ from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.civic_offices import EXECUTIVE_MAYOR, is_civic_head, with_civic_roles
+from agendaparse.grammar.names.civic_offices import PostHolder, is_civic_head, with_civic_roles
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.members import mentions_committee, roles_at
 from agendaparse.grammar.names.parse import PersonText, find_people
@@ -280,11 +280,11 @@ def apply_civic_office(council: str | None, body: str | None, roster: Roster) ->
     If the minutes do not say that the council met, a mayor is the chair only if listed first.
     """
     members = [entry for entry in roster.entries if entry.role or entry.status == "present"]
-    listed: list[tuple[Sequence[str], str | None]] = [(_posts_of(member), member.role) for member in members]
+    listed = [PostHolder(_posts_of(member), member.person.office, member.role) for member in members]
     if any(member.person.office for member in members):
         for index, member in enumerate(members[1:], 1):
-            if _only_addresses_council(member):
-                listed[index] = ([EXECUTIVE_MAYOR] if member.person.office else [], None)
+            if _is_guest_speaker(member):
+                listed[index] = PostHolder(posts=(), office=None, role=None)
     roles = with_civic_roles(council, body, listed)
     for member, role in zip(members, roles, strict=True):
         member.role = role
@@ -295,12 +295,10 @@ def apply_civic_office(council: str | None, body: str | None, roster: Roster) ->
         first.role = "chair"
 
 
-def _only_addresses_council(attendee: Attendee) -> bool:
-    """Whether a mayor or a speaker is no councillor: the executive "Mayor Ash", or the guest "Jo Yew (speaker)"."""
-    if attendee.role:
+def _is_guest_speaker(attendee: Attendee) -> bool:
+    """Whether a speaker is no councillor, in a list that gives councillors their title: "Jo Yew (speaker)"."""
+    if attendee.role or attendee.person.office:
         return False
-    if attendee.person.office:
-        return is_civic_head(attendee.person.office)
     return "speaker" in map(str.lower, _posts_of(attendee))
 
 
