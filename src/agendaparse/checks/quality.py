@@ -22,21 +22,24 @@ _MOST_SERIOUS = (
 )  # fmt: skip
 
 
-def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = ()) -> AgendaPack:
-    """Return the pack with `quality` set on it and on each section.
+def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = (), found: Sequence[Diagnostic] = ()) -> AgendaPack:
+    """Return the pack with the findings of the checks, and with `quality` set on it and on each section.
 
     Args:
-        pack: A pack with all its diagnostics.
+        pack: A pack with the diagnostics of the earlier stages.
         coverages: The coverage of each section; empty if it was not measured.
+        found: The diagnostics of the checks.
     """
-    serious = warnings_in(pack.diagnostics)
+    diagnostics = (*pack.diagnostics, *found)
+    serious = warnings_in(diagnostics)
     measured = zip(
         pack.sections, by_section(serious, pack), coverages or [Coverage()] * len(pack.sections), strict=True
     )
     sections = tuple(
         section.model_copy(update={"quality": assess(own, coverage.share)}) for section, own, coverage in measured
     )
-    return pack.model_copy(update={"sections": sections, "quality": assess(serious, total_coverage(coverages).share)})
+    quality = assess(serious, total_coverage(coverages).share)
+    return pack.model_copy(update={"diagnostics": diagnostics, "sections": sections, "quality": quality})
 
 
 def reassessed(pack: AgendaPack) -> AgendaPack:

@@ -45,8 +45,7 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerp
     ]
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
-    diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
-    return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
+    return with_quality(pack, coverages or (), [*ctx.diagnostics, *found])
 
 
 def _check_appendices(labelled: LabelledPack, ctx: Context) -> None:
