@@ -41,3 +41,11 @@ def test_roles(paper, body, names, expected):
     people = pack.membership or pack.minutes[0].attendance
     assert len(people) >= 3
     assert {person.name: person.role for person in people if person.role not in (None, "member")} == expected
+
+
+@pytest.mark.parametrize("paper", [FRONT, MINUTES], ids=["front sheet", "minutes"])
+@pytest.mark.parametrize("mayor", ["Mayor Ash (ex officio)", "Ex officio: Mayor Ash"])
+def test_the_deputy_of_a_mayor_who_does_not_preside_is_not_the_vice_chair(paper, mayor):
+    pack = parse_text(paper.format("Council", f"Cllrs Fir, Elm (Deputy Mayor) and Oak\n{mayor}"))
+    roles = {person.name: person.role for person in pack.membership or pack.minutes[0].attendance}
+    assert roles["Elm"] in (None, "member")

@@ -31,11 +31,6 @@ class PostHolder(NamedTuple):
     office: str | None
     role: str | None
 
-    @property
-    def has_no_role(self) -> bool:
-        """Whether the list makes them no more than a member."""
-        return self.role in (None, "member")
-
 
 def is_civic_head(post: str) -> bool:
     """Whether a post is that of a council's mayor, provost or speaker, and not of their deputy."""
@@ -65,7 +60,7 @@ def with_civic_roles(council: str | None, body: str | None, listed: Sequence[Pos
     if heads and "chair" in roles and roles.index("chair") not in heads:
         return roles  # a mayor who sits under another chair leads the executive, and so does the deputy
     for role, holders in (("chair", heads), ("vice_chair", deputies)):
-        if len(holders) == 1 and role not in roles and listed[holders[0]].has_no_role:
+        if len(holders) == 1 and role not in roles and roles[holders[0]] in (None, "member"):
             roles[holders[0]] = role
     return roles
 
@@ -84,7 +79,7 @@ def _presiding_offices(council: str | None, listed: Sequence[PostHolder]) -> dic
 
 
 def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
-    """Whether a list has an "Elected Mayor", or a "Mayor Ash" who is not first, as the one who presides would be."""
+    """Whether a list has an "Elected Mayor", or a "Mayor Ash" who is neither first nor the chair."""
     if any(_EXECUTIVE_MAYOR.search(post) for member in listed for post in member.posts):
         return True
-    return any(member.has_no_role and is_civic_head(member.office or "") for member in listed[1:])
+    return any(member.role != "chair" and is_civic_head(member.office or "") for member in listed[1:])
