@@ -31,6 +31,10 @@ BOTH = {"Ash": "chair", "Elm": "vice_chair"}
         ("Council", "Cllrs Ash, Elm (Deputy Mayor) and Oak", {"Elm": "vice_chair"}),
         ("Council", "Cllrs Ash, Elm (Deputy Mayor) and Oak\nMayor Jo Yew", {}),
         ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nMayor Ash (Chair)", BOTH),
+        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nElected Mayor Ash (Chair)", {"Ash": "chair"}),
+        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nExecutive Mayor Ash (Chair)", {"Ash": "chair"}),
+        ("Council", "Mayor Ash (Chair)\nCllrs Elm (Deputy Mayor), Oak (Executive) and Fir", BOTH),
+        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nMayor Ash (Speaker)", {"Ash": "chair"}),
         ("Council", "Cllrs Ash (Elected Mayor), Elm (Deputy Mayor) and Oak", {}),
         ("Council", "Cllrs Ash, Elm (Mayor of Oxmere) and Oak", {}),
         ("Harbour Committee", "Cllrs Ash (Mayor), Elm (Deputy Mayor) and Oak", {}),
@@ -49,3 +53,8 @@ def test_the_deputy_of_a_mayor_who_does_not_preside_is_not_the_vice_chair(paper,
     pack = parse_text(paper.format("Council", f"Cllrs Fir, Elm (Deputy Mayor) and Oak\n{mayor}"))
     roles = {person.name: person.role for person in pack.membership or pack.minutes[0].attendance}
     assert roles["Elm"] in (None, "member")
+
+
+def test_a_newly_elected_mayor_is_not_an_executive_mayor():
+    pack = parse_text(MINUTES.format("Council", "Cllrs Fir, Elm (Deputy Mayor)\nNewly elected Mayor Ash (Chair)"))
+    assert {person.name: person.role for person in pack.minutes[0].attendance if person.role} == BOTH

@@ -16,6 +16,7 @@ _OFFICE = regex.compile(
       | (?P<speaker>speaker) | president )"""
 )
 _EXECUTIVE_MAYOR = regex.compile(r"(?i)\b(?:elected|executive)\smayor\b")
+_BEFORE_EXECUTIVE_MAYOR = regex.compile(r"(?i)(?:the\s+)?(?:(?:directly[\s-])?elected|executive)")
 
 
 class PostHolder(NamedTuple):
@@ -68,18 +69,25 @@ def with_civic_roles(council: str | None, body: str | None, listed: Sequence[Pos
 def _presiding_offices(council: str | None, listed: Sequence[PostHolder]) -> dict[int, regex.Match[str]]:
     """The council's own offices, by the position of their holders. One with an elected mayor has a speaker instead."""
     own_words = {"the", "of", "borough", "city", "town", *folded_words(council or "")}
-    offices = {
-        index: office
+    offices = [
+        (index, office)
         for index, member in enumerate(listed)
         for office in map(_OFFICE.fullmatch, member.posts)
         if office is not None and own_words.issuperset(folded_words(office["place"] or ""))
-    }
-    speakers = {index: office for index, office in offices.items() if office["speaker"]}
-    return speakers if speakers or _has_executive_mayor(listed) else offices
+    ]
+    speakers = {index: office for index, office in offices if office["speaker"]}
+    return speakers if speakers or _has_executive_mayor(listed) else dict(offices)
 
 
 def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
     """Whether a list has an "Elected Mayor", or a "Mayor Ash" who is neither first nor the chair."""
-    if any(_EXECUTIVE_MAYOR.search(post) for member in listed for post in member.posts):
+    if any(map(_is_called_executive_mayor, listed)):
         return True
     return any(member.role != "chair" and is_civic_head(member.office or "") for member in listed[1:])
+
+
+def _is_called_executive_mayor(member: PostHolder) -> bool:
+    """Whether a member is "Jo Ash (Elected Mayor)" or "Elected Mayor Ash", whose title is "Mayor" alone."""
+    if any(map(_EXECUTIVE_MAYOR.search, member.posts)):
+        return True
+    return is_civic_head(member.office or "") and any(map(_BEFORE_EXECUTIVE_MAYOR.fullmatch, member.posts))
