@@ -34,7 +34,8 @@ BOTH = {"Ash": "chair", "Elm": "vice_chair"}
         ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nElected Mayor Ash (Chair)", {"Ash": "chair"}),
         ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nExecutive Mayor Ash (Chair)", {"Ash": "chair"}),
         ("Council", "Mayor Ash (Chair)\nCllrs Elm (Deputy Mayor), Oak (Executive) and Fir", BOTH),
-        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nMayor Ash (Speaker)", {"Ash": "chair"}),
+        ("Council", "Cllrs Fir, Elm (Deputy Mayor) and Oak\nDirectly Elected Mayor Ash (Chair)", {"Ash": "chair"}),
+        ("Council", "Cllrs Fir, Elm (Deputy Provost) and Oak\nElected Provost Ash (Chair)", BOTH),
         ("Council", "Cllrs Ash (Elected Mayor), Elm (Deputy Mayor) and Oak", {}),
         ("Council", "Cllrs Ash, Elm (Mayor of Oxmere) and Oak", {}),
         ("Harbour Committee", "Cllrs Ash (Mayor), Elm (Deputy Mayor) and Oak", {}),
@@ -58,3 +59,10 @@ def test_the_deputy_of_a_mayor_who_does_not_preside_is_not_the_vice_chair(paper,
 def test_a_newly_elected_mayor_is_not_an_executive_mayor():
     pack = parse_text(MINUTES.format("Council", "Cllrs Fir, Elm (Deputy Mayor)\nNewly elected Mayor Ash (Chair)"))
     assert {person.name: person.role for person in pack.minutes[0].attendance if person.role} == BOTH
+
+
+@pytest.mark.parametrize("paper", [FRONT, MINUTES], ids=["front sheet", "minutes"])
+def test_a_visiting_mayor_who_speaks_is_not_the_chair(paper):
+    pack = parse_text(paper.format("Council", "Cllrs Yew (Mayor), Elm (Deputy Mayor) and Oak\nMayor Ash (Speaker)"))
+    roles = {person.name: person.role for person in pack.membership or pack.minutes[0].attendance}
+    assert roles["Ash"] in (None, "member")

@@ -16,7 +16,7 @@ _OFFICE = regex.compile(
       | (?P<speaker>speaker) | president )"""
 )
 _EXECUTIVE_MAYOR = regex.compile(r"(?i)\b(?:elected|executive)\smayor\b")
-_BEFORE_EXECUTIVE_MAYOR = regex.compile(r"(?i)(?:the\s+)?(?:(?:directly[\s-])?elected|executive)")
+_BEFORE_EXECUTIVE_MAYOR = regex.compile(r"(?i)(?:directly\s)?elected|executive")
 
 
 class PostHolder(NamedTuple):
@@ -69,14 +69,14 @@ def with_civic_roles(council: str | None, body: str | None, listed: Sequence[Pos
 def _presiding_offices(council: str | None, listed: Sequence[PostHolder]) -> dict[int, regex.Match[str]]:
     """The council's own offices, by the position of their holders. One with an elected mayor has a speaker instead."""
     own_words = {"the", "of", "borough", "city", "town", *folded_words(council or "")}
-    offices = [
-        (index, office)
+    offices = {
+        index: office
         for index, member in enumerate(listed)
         for office in map(_OFFICE.fullmatch, member.posts)
         if office is not None and own_words.issuperset(folded_words(office["place"] or ""))
-    ]
-    speakers = {index: office for index, office in offices if office["speaker"]}
-    return speakers if speakers or _has_executive_mayor(listed) else dict(offices)
+    }
+    speakers = {index: office for index, office in offices.items() if office["speaker"]}
+    return speakers if speakers or _has_executive_mayor(listed) else offices
 
 
 def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
@@ -90,4 +90,4 @@ def _is_called_executive_mayor(member: PostHolder) -> bool:
     """Whether a member is "Jo Ash (Elected Mayor)" or "Elected Mayor Ash", whose title is "Mayor" alone."""
     if any(map(_EXECUTIVE_MAYOR.search, member.posts)):
         return True
-    return is_civic_head(member.office or "") and any(map(_BEFORE_EXECUTIVE_MAYOR.fullmatch, member.posts))
+    return member.office == "Mayor" and any(map(_BEFORE_EXECUTIVE_MAYOR.fullmatch, member.posts))
