@@ -6,7 +6,7 @@ from itertools import islice, product
 
 import pytest
 
-from agendaparse import parse_text
+from agendaparse import clear_caches, parse_text
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.list_lines import ListLine
 from agendaparse.extractors.minutes.attendance.name_list import NameList, add_list
@@ -15,7 +15,7 @@ from agendaparse.extractors.minutes.attendance.roster import Roster
 pytestmark = pytest.mark.extended
 
 MAX_GROWTH = 8  # for four times the people: 4 if linear, 16 if quadratic
-TRIES = 2
+TRIES = 2  # each with empty caches, which would otherwise answer for all of the short list and none of the long one
 
 
 def officer_lines(count):
@@ -25,6 +25,7 @@ def officer_lines(count):
 
 def seconds_for_paragraph(count):
     officers = textwrap.fill(", ".join(officer_lines(count)), 70)
+    clear_caches()
     started = time.thread_time()
     pack = parse_text(
         "Harbour Committee\nMinutes of the meeting held on 4 June 2030\n\n"
@@ -39,6 +40,7 @@ def seconds_for_lines(count):
     for line in officer_lines(count):
         officers.add(ListLine(Block("paragraph", line), is_names=True))
     roster = Roster()
+    clear_caches()
     started = time.thread_time()
     add_list(officers, roster, has_present_label=True)
     assert len(roster.entries) == count

@@ -6,12 +6,12 @@ from itertools import islice, product
 
 import pytest
 
-from agendaparse import parse_text
+from agendaparse import clear_caches, parse_text
 
 pytestmark = pytest.mark.extended
 
 MAX_GROWTH = 7  # for four times the lines: 4 if linear, 16 if quadratic
-TRIES = 2
+TRIES = 2  # each with empty caches, which would otherwise answer for all of the short list and none of the long one
 FORMS = {
     "wrapped members": lambda names: "Members:\n" + textwrap.fill("Councillors " + ", ".join(names), 70),
     "one member to a line": lambda names: "Members:\n" + "\n".join(f"Councillor {name}" for name in names),
@@ -22,6 +22,7 @@ FORMS = {
 def seconds(form, count):
     letters = islice(product("BDFGHKLMNPRST", "aeiou", "lmnrstdkpg", "aeiou", "nr"), count)
     lines = FORMS[form](f"Ann {''.join(start)}ley" for start in letters)
+    clear_caches()
     started = time.thread_time()
     pack = parse_text(
         f"Harbour Committee\n4 June 2030 at 7pm\n\nAgenda\n\n{lines}\n\n1. Apologies\n2. Minutes\n3. Fees"
