@@ -32,6 +32,7 @@ from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.vocabulary import cached
 
+MAX_STAFF_LABEL_CHARS = 100
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
 MIN_FULL_NAMES = 5  # from which a text without a verb is a list, whatever else it has
@@ -235,7 +236,7 @@ def _wrapped_label_start(above: str, below: str) -> regex.Match[str] | None:
 
 def is_staff_label(text: str) -> bool:
     """Whether a text starts with a paid post or a department as a label: "Legal Adviser:", "Democratic Services:"."""
-    label = _BEFORE_COLON.match(text)
+    label = _BEFORE_COLON.match(text[:MAX_STAFF_LABEL_CHARS])  # or `regex` searches a whole list for the colon
     return label is not None and not heads_non_attendees(text) and post_kind(label["words"]) == "paid"
 
 
