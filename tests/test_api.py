@@ -93,10 +93,10 @@ def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
     complete = parsed(path)
 
-    def extract_report(*_: object) -> None:
+    def build_report(*_: object) -> None:
         raise ZeroDivisionError("oh")
 
-    monkeypatch.setattr("agendaparse.extractors.reports.records.extract_report", extract_report)
+    monkeypatch.setattr("agendaparse.extractors.reports.records.build_report", build_report)
     damaged = agendaparse.parse(path)
     assert complete.reports
     assert damaged.reports == ()
@@ -104,7 +104,7 @@ def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch
     failures = [d for d in damaged.diagnostics if d.code == "extractor-failed"]
     assert failures
     assert 'raise ZeroDivisionError("oh")' in caplog.text
-    assert all("extract_report" in d.message and "ZeroDivisionError: oh" in d.message for d in failures)
+    assert all("build_report" in d.message and "ZeroDivisionError: oh" in d.message for d in failures)
 
 
 @pytest.mark.parametrize("enabled", [True, False])

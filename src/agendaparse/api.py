@@ -22,8 +22,8 @@ from agendaparse.pipeline.parts import (
     MAX_SHORT_PAGES,
     LongPdf,
     checked_parts,
-    extract_front,
     only_parts,
+    parse_first_pages,
     parse_front,
 )
 from agendaparse.pipeline.profile import using_profile
@@ -275,7 +275,7 @@ class FileParser:
             return None
         without_ocr = partial(lay_out_pages, None, ocr=False) if self.ocr == "auto" else None
         long_pdf = LongPdf(lay_out_pages, partial(skim_pages, pdf, self.password), without_ocr)
-        return extract_front(long_pdf, parse_layout, self.expected)
+        return parse_first_pages(long_pdf, parse_layout, self.expected)
 
     def _read(self, opened: Source, pages: Container[int] | None, ocr: Ocr, progress: Progress | None) -> Document:
         document = read(

@@ -17,11 +17,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
-from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.agenda.records import build_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_agenda, label_front_sheet
-from agendaparse.extractors.meeting.records import extract_meeting
-from agendaparse.extractors.membership.records import extract_membership
+from agendaparse.extractors.meeting.records import build_meeting
+from agendaparse.extractors.membership.records import build_membership
 from agendaparse.layout.labels import split_label
 from agendaparse.models import AgendaItem, Contact, Meeting, Member
 from agendaparse.models.section import SectionKind
@@ -143,17 +143,17 @@ def context(properties: dict[str, str] | None = None) -> Context:
 
 def read_agenda(papers: list[Paper], ctx: Context) -> tuple[AgendaItem, ...]:
     """Label and extract the agenda."""
-    return extract_agenda(label_agenda(papers), ctx)
+    return build_agenda(label_agenda(papers), ctx)
 
 
 def read_meeting(papers: list[Paper], ctx: Context) -> Meeting | None:
     """Label and extract the meeting."""
-    return extract_meeting(label_front_sheet(papers, ctx.properties), ctx)
+    return build_meeting(label_front_sheet(papers, ctx.properties), ctx)
 
 
 def read_membership(papers: list[Paper], ctx: Context) -> tuple[Member, ...]:
     """Label and extract the membership."""
-    return extract_membership(label_front_sheet(papers, ctx.properties).members, ctx)
+    return build_membership(label_front_sheet(papers, ctx.properties).members, ctx)
 
 
 def fixture_cases() -> list[tuple[Path, Path]]:

@@ -7,14 +7,14 @@ import pytest
 import agendaparse
 from agendaparse.document import Block, Cell, PageLayout, Table
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.section_text import extract_blocks, joins_among
+from agendaparse.extractors.section_text import build_blocks, joins_among
 from agendaparse.split import Paper
 
 LONG = "The gutters of the pavilion were cleared in the spring. " * 4
 
 
 def blocks_of(*items, kind="other"):
-    return extract_blocks(Paper(kind, None, None, [PageLayout(1, 595, 842)], list(items)), Context())
+    return build_blocks(Paper(kind, None, None, [PageLayout(1, 595, 842)], list(items)), Context())
 
 
 def cell(row, column, *texts, **options):
@@ -48,7 +48,7 @@ def test_a_number_in_a_block_of_its_own_joins_its_text():
 def test_blocks_that_labelling_joined_are_one_unless_text_would_be_lost(joined, expected):
     printed = [Block(text="212.", pages=(1,)), Block(text="Harbour Fees", pages=(1,))]
     joins = joins_among([Block(text=joined, label="212.", sources=tuple(printed))])
-    blocks = extract_blocks(Paper("minutes", None, None, [PageLayout(1, 595, 842)], printed), Context(), joins)
+    blocks = build_blocks(Paper("minutes", None, None, [PageLayout(1, 595, 842)], printed), Context(), joins)
     assert [(block.label, block.text) for block in blocks] == expected
 
 

@@ -27,7 +27,7 @@ STAGES = {
     "layout": ("lay_out_pack",),
     "split": ("index_agenda", "cut_papers", "link_papers", "decide_kinds"),
     "label": ("label_front", "label_reports", "label_pack"),
-    "extract": ("extract_pack",),
+    "extract": ("build_pack", "extract_pack"),  # the second is its name before 0.19
     "check": ("checked",),
 }
 """The functions that make up each stage."""

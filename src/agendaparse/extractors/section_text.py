@@ -35,7 +35,7 @@ def joins_among(copies: Iterable[Block]) -> dict[int, Block]:
     return {id(source): copy for copy in joins for source in copy.sources}
 
 
-def extract_blocks(
+def build_blocks(
     paper: Paper, ctx: Context, joins: Mapping[int, Block] | None = None
 ) -> tuple[models.SectionBlock, ...]:
     """Return all text of a paper. Page furniture was removed by the layout stage.

@@ -9,7 +9,7 @@ from itertools import islice
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_front_sheet
-from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.extractors.resolve import resolve_meeting
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
@@ -54,7 +54,7 @@ def find_second_pack(papers: Sequence[Paper], agenda: Listing, ctx: Context) -> 
 
 def announced_meeting(sheet: Paper, ctx: Context) -> Meeting | None:
     """The meeting that a front sheet names by itself. The file's properties may be those of another pack."""
-    return resolve_meeting(extract_meeting(label_front_sheet([sheet], {}), ctx.fresh()))
+    return resolve_meeting(build_meeting(label_front_sheet([sheet], {}), ctx.fresh()))
 
 
 def later_meetings(places: Collection[Place], papers: Sequence[Paper], ctx: Context) -> dict[Place, Meeting | None]:

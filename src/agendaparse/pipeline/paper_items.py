@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from copy import copy
 from itertools import islice, takewhile
 
-from agendaparse.extractors.agenda import extract_agenda
+from agendaparse.extractors.agenda import build_agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
@@ -44,8 +44,8 @@ def match_papers(
     """The item of each paper that has none yet, where the evidence of its title block is clear."""
     quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
     items = ItemList()
-    meeting = extract_meeting(front.sheet, quiet)
-    items.add_agenda(extract_agenda(front.sheet.agenda if front.sheet.agenda.listed else front.agenda, quiet))
+    meeting = build_meeting(front.sheet, quiet)
+    items.add_agenda(build_agenda(front.sheet.agenda if front.sheet.agenda.listed else front.agenda, quiet))
     name = described.MeetingName(*((meeting.council, meeting.committee, meeting.date) if meeting else (None,) * 3))
     return match_items(papers, reports, items, name, ctx)
 

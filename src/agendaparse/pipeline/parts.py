@@ -97,7 +97,7 @@ def parse_front(
     return None if _needs_later_pages(pack) else pack.model_copy(update={"quality": None})  # unread pages may be wrong
 
 
-def extract_front(
+def parse_first_pages(
     pdf: LongPdf, parse_layout: Callable[[DocumentLayout], AgendaPack], part: PartName
 ) -> AgendaPack | None:
     """Parse the first pages of a long PDF for an `extract_` function, or return None if they do not settle its part.

@@ -11,7 +11,7 @@ from agendaparse.document import DocumentLayout
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.context import context_of
-from agendaparse.pipeline.extract import extract_pack, with_meeting_status
+from agendaparse.pipeline.extract import build_pack, with_meeting_status
 from agendaparse.pipeline.front import label_front
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
@@ -34,7 +34,7 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     ctx = context_of(pack.layout)
     front = pack.front or label_front(pack.papers, pack.agenda, ctx)
     labelled = label_pack(pack.papers, front, parts, ctx, [known for known in (pack.labelled, earlier) if known])
-    records = extract_pack(pack.layout.source, labelled, pack.parts, ctx)
+    records = build_pack(pack.layout.source, labelled, pack.parts, ctx)
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
     return Stages(pack.layout, labelled, records.model_copy(update={"diagnostics": diagnostics}))

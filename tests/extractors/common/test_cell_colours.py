@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import read_printed
-from agendaparse.extractors.section_text import extract_blocks
+from agendaparse.extractors.section_text import build_blocks
 from tests.extractors.rag_tables.builders import paper, table
 
 CASES = {  # the rows, and their colours
@@ -30,7 +30,7 @@ def test_colours_are_kept_and_shading_is_not(rows, expected):
 
 
 def test_a_column_with_only_colours_stays_in_the_text_of_a_section():
-    (block,) = extract_blocks(paper(table(["Pier", "", "#G"], ["Pool", "", "#R"], header=False)), Context({}, {}))
+    (block,) = build_blocks(paper(table(["Pier", "", "#G"], ["Pool", "", "#R"], header=False)), Context({}, {}))
     assert block.table.rows == (("Pier", ""), ("Pool", ""))
     assert block.table.colours == ((None, "green"), (None, "red"))
 

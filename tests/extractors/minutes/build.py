@@ -6,7 +6,7 @@ from agendaparse.document import Block, Cell, Furniture, PageLayout, Table
 from agendaparse.document.blocks import Item
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes import label_minutes
-from agendaparse.extractors.minutes.records import extract_minutes
+from agendaparse.extractors.minutes.records import build_minutes
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models import Minutes
 from agendaparse.split.paper import Paper
@@ -23,7 +23,7 @@ def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool 
 
 def read_minutes(paper: Paper, ctx: Context) -> Minutes:
     """Label a paper as minutes and extract them."""
-    return extract_minutes(label_minutes(paper.items, paper.pages, ctx.properties), paper, ctx)
+    return build_minutes(label_minutes(paper.items, paper.pages, ctx.properties), paper, ctx)
 
 
 def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Paper:

@@ -9,7 +9,7 @@ from agendaparse.checks.statuses import check_statuses
 from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.rag_tables import label_rag_tables
-from agendaparse.extractors.rag_tables.records import extract_rag_tables
+from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Source
 from agendaparse.models.section import SectionKind
 from agendaparse.split.paper import Paper
@@ -143,7 +143,7 @@ def read_tables(
 ) -> tuple[tuple[RagTable, ...], Context]:
     """The RAG tables of one paper, and the context with its diagnostics."""
     ctx = Context({}, {})
-    return extract_rag_tables(label_rag_tables([paper(*items, kind=kind, title=title)]), ctx), ctx
+    return build_rag_tables(label_rag_tables([paper(*items, kind=kind, title=title)]), ctx), ctx
 
 
 def status_findings(

@@ -7,7 +7,7 @@ import pytest
 from agendaparse.checks.rag import mismatches
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.rag_tables import label_rag_tables
-from agendaparse.extractors.rag_tables.records import extract_rag_tables
+from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.extractors.rag_tables.status_counts import read_totals
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, read_one, read_tables, table
 
@@ -96,7 +96,7 @@ def test_totals_of_the_report_for_its_appendix() -> None:
     report = paper(heading("Summary"), TOTALS, kind="report", title="Monitoring")
     appendix = paper(heading("Actions"), ROWS)
     appendix.parent = report
-    (found,) = extract_rag_tables(label_rag_tables([report, appendix]), Context({}, {}))
+    (found,) = build_rag_tables(label_rag_tables([report, appendix]), Context({}, {}))
     assert found.summary is not None
     assert found.summary["green"] == 2
     assert found.report == "Monitoring"

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Box, Cell, Furniture, Item, PageLayout, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports import label_report
-from agendaparse.extractors.reports.records import extract_report
+from agendaparse.extractors.reports.records import build_report
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models.report import Report
 from agendaparse.split.paper import Paper
@@ -64,4 +64,4 @@ def report_of(
 ) -> Report:
     running = [Furniture("running_head", text, 1, Box(0, 0, 9, 9)) for text in heads]
     paper = Paper("report", title, item, [PageLayout(1, 0.0, 0.0, found, running)], found)
-    return extract_report(label_report(found, heads, title), paper, [], Context())
+    return build_report(label_report(found, heads, title), paper, [], Context())

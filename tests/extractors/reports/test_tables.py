@@ -8,7 +8,7 @@ from dataclasses import replace
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports import DataTable
 from agendaparse.extractors.reports.grids import grid_kind, is_data_table
-from agendaparse.extractors.reports.records.tables import extract_table
+from agendaparse.extractors.reports.records.tables import build_data_table
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
@@ -20,7 +20,7 @@ def test_a_data_table_keeps_its_values_and_layout_grids_are_classified() -> None
     )
     assert grid_kind(data) is None
     assert is_data_table(data)
-    record = extract_table(DataTable(data), Context())
+    record = build_data_table(DataTable(data), Context())
     assert record is not None
     assert record.columns == ("Service", "Budget", "Variance")
     assert record.to_records()[1] == {"Service": "Roads", "Budget": "", "Variance": "(3.5)"}
@@ -40,7 +40,7 @@ def test_forms_are_distinguished_from_the_equality_questions() -> None:
 
 def test_text_rows_above_the_numbers_are_the_header() -> None:
     grid = build.table(["", "Core", "Total"], ["", "£000", "£000"], ["Parks", "1.0", "2.0"], ["Roads", "-3.0", "(4.0)"])
-    record = extract_table(DataTable(grid), Context())
+    record = build_data_table(DataTable(grid), Context())
     assert record is not None
     assert record.columns == ("", "Core £000", "Total £000")
     assert record.rows == (("Parks", "1.0", "2.0"), ("Roads", "-3.0", "(4.0)"))
@@ -57,7 +57,7 @@ def test_not_applicable_does_not_end_a_table_header() -> None:
     grid = build.table(
         ["Assessment", "Outcome"], ["Equality", "Not needed"], ["Privacy", "Not needed"], ["Other", "N/A"]
     )
-    assert len(extract_table(DataTable(grid), Context()).rows) >= 3
+    assert len(build_data_table(DataTable(grid), Context()).rows) >= 3
 
 
 def test_one_grid_with_several_titled_tables_is_split() -> None:

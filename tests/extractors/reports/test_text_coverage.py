@@ -11,7 +11,7 @@ import regex
 
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports import label_report
-from agendaparse.extractors.reports.records import extract_report
+from agendaparse.extractors.reports.records import build_report
 from agendaparse.models.report import Report
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
@@ -40,7 +40,7 @@ def _reports(path: Path) -> Iterator[tuple[Paper, Report]]:
     papers = split(layout, {}).papers
     for paper in papers:
         if paper.kind == "report":
-            yield paper, extract_report(label_report(paper.items), paper, [], Context())
+            yield paper, build_report(label_report(paper.items), paper, [], Context())
 
 
 def _texts(value: object) -> Iterator[str]:

@@ -5,7 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import label_work_plans
-from agendaparse.extractors.work_plans.records import extract_work_plans
+from agendaparse.extractors.work_plans.records import build_work_plans
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, table
 from tests.readers.pdf.build import pdf_of, text
 
@@ -15,7 +15,7 @@ EXPECTED = [("Depot lease", "2031-07-15", "Cabinet"), ("Bus shelters", "2031-09-
 
 
 def plans(*items):
-    return extract_work_plans(label_work_plans([paper(heading(TITLE), *items, kind="work_plan")]), Context())
+    return build_work_plans(label_work_plans([paper(heading(TITLE), *items, kind="work_plan")]), Context())
 
 
 def fields(date):

@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import label_work_plans
-from agendaparse.extractors.work_plans.records import extract_work_plans
+from agendaparse.extractors.work_plans.records import build_work_plans
 from agendaparse.grammar.tables.plan_dates import infer_dates
 from tests.extractors.rag_tables.builders import codes, heading, paper, paragraph, table
 
@@ -21,7 +21,7 @@ def rows(*lines, **options):
 
 
 def entries(*items, kind="work_plan", title=None):
-    plans = extract_work_plans(label_work_plans([paper(*items, kind=kind, title=title)]), Context())
+    plans = build_work_plans(label_work_plans([paper(*items, kind=kind, title=title)]), Context())
     return [(str(entry.date), entry.items) for plan in plans for entry in plan.entries]
 
 
@@ -178,7 +178,7 @@ def test_an_inferred_year_is_reported():
     ctx = Context()
     front = paper(paragraph("Tuesday 15 July 2031"), kind="front_sheet")
     plan = paper(heading("Work programme"), *LAYOUTS["a row for each meeting"], kind="work_plan")
-    (found,) = extract_work_plans(label_work_plans([front, plan]), ctx)
+    (found,) = build_work_plans(label_work_plans([front, plan]), ctx)
     assert [(str(entry.date), entry.date_raw) for entry in found.entries][1] == ("2032-02-03", "3 February")
     assert codes(ctx) == ["plan-year-inferred"]
 
@@ -204,7 +204,7 @@ def test_a_placeholder_is_not_an_item(text):
 
 def test_items_without_a_meeting_are_in_the_register_only():
     plan = rows("Item ; Date ; Lead", "Damp ; 15 July ; Ann Roe", "Garages ;  ; Bo Lee")
-    (found,) = extract_work_plans(label_work_plans([paper(heading(TITLE), plan, kind="work_plan")]), Context())
+    (found,) = build_work_plans(label_work_plans([paper(heading(TITLE), plan, kind="work_plan")]), Context())
     assert [entry.items for entry in found.entries] == [("Damp",)]
     assert [entry.title for entry in found.register] == ["Damp", "Garages"]
 

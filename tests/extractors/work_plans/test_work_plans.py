@@ -7,7 +7,7 @@ import datetime
 from agendaparse.document import Item
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import label_work_plans
-from agendaparse.extractors.work_plans.records import extract_work_plans
+from agendaparse.extractors.work_plans.records import build_work_plans
 from agendaparse.models import WorkPlan
 from agendaparse.models.section import SectionKind
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, table
@@ -16,7 +16,7 @@ JUNE, JULY = datetime.date(2025, 6, 12), datetime.date(2025, 7, 10)
 
 
 def read_plans(*items: Item, kind: SectionKind = "work_plan") -> tuple[WorkPlan, ...]:
-    return extract_work_plans(label_work_plans([paper(*items, kind=kind)]), Context({}, {}))
+    return build_work_plans(label_work_plans([paper(*items, kind=kind)]), Context({}, {}))
 
 
 def read_plan(*items: Item, kind: SectionKind = "work_plan") -> WorkPlan:

@@ -1,6 +1,6 @@
 """The items of an agenda, their descriptions and the headings of its parts.
 
-`label_agenda` takes the papers of a pack, and `extract_agenda` makes `AgendaItem` models of its result. The steps are:
+`label_agenda` takes the papers of a pack, and `build_agenda` makes `AgendaItem` models of its result. The steps are:
 
 1. `sheets` finds the front sheet. `label` runs the next five steps on its blocks and tables, in `read_agenda`.
 2. `entries` turns them into paragraphs, with `paragraphs` and `typed_rows`, and attaches the `columns` beside them.
@@ -15,6 +15,6 @@
 
 from agendaparse.extractors.agenda.label import Agenda, label_agenda, read_agenda
 from agendaparse.extractors.agenda.listing import ListedItem
-from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.agenda.records import build_agenda
 
-__all__ = ["Agenda", "ListedItem", "extract_agenda", "label_agenda", "read_agenda"]
+__all__ = ["Agenda", "ListedItem", "build_agenda", "label_agenda", "read_agenda"]

@@ -10,7 +10,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.models import Application, Evidence
 
 
-def extract_applications(printed: Sequence[ApplicationText], ctx: Context) -> tuple[Application, ...]:
+def build_applications(printed: Sequence[ApplicationText], ctx: Context) -> tuple[Application, ...]:
     """Build the applications of an agenda item, a minute or a report, and report the fields that were left empty."""
     for application in printed:
         name = application.reference or application.site or "without a reference"

@@ -15,7 +15,7 @@ from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting
 
 
-def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
+def build_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     """Build the meeting, or return None if the front sheet announces none."""
     found = sheet.announcement
     if found is None:

@@ -1,6 +1,6 @@
 """The membership of a committee.
 
-`label_membership` takes the lines around the items of a front sheet, and `extract_membership` makes `Member` models of
+`label_membership` takes the lines around the items of a front sheet, and `build_membership` makes `Member` models of
 its result. The steps are:
 
 1. `rows` arranges the lines in rows, and joins those that wrap.
@@ -12,6 +12,6 @@ Before the last step, `label_front_sheet` applies `with_commas_restored` and `wi
 """
 
 from agendaparse.extractors.membership.label import ListedMember, label_membership, with_commas_restored, with_roles
-from agendaparse.extractors.membership.records import extract_membership
+from agendaparse.extractors.membership.records import build_membership
 
-__all__ = ["ListedMember", "extract_membership", "label_membership", "with_commas_restored", "with_roles"]
+__all__ = ["ListedMember", "build_membership", "label_membership", "with_commas_restored", "with_roles"]

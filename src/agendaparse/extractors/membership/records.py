@@ -11,7 +11,7 @@ from agendaparse.models.common import Person, Where
 from agendaparse.models.meeting import Member
 
 
-def extract_membership(members: Sequence[ListedMember], ctx: Context) -> tuple[Member, ...]:
+def build_membership(members: Sequence[ListedMember], ctx: Context) -> tuple[Member, ...]:
     """Build the members in printed order, including substitutes and co-opted members."""
     lines = {id(listed.line): listed.line for listed in members}  # a wrapped list is cited once for all its names
     cited = {key: ctx.where([line]) for key, line in lines.items()}

@@ -1,6 +1,6 @@
 """Minutes: attendance, items, declarations, motions and decisions.
 
-`label_minutes` takes the blocks and tables of a paper, and `extract_minutes` makes `Minutes` of its result. `label`
+`label_minutes` takes the blocks and tables of a paper, and `build_minutes` makes `Minutes` of its result. `label`
 runs all but the last of these steps:
 
 1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
@@ -17,16 +17,16 @@ from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.minutes.records import extract_minutes
+    from agendaparse.extractors.minutes.records import build_minutes
 else:
 
     def __getattr__(name: str) -> object:
         """Import `records` on first use, because a paper may be labelled only to find its kind."""
-        if name != "extract_minutes":
+        if name != "build_minutes":
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from agendaparse.extractors.minutes.records import extract_minutes
+        from agendaparse.extractors.minutes.records import build_minutes
 
-        return extract_minutes
+        return build_minutes
 
 
-__all__ = ["Outline", "OutlineItem", "extract_minutes", "label_minutes"]
+__all__ = ["Outline", "OutlineItem", "build_minutes", "label_minutes"]

@@ -1,6 +1,6 @@
 """RAG tables: scorecards, action plans, savings trackers and risk registers that rate their rows.
 
-`label_rag_tables` takes the papers of a pack, and `extract_rag_tables` makes `RagTable` models of its result. The steps
+`label_rag_tables` takes the papers of a pack, and `build_rag_tables` makes `RagTable` models of its result. The steps
 are:
 
 1. `label` takes the papers of each agenda item, and `legend` reads their key. `papers` runs the next two steps.
@@ -23,11 +23,11 @@ from agendaparse.extractors.rag_tables.label import (
     label_rag_tables,
     status_test,
 )
-from agendaparse.extractors.rag_tables.records import extract_rag_tables
+from agendaparse.extractors.rag_tables.records import build_rag_tables
 
 __all__ = [
+    "build_rag_tables",
     "cell_roles",
-    "extract_rag_tables",
     "find_matrices_and_charts",
     "has_rag_table",
     "label_rag_tables",

@@ -9,7 +9,7 @@ from agendaparse.extractors.rag_tables.label import LabelledRagTable
 from agendaparse.models.rag import RagTable
 
 
-def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tuple[RagTable, ...]:
+def build_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tuple[RagTable, ...]:
     """Build the model of each table that has any rows."""
     built = (ctx.guarded(_build_table, table, ctx) for table in tables)
     return tuple(table for table in built if table is not None and table.rows)

@@ -12,7 +12,7 @@ from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 from agendaparse.utils.grouping import group_pairs
 
 
-def extract_work_plans(plans: Sequence[LabelledPlan], ctx: Context) -> tuple[WorkPlan, ...]:
+def build_work_plans(plans: Sequence[LabelledPlan], ctx: Context) -> tuple[WorkPlan, ...]:
     """Build the model of each plan."""
     built = (ctx.guarded(_build_plan, plan, ctx) for plan in plans)
     return tuple(plan for plan in built if plan is not None)

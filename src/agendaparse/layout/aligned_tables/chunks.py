@@ -21,7 +21,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tables.columns import Interval, is_figure, is_numeric
+from agendaparse.layout.tables.columns import Interval, is_number_or_date, is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")
@@ -214,7 +214,7 @@ def _are_apart(left: Run, right: Run) -> bool:
 
 def _are_two_cells(left: Run, right: Run) -> bool:
     has_gap = _are_apart(left, right) or right.text.strip() in _CURRENCY
-    return has_gap and (is_figure(left.text) or is_numeric(right.text))
+    return has_gap and (is_number_or_date(left.text) or is_numeric(right.text))
 
 
 def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:

@@ -35,7 +35,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.tables.cells import FoundTable
-from agendaparse.layout.tables.columns import Interval, is_figure, merge_intervals
+from agendaparse.layout.tables.columns import Interval, is_number_or_date, merge_intervals
 from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_ROWS = 3
@@ -195,7 +195,7 @@ def _split_leading_figures(row: ChunkRow, header: Sequence[ChunkRow]) -> ChunkRo
     chunks: list[Chunk] = []
     for chunk in row.chunks:
         figure, _, words = chunk.text.partition(" ")
-        if len(figure) > 2 * ALIGNED_CHARS and words[:1].isupper() and is_figure(figure):
+        if len(figure) > 2 * ALIGNED_CHARS and words[:1].isupper() and is_number_or_date(figure):
             parts = chunk.split_at_index(len(figure) + 1)
             if any(abs(name.start - parts[1].start) <= ALIGNED_CHARS for line in header for name in line.chunks[1:]):
                 chunks += parts

@@ -31,7 +31,7 @@ class CellText(NamedTuple):
 
     left: float
     right: float
-    is_figure: bool
+    is_number_or_date: bool
 
 
 def find_column_edges(rows: Sequence[Sequence[CellText]], rules: Sequence[float]) -> list[float]:
@@ -57,7 +57,7 @@ def _ruled_gaps(texts: Sequence[CellText], rules: Sequence[float]) -> Iterator[I
 
 def _gaps_between_figures(texts: Sequence[CellText]) -> Iterator[Interval]:
     """The gaps between stacks of figures. Accounts have items in one column and subtotals in the next."""
-    figures = [text[:2] for text in texts if text.is_figure]
+    figures = [text[:2] for text in texts if text.is_number_or_date]
     stacks = merge_intervals(figures)
     starts = [start for start, _ in stacks]
     sizes = Counter(bisect(starts, left) - 1 for left, _ in figures)
@@ -73,8 +73,8 @@ def _possible_edges(texts: Sequence[CellText], rules: Sequence[float]) -> Iterat
     """
     lefts = sorted(text.left for text in texts)
     rights = sorted(text.right for text in texts)
-    word_ends = {text.right for text in texts if not text.is_figure}
-    figure_starts = {text.left for text in texts if text.is_figure}
+    word_ends = {text.right for text in texts if not text.is_number_or_date}
+    figure_starts = {text.left for text in texts if text.is_number_or_date}
 
     def crossing_cost(x: float) -> float:
         return CROSSING_COST * (bisect(lefts, x) - bisect(rights, x))

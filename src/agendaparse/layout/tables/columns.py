@@ -38,7 +38,7 @@ def is_numeric(text: str) -> bool:
     return _NUMERIC.fullmatch(text.strip()) is not None
 
 
-def is_figure(text: str) -> bool:
+def is_number_or_date(text: str) -> bool:
     """Whether a text is a number or a short date, which a spreadsheet aligns on the right."""
     return is_numeric(text) or _SHORT_DATE.fullmatch(text.strip()) is not None
 

@@ -62,7 +62,7 @@ def _read_item(item: ListedItem, parent_title: str, meeting: Meeting, ctx: Conte
     # These are slow to import, and most agendas list no application.
     from agendaparse.extractors.applications.agendas import label_listed_applications
     from agendaparse.extractors.applications.lines import schedule_columns
-    from agendaparse.extractors.applications.records import extract_applications
+    from agendaparse.extractors.applications.records import build_applications
 
     heading: Block | None = item.entries[0]
     blocks: list[Block] = []
@@ -77,7 +77,7 @@ def _read_item(item: ListedItem, parent_title: str, meeting: Meeting, ctx: Conte
         if has_title:
             heading = None
     found = label_listed_applications(heading, item.title, blocks, parent_title, meeting.council, meeting.committee)
-    return extract_applications(found, ctx)
+    return build_applications(found, ctx)
 
 
 def _paragraphs(entries: Sequence[Block]) -> Iterator[Block]:

@@ -42,7 +42,7 @@ class _Details:
     contacts: list[Contact] = field(default_factory=list)
 
 
-def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
+def build_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
     """Build the items of a labelled agenda in printed order, each sub-item after its item."""
     built = {key: item for part in (agenda, *agenda.supplements) for key, item in _items(part, ctx).items()}
     pairs = ((listed, built.get(id(listed.entries))) for listed in agenda.listed)

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 from agendaparse.document.texts import sources_of
-from agendaparse.extractors.applications.records import extract_applications
+from agendaparse.extractors.applications.records import build_applications
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import note_date, note_sources
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 from agendaparse.extractors.minutes.records.actions import read_actions
-from agendaparse.extractors.minutes.records.attendance import extract_attendance, extract_declarations
+from agendaparse.extractors.minutes.records.attendance import build_attendance, build_declarations
 from agendaparse.extractors.minutes.records.citations import cite
 from agendaparse.extractors.minutes.records.closing import Closing, read_closing
 from agendaparse.extractors.minutes.records.decisions import resolution_records
-from agendaparse.extractors.minutes.records.motions import extract_motions
+from agendaparse.extractors.minutes.records.motions import build_motions
 from agendaparse.extractors.minutes.records.tables import read_tables
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes
 from agendaparse.split.paper import Paper
 
-__all__ = ["extract_minutes"]
+__all__ = ["build_minutes"]
 
 
-def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
+def build_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     """Build the minutes of one meeting from their structure.
 
     Args:
@@ -45,7 +45,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         venue=meeting.venue,
         commenced=meeting.commenced or closing.commenced,
         concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
-        attendance=ctx.guarded(extract_attendance, outline.attendance, ctx) or (),
+        attendance=ctx.guarded(build_attendance, outline.attendance, ctx) or (),
         items=_items(outline, ctx),
         agenda_item=paper.agenda_item,
         draft=meeting.draft,
@@ -94,10 +94,10 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
             for paragraph in paragraphs
             if paragraph.text or paragraph.label
         ),
-        declarations=extract_declarations(heading.declarations, ctx),
-        motions=extract_motions(heading.motions, decisions, ctx),
+        declarations=build_declarations(heading.declarations, ctx),
+        motions=build_motions(heading.motions, decisions, ctx),
         resolutions=resolution_records(decisions, heading.context, ctx),
-        applications=extract_applications(heading.applications, ctx),
+        applications=build_applications(heading.applications, ctx),
         actions=read_actions(heading.actions, ctx),
         tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
         where=cite([*heading.sources, *body], ctx),

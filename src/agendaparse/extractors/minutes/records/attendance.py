@@ -11,14 +11,14 @@ from agendaparse.extractors.minutes.records.people import make_person
 from agendaparse.models import Attendance, Declaration
 
 
-def extract_attendance(roster: Roster, ctx: Context) -> tuple[Attendance, ...]:
+def build_attendance(roster: Roster, ctx: Context) -> tuple[Attendance, ...]:
     """Build one record for each attendee, in printed order. An exception from labelling is raised here."""
     if roster.failure is not None:
         raise roster.failure
     return tuple(_attendance(attendee, ctx) for attendee in roster.entries)
 
 
-def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> tuple[Declaration, ...]:
+def build_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> tuple[Declaration, ...]:
     """Build one record for each interest that was declared under an item."""
     return tuple(
         Declaration(

@@ -13,7 +13,7 @@ from agendaparse.extractors.minutes.records.people import make_person
 from agendaparse.models import Motion, Vote, VoteSide
 
 
-def extract_motions(questions: Sequence[Question], decisions: Sequence[Decision], ctx: Context) -> tuple[Motion, ...]:
+def build_motions(questions: Sequence[Question], decisions: Sequence[Decision], ctx: Context) -> tuple[Motion, ...]:
     """Return a model for each question, and report those whose outcome the minutes contradict."""
     for question in questions:
         if question.unplaced:

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
 from agendaparse.document.texts import sources_of
-from agendaparse.extractors.applications.records import extract_applications
+from agendaparse.extractors.applications.records import build_applications
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports.records.contacts import report_contacts
 from agendaparse.extractors.reports.records.portfolio_holders import portfolio_holders
-from agendaparse.extractors.reports.records.tables import extract_table
+from agendaparse.extractors.reports.records.tables import build_data_table
 from agendaparse.extractors.reports.structure import (
     BodyPart,
     DataTable,
@@ -41,7 +41,7 @@ from agendaparse.split.paper import Paper
 _SAME_TEXT = 0.9  # similarity from which two recommendations are one, printed twice
 
 
-def extract_report(
+def build_report(
     structure: ReportStructure, paper: Paper, appendix_tables: Sequence[DataTable], ctx: Context
 ) -> Report:
     """Build a report; fields that it does not print are empty.
@@ -53,7 +53,7 @@ def extract_report(
         ctx: Cites the sources.
     """
     block = structure.title_block
-    tables = (extract_table(table, ctx) for table in (*structure.tables, *appendix_tables))
+    tables = (build_data_table(table, ctx) for table in (*structure.tables, *appendix_tables))
     report = Report(
         title=report_title(block, paper),
         reference=block.reference,
@@ -75,7 +75,7 @@ def extract_report(
         supports=structure.supports,
         purpose=structure.purpose,
         recommendations=_recommendations(structure.recommendations, ctx),
-        applications=extract_applications(structure.applications, ctx),
+        applications=build_applications(structure.applications, ctx),
         reason_for_recommendation=structure.reason,
         decision=structure.decision,
         content=tuple(_part(part, ctx) for part in structure.parts),

@@ -10,7 +10,7 @@ from agendaparse.grammar.tables.captions import choose_title
 from agendaparse.models.table import Table
 
 
-def extract_table(data: DataTable, ctx: Context) -> Table | None:
+def build_data_table(data: DataTable, ctx: Context) -> Table | None:
     """Build a table with its title and notes; None if it has no text."""
     grid = data.table
     caption = data.caption or Caption(None)
