@@ -20,6 +20,8 @@ FULL_LINE = 0.92  # share of its paragraph's width
 MIN_FULL_LINE_CHARS = 70
 EDGE_TOLERANCE = 4.0  # points between the indents of the two halves
 SIZE_TOLERANCE = 0.6  # points between their font sizes
+MAX_CELL_WORDS = 3
+MIN_COLUMN_OFFSET = 60.0  # points between the left edges of two cells of a row; an indent is less
 
 _SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _CUT_NAME = regex.compile(r"(?r)\p{Lu}\S+ \p{Lu}\S+(?: \([^()]*\))?[,;] \p{Lu}\p{Ll}+")  # "Ann Ash, Ben"
@@ -32,10 +34,24 @@ def add_block(items: list[Item], block: Block) -> None:
     at = len(items) - 1
     while at > max(0, len(items) - MAX_FOOTNOTES) and _is_footnote_above(items[at], block):
         at -= 1
-    if at >= 0 and isinstance(above := items[at], Block) and continues_paragraph(above, block):
+    above = items[at] if at >= 0 else None
+    if isinstance(above, Block) and continues_paragraph(above, block) and not _stands_alone(items, at, block):
         items[at] = join_blocks(above, block)
     else:
         items.append(block)
+
+
+def _stands_alone(items: Sequence[Item], at: int, below: Block) -> bool:
+    """Whether the last words of a page only seem to break off: "For" as a caption, or in the row "Ann Ash   For"."""
+    above = items[at]
+    if not isinstance(above, Block) or below.text[0].islower() or len(above.text.split()) > MAX_CELL_WORDS:
+        return False
+    if above.text.isalpha() and above.text[0].isupper():
+        return True
+    before = items[at - 1] if at else None
+    if not isinstance(before, Block) or before.pages != above.pages:
+        return False
+    return above.left - max(before.left, below.left) > MIN_COLUMN_OFFSET
 
 
 def _is_footnote_above(item: Item, block: Block) -> bool:

@@ -226,6 +226,21 @@ def test_only_an_unfinished_paragraph_continues_on_the_next_page():
     assert continues_paragraph(unfinished, paragraph(2, "Orwick District Council"))
 
 
+@pytest.mark.parametrize(
+    ("cells", "below", "count"),
+    [
+        (["Ann Ash", "Voted for"], "Ben Elm", 3),
+        (["For"], "Ben Elm", 2),
+        (["For"], "many years", 1),
+        (["Moved by"], "Ben Elm", 1),
+        (["Reason", "It was asked for by"], "Ben Elm", 2),
+    ],
+)
+def test_a_cell_or_a_caption_at_the_foot_of_a_page_is_no_open_sentence(cells, below, count):
+    row = [paragraph(1, text, 800, x=50 + 150 * column) for column, text in enumerate(cells)]
+    assert len(stitch([*row, paragraph(2, below)])) == count
+
+
 def test_a_paragraph_continues_after_the_footnotes_of_its_page():
     first, rest = paragraph(1, "That the hall be let to the", 760), paragraph(2, "scouts for ten years.")
     note = paragraph(1, "1 See the lease of 2021", 800, first.style._replace(size=first.style.size - 3))
