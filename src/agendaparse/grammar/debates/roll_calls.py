@@ -12,7 +12,7 @@ from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.outcome_words import OUTCOME, PLAIN_OUTCOME
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of, reference_in
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
-from agendaparse.grammar.debates.voters import is_name_list, names_end, split_count
+from agendaparse.grammar.debates.voters import has_remark, is_name_list, names_end, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
@@ -198,11 +198,12 @@ def _roll_in(text: str) -> RollText | None:
     start = end = 0
     for heading, limit in zip(headings, [*(match.start() for match in headings[1:]), len(text)], strict=False):
         names, stop = _names_after(heading, limit)
-        if names.strip(".)") and not is_name_list(names):
-            if "." not in heading["mark"]:
-                continue
+        is_list = not names.strip(".)") or is_name_list(names)
+        if "." in heading["mark"] and (not is_list or has_remark(names)):  # another sentence follows
             names = ""
             stop = heading.end()
+        elif not is_list:
+            continue
         start, end = start if sides else heading.start(), stop
         sides.append(_side_text(heading, names))
     headed = RollText(tuple(sides), start, end) if sides else None

@@ -105,6 +105,11 @@ def is_name_list(text: str) -> bool:
     return any(map(str.isupper, names)) and not _SIDE_ONLY.fullmatch(names)
 
 
+def has_remark(text: str) -> bool:
+    """Return whether a list of names has ordinary words outside its brackets: "Ash, Elm and Oak left the room"."""
+    return _ORDINARY_WORD.search(without_brackets(split_count(text)[0])) is not None
+
+
 def names_end(text: str, start: int, limit: int) -> int:
     """Return where a list of names ends: at `limit` or with its sentence, unless the stop is meant as a comma."""
     end = sentence_end(text, start)

@@ -279,3 +279,14 @@ def test_two_lists_of_voters_are_two_votes():
     on_motion = "For: Cllrs Ash, Elm and Oak\nAgainst: Cllr Fir\n"
     motions = motions_of(MOTION, AMENDMENT, on_amendment, on_motion)
     assert [motion.vote and len(motion.vote.ayes.people) for motion in motions] == [3, 1]
+
+
+@pytest.mark.parametrize(
+    ("rest", "ayes", "abstentions"), [(" voted in favour", 4, 0), (" left early", 0, 0), ("", 0, 4)]
+)
+def test_a_sentence_after_a_count_does_not_name_its_voters(rest, ayes, abstentions):
+    (motion,) = motions_of(
+        f"{MOTION}The vote was 4 for, 0 against and 4 abstentions. Councillors Ash, Elm, Oak and Yew{rest}."
+    )
+    assert (motion.vote.ayes.count, motion.vote.abstentions.count) == (4, 4)
+    assert (len(motion.vote.ayes.people), len(motion.vote.abstentions.people)) == (ayes, abstentions)
