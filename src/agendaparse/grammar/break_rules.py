@@ -48,6 +48,10 @@ class Join(Enum):
     WORDS_RUN_ON = "That a grant be made not exceeding / £25,000."
     MID_PHRASE = "Review of the Housing Allocations Policy / for the coast"
     AFTER_ABBREVIATION = "Ropes, chains, anchors, buoys, ladders etc. / for the quay"
+    ONLY_WRAPS = (  # of an author who ends paragraphs with empty lines
+        "The Harbour Master reported on the state of the / pier and of the slipway, and read a letter from / "
+        "the tenant, who had written to the Northern Area / Manager – Coast."
+    )
     RUNNING_LIST = "Ann Ash, Bella Elm, Cyril Oak, Dora Yew, / Edgar Pine"
     END_OF_TITLE = "Pier and Promenade Trust Annual Report and Accounts / 2029/2030"
     AFTER_A_PAUSE = "Officers recommend a new lease for the club, / The Moorings."

@@ -42,6 +42,7 @@ _OPEN_WORD = regex.compile(  # matched from the end
     r"""(?r)\ (?: across | after | along | during | exceeding | including | into | near | than | totalling | towards
                 | under | until | an\ additional | a\ further | a\ new | every | his | its | our | their
                 | de | van | von | the\ (?:Assistant|Chief|Deputy|Vice)
+                | (?<=\p{L}(?:,|\ and|\ with)\ ) \d\d?    # "5 for and 2", but not "items 4 and 5"
         )$""",
     regex.VERBOSE,
 )
