@@ -24,7 +24,7 @@ from pydantic import BaseModel
 import agendaparse
 from agendaparse import models
 from agendaparse.cli import app
-from agendaparse.display.brief import CONTENT
+from agendaparse.display.brief import AFTER_CONTEXT, CONTENT
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
 NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link
@@ -180,9 +180,13 @@ def commands() -> str:
 
 
 def frames() -> str:
-    """The first columns of each brief frame."""
-    rows = [(f"`{kind}`", ", ".join(f"`{name}`" for name in names)) for kind, names in CONTENT.items()]
-    return table(("records", "columns"), rows)
+    """The first and last columns of each brief frame."""
+
+    def listed(names: Sequence[str]) -> str:
+        return ", ".join(f"`{name}`" for name in names)
+
+    rows = [(f"`{kind}`", listed(names), listed(AFTER_CONTEXT.get(kind, ()))) for kind, names in CONTENT.items()]
+    return table(("records", "first columns", "last columns"), rows)
 
 
 def regenerated(page: str) -> str:

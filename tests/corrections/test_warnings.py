@@ -14,4 +14,4 @@ def test_a_warning_in_the_words_of_an_earlier_version(ending, count):
     pack = agendaparse.parse_text(MINUTES.format(""))
     (warning,) = [found for found in pack.diagnostics if found.code == "value-implausible"]
     stored = pack.model_copy(update={"diagnostics": (warning.model_copy(update={"message": "It stops early."}),)})
-    assert len(remaining_diagnostics(stored, agendaparse.parse_text(MINUTES.format(ending)))) == count
+    assert len(remaining_diagnostics(stored, agendaparse.parse_text(MINUTES.format(ending)), {})) == count

@@ -8,26 +8,31 @@ from collections.abc import Iterable, Iterator
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.votes import Side, names_special_majority, outcome_by_majority
 from agendaparse.grammar.names.parse import same_person
-from agendaparse.models import Diagnostic, Minutes, Motion, Vote, VoteSide
+from agendaparse.models import Diagnostic, MinuteItem, Minutes, Motion, Vote, VoteSide
+from agendaparse.models.minute_links import in_item
 
 _SIDE_NAMES: dict[Side, str] = {"ayes": "for", "noes": "against", "abstentions": "abstaining"}
 
 
 def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     """Yield `vote-count-mismatch`, `voter-on-two-sides` and `vote-outcome-mismatch`, in printed order."""
-    for item in minutes.items:
-        minute = f"Minute {item.number or item.title or '?'}"
-        for motion in item.motions:
-            if (vote := motion.vote) is None:
-                continue
-            for mismatch in _count_mismatches(vote, minute):
-                if vote.ayes.people or not any(any(find_dissent(paragraph.text)) for paragraph in item.paragraphs):
-                    yield mismatch  # not if only those who asked are named
-            yield from _voters_on_two_sides(vote, [attendee.person.name for attendee in minutes.attendance], minute)
-            for mismatch in _outcome_mismatch(motion, vote, minute):
-                texts = (paragraph.text for paragraph in item.paragraphs)
-                if motion.outcome != "lost" or not any(map(names_special_majority, texts)):
-                    yield mismatch
+    for index, item in enumerate(minutes.items):
+        yield from in_item(index, _check_item(item, minutes))
+
+
+def _check_item(item: MinuteItem, minutes: Minutes) -> Iterator[Diagnostic]:
+    minute = f"Minute {item.number or item.title or '?'}"
+    for motion in item.motions:
+        if (vote := motion.vote) is None:
+            continue
+        for mismatch in _count_mismatches(vote, minute):
+            if vote.ayes.people or not any(any(find_dissent(paragraph.text)) for paragraph in item.paragraphs):
+                yield mismatch  # not if only those who asked are named
+        yield from _voters_on_two_sides(vote, [attendee.person.name for attendee in minutes.attendance], minute)
+        for mismatch in _outcome_mismatch(motion, vote, minute):
+            texts = (paragraph.text for paragraph in item.paragraphs)
+            if motion.outcome != "lost" or not any(map(names_special_majority, texts)):
+                yield mismatch
 
 
 def _sides(vote: Vote) -> dict[Side, VoteSide]:

@@ -28,6 +28,7 @@ from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.deferrals import reads_as_deferred
 from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
+from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
@@ -81,6 +82,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     items = [item for minutes in result["minutes"] for item in minutes["items"]]
     motions = [[(motion, dict(motion)) for motion in item["motions"]] for item in items]
     deferrals = {id(item): reads_as_deferred(record) for item, record in _minute_items(result, pack)}
+    positions = _minute_positions(result)
     applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
     _validated(result)  # before the corrected values are relied on
@@ -93,9 +95,10 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         put_cued_actions_first(item)
     _follow_decisions(result, deferrals)
     corrected = _validated(result)
-    remaining = remaining_diagnostics(pack, corrected) if applied else pack.diagnostics
+    moved = {positions[key]: position for key, position in _minute_positions(result).items() if key in positions}
+    remaining = remaining_diagnostics(pack, corrected, moved) if applied else pack.diagnostics
     update = {
-        "diagnostics": (*remaining, *notes),
+        "diagnostics": (*remaining, *relinked(notes, moved)),
         "corrections": (
             *pack.corrections,
             *(_correction_record(result, verdict, record) for verdict, record in applied),
@@ -108,6 +111,15 @@ def _minute_items(result: Json, pack: AgendaPack) -> Iterator[tuple[Json, Minute
     """Each minute as JSON and as a record."""
     for dumped, minutes in zip(result["minutes"], pack.minutes, strict=True):
         yield from zip(dumped.get("items", ()), minutes.items, strict=True)
+
+
+def _minute_positions(result: Json) -> dict[int, MinutePosition]:
+    """The position of each minute, by its id. Adding or deleting one moves those after it."""
+    return {
+        id(item): (minutes_index, item_index)
+        for minutes_index, minutes in enumerate(result["minutes"])
+        for item_index, item in enumerate(minutes.get("items", ()))
+    }
 
 
 def _follow_decisions(result: Json, before: Mapping[int, bool]) -> None:
@@ -204,4 +216,8 @@ def _diagnostic(verdict: Verdict) -> Diagnostic:
         read = as_text(change.read)
         right = as_text(change.value)
         finding = f"is now parsed as {as_text(verdict.now)!r}; {read!r} was corrected to {right!r}"
-    return Diagnostic(code=code, message=f"{change.path} {finding}.", where=change.where)
+    diagnostic = Diagnostic(code=code, message=f"{change.path} {finding}.", where=change.where)
+    match verdict.found and verdict.found.steps:
+        case ("minutes", int(minutes_index), "items", int(item_index), *_):
+            return linked(diagnostic, (minutes_index, item_index))
+    return diagnostic

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 
 from agendaparse.checks.completeness import check_completeness
@@ -9,21 +10,30 @@ from agendaparse.checks.coverage import FEW_WORDS, Coverage, RecordIndex
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import sections_of
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.minute_links import MinutePosition, linked, position_of, relinked
 
 
-def remaining_diagnostics(parsed: AgendaPack, corrected: AgendaPack) -> list[Diagnostic]:
+def remaining_diagnostics(
+    parsed: AgendaPack, corrected: AgendaPack, moved: Mapping[MinutePosition, MinutePosition]
+) -> list[Diagnostic]:
     """The diagnostics of a pack, without those that its corrections resolve.
 
     A warning may quote only the first of several lost records. If that one is supplied, it quotes the next.
+    `moved` has the new position of each minute that is still there.
     """
     before = _from_records(parsed)
     after = _from_records(corrected)
     resolved = before.keys() - after.keys()
     kept = [
         diagnostic
-        for diagnostic in parsed.diagnostics
+        for diagnostic in relinked(parsed.diagnostics, moved)
         if _key_of(diagnostic, before) not in resolved and not _is_now_held(diagnostic, parsed, corrected)
     ]
+    times = Counter((diagnostic.code, diagnostic.message) for diagnostic in kept)
+    for index, diagnostic in enumerate(kept):  # a record may have been moved to another minute
+        key = diagnostic.code, diagnostic.message
+        if times[key] == 1 and key in after and (position := position_of(after[key])):
+            kept[index] = linked(diagnostic, position)
     codes = {code for code, _ in resolved if code.endswith("-unclaimed")}
     return kept + [diagnostic for key, diagnostic in after.items() if key not in before and diagnostic.code in codes]
 

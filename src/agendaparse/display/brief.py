@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
+from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -59,7 +60,19 @@ CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
 """The first columns for each kind of record, under the name of its table."""
 
 CONTEXT: Final = ("meeting_date", "committee", "citation")
-"""The last columns of every brief frame."""
+"""The columns that follow the content in every brief frame."""
+
+_WARNED: Final = (WARNING_CODES,)
+
+AFTER_CONTEXT: Final[Mapping[str, tuple[str, ...]]] = {
+    **dict.fromkeys(("minutes", "items", "decisions", "resolutions", "motions", "actions", "member_votes"), _WARNED),
+    "votes": ("motion_kind", "outcome", WARNING_CODES),
+    "applications": ("outcome_raw", WARNING_CODES),
+    "agenda_applications": ("outcome_raw",),
+    "rag_rows": ("ratings",),
+    "diagnostics": _MINUTE,
+}
+"""The last columns. Released columns keep their positions, so a new one goes here. A frame has at most fourteen."""
 
 
 def text_column(values: Sequence[object]) -> pd.Series:

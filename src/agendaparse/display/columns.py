@@ -14,7 +14,9 @@ from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import field_types
 from agendaparse.models.parents import InMinute
 
-_INTERNAL = frozenset({"id", "pack", "sha256", "record", "record_table", "declaration", "other_items", "motion_index"})
+_INTERNAL = frozenset(
+    "id pack sha256 record record_table declaration other_items motion_index minutes_index item_index".split()
+)
 _INTERNAL_SUFFIXES = ("_id", "_key")
 _DERIVED = {"title": str, "text": str, "snippet": str, "due_date": dt.date}  # columns, even if they are not fields
 _NAMING = ("full_text", "title", "heading", "text", "person", "name", "message")  # the first with a value is used

@@ -42,6 +42,7 @@ from agendaparse.display.wording import (
     meeting_status,
     outcome_lines,
     titled,
+    warning_note,
 )
 from agendaparse.full_text.cells import cells_of
 from agendaparse.matching.repeats import find_repeats, repeated_rows
@@ -229,6 +230,7 @@ def _minute(item: MinuteItem) -> DisplayPart:
     return DisplayPart(
         title,
         [
+            Line(note, "flagged") if (note := warning_note(item)) else None,
             labelled([("Group", item.group), ("Agenda item", item.agenda_item)]),
             *map(Line, outcome_lines(item)),
             applications_table(item.applications, "outcome"),

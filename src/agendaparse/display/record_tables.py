@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from agendaparse.display.status import ARROWS, status_word
-from agendaparse.display.view import DisplayTable, Line, shortened, status_cell
+from agendaparse.display.view import Cell, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import (
     attendee,
     cited,
@@ -15,6 +15,7 @@ from agendaparse.display.wording import (
     interest_details,
     joined,
     outcome_lines,
+    warning_note,
 )
 from agendaparse.models import (
     Action,
@@ -79,8 +80,15 @@ def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
 
 def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
     """Minutes with what was declared, moved and decided in each."""
-    rows = [(item.number, _minute_title(item), list(outcome_lines(item)), cited(item.where)) for item in items]
+    rows = [(item.number, _marked_title(item), list(outcome_lines(item)), cited(item.where)) for item in items]
     return DisplayTable(("", "minute", "decisions", ""), rows)
+
+
+def _marked_title(item: MinuteItem) -> Cell:
+    """The title of a minute, with its warnings below it."""
+    if note := warning_note(item):
+        return [Line(_minute_title(item) or ""), Line(note, "flagged")]
+    return _minute_title(item)
 
 
 def _minute_title(item: MinuteItem) -> str | None:

@@ -16,6 +16,7 @@ from agendaparse.models import (
     Motion,
     Where,
 )
+from agendaparse.models.minute_warnings import warning_codes
 from agendaparse.utils.plurals import plural
 
 MAX_MOTION_CHARS = 240  # enough to identify a motion
@@ -76,6 +77,12 @@ def _motion_line(motion: Motion, text: str) -> str:
     text = shortened(text, MAX_MOTION_CHARS)
     head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
     return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"
+
+
+def warning_note(item: MinuteItem) -> str:
+    """The mark of a minute that has a warning, "Needs review: vote-count-mismatch", or nothing."""
+    codes = warning_codes(item)
+    return f"Needs review: {codes}" if codes else ""
 
 
 def meeting_status(meeting: Meeting) -> str | None:

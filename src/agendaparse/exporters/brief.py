@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse import models
 from agendaparse.archive.query.citations import Citation, lines_of_row
-from agendaparse.display.brief import CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
+from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
 from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns
 from agendaparse.display.frames import DTYPES, cell_value, check_repeats
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models.common import line_span
-from agendaparse.models.parents import Origin, origin_of, set_origin
+from agendaparse.models.minute_warnings import WARNING_CODES, warn_if_unlinked, warning_codes
+from agendaparse.models.parents import Origin, ParentMotion, origin_of, set_origin
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -28,6 +29,7 @@ _TABLE_OF_TYPE: Final = {
     "Declaration": "declarations",
     "Resolution": "resolutions",
     "Motion": "motions",
+    "Vote": "votes",
     "Action": "actions",
     "Report": "reports",
     "Recommendation": "recommendations",
@@ -58,6 +60,9 @@ _COMPUTED: Final[dict[tuple[type, str], Callable[[Any], str | None]]] = {
     (models.MinuteItem, "text"): lambda item: "\n".join(paragraph.text for paragraph in item.paragraphs) or None,
     (models.Application, "outcome"): lambda record: None if _is_in(record, "Report") else record.outcome,
     (models.Application, "recommendation"): lambda record: record.outcome if _is_in(record, "Report") else None,
+    (models.Vote, "motion"): lambda vote: _motion_of(vote).text,
+    (models.Vote, "motion_kind"): lambda vote: _motion_of(vote).kind,
+    (models.Vote, "outcome"): lambda vote: _motion_of(vote).outcome,
 }
 """The texts that are not fields. A report only recommends the outcome of an application."""
 
@@ -66,17 +71,21 @@ def brief_frame(kind: type | None, records: Sequence[Any], *, repeats: bool | No
     """See `RecordTuple.to_frame`. `kind` is the type of the records, if it is known."""
     pandas = import_pandas()
     columns: dict[str, pd.Series] = {}
+    last: dict[str, pd.Series] = {}
     if kind is not None:
         check_repeats(kind, repeats)
         kind, records = _rows_of(kind, records, repeats=bool(repeats))
-        columns = {name: _column(kind, name, records) for name in _content_of(kind, records)}
+        table = _table_of(kind, records)
+        content = CONTENT[table] if table else _first_fields(kind)
+        columns = {name: _column(kind, name, records) for name in content}
+        last = {name: _column(kind, name, records) for name in AFTER_CONTEXT.get(table or "", ())}
     meetings = list(map(_meeting_of, records))
     context = (
         pandas.Series([date for date, _ in meetings], dtype=DTYPES[dt.date]),
         text_column([committee for _, committee in meetings]),
         text_column([str(_citation_of(record)) or None for record in records]),
     )
-    return pandas.DataFrame(columns | dict(zip(CONTEXT, context, strict=True)))
+    return pandas.DataFrame(columns | dict(zip(CONTEXT, context, strict=True)) | last)
 
 
 def _rows_of(kind: type, records: Sequence[Any], *, repeats: bool) -> tuple[type, Sequence[Any]]:
@@ -103,18 +112,24 @@ def _planned(entries: Sequence[models.WorkPlanEntry]) -> list[models.RegisterEnt
     return planned
 
 
-def _content_of(kind: type, records: Sequence[Any]) -> Sequence[str]:
-    """The names of the first columns. A type that has no table, such as a clause, gives its first fields."""
+def _table_of(kind: type, records: Sequence[Any]) -> str | None:
+    """The name of the table that has some records, or None."""
     if records and all(_is_in(record, "AgendaItem") for record in records):
-        return CONTENT["agenda_applications"]
-    if kind.__name__ in _TABLE_OF_TYPE:
-        return CONTENT[_TABLE_OF_TYPE[kind.__name__]]
+        return "agenda_applications"
+    return _TABLE_OF_TYPE.get(kind.__name__)
+
+
+def _first_fields(kind: type) -> Sequence[str]:
+    """The content of a type that has no table, such as a clause."""
     names = [column.name for column in columns_of(kind) if not is_internal(column.name)]
     context = (*CONTEXT, "date") if "committee" in names else CONTEXT
     return [name for name in names if name not in context][:MAX_CONTENT_COLUMNS]
 
 
 def _column(kind: type, name: str, records: Sequence[Any]) -> pd.Series:
+    if name == WARNING_CODES:
+        warn_if_unlinked(records)
+        return text_column(list(map(warning_codes, records)))
     if compute := _COMPUTED.get((kind, name)):
         return text_column(list(map(compute, records)))
     fields: dict[str, Column] = {column.name: column for column in (*columns_of(kind), *minute_columns(kind))}
@@ -127,6 +142,10 @@ def _column(kind: type, name: str, records: Sequence[Any]) -> pd.Series:
 
 def _origin(record: object) -> Origin:
     return origin_of(record) or Origin()
+
+
+def _motion_of(vote: models.Vote) -> ParentMotion:
+    return _origin(vote).motion or ParentMotion()
 
 
 def _is_in(record: object, parent_type: str) -> bool:

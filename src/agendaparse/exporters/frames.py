@@ -13,6 +13,7 @@ from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import AgendaParseWarning, UsageError
 from agendaparse.exporters.brief import brief_frame
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
+from agendaparse.models.minute_warnings import WARNING_CODES, warn_if_unlinked
 from agendaparse.models.navigation import meeting_date
 from agendaparse.models.pack import minor_version
 from agendaparse.models.parents import parent_pack
@@ -62,6 +63,8 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
     if name == "agenda_applications" and pack.agenda and minor_version(pack.schema_version) < _LISTED_SINCE:
         message = "This result was stored before version 0.15, so its agenda lists no applications. Parse it again."
         warnings.warn(AgendaParseWarning(message), stacklevel=_CALLER)
+    if WARNING_CODES in reader.columns:
+        warn_if_unlinked(pack.minutes)
     if brief:
         return brief_table(reader)
     if tidy:

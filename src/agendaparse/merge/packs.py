@@ -22,6 +22,7 @@ from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.merge.sittings import by_meeting, with_other_meeting
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Meeting, Minutes, Section, Source
 from agendaparse.models.agenda import full_numbers
+from agendaparse.models.minute_links import new_positions, relinked
 from agendaparse.models.navigation import SectionIndex, file_of
 from agendaparse.models.pack import minor_version
 
@@ -49,7 +50,11 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
         other, more = _merged(files, diagnostics)
         merged = with_other_meeting(merged, other)
         ordered = ordered + more
-    from_files = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
+    from_files = (
+        diagnostic
+        for pack in ordered
+        for diagnostic in relinked(pack.diagnostics, new_positions(pack.minutes, merged.minutes))
+    )
     merged = merged.model_copy(update={"source": _merged_source(ordered), "diagnostics": (*diagnostics, *from_files)})
     return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
 

@@ -9,7 +9,7 @@ from pydantic import Field, model_validator
 from agendaparse.diagnostics import CATALOGUE, Severity, explain
 from agendaparse.diagnostics.parts import DEFAULT_PARTS, DiagnosticPart
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
-from agendaparse.models.parents import WithParent
+from agendaparse.models.parents import InMinute
 
 
 def _default_severity(data: dict[str, Any]) -> Severity:
@@ -20,7 +20,7 @@ DiagnosticCode = Annotated[str, Field(pattern="^[a-z]+(-[a-z]+)+$")]
 """A code of the catalogue in `agendaparse.diagnostics`, or of a later version's."""
 
 
-class Diagnostic(Record, WithParent):
+class Diagnostic(InMinute, Record):
     """Something that a user of the result should know about."""
 
     code: DiagnosticCode = Field(description="Kebab-case code; `agendaparse explain CODE` explains it.")
@@ -40,6 +40,15 @@ class Diagnostic(Record, WithParent):
         default=None,
         description="The name, ISO date or time that the message quotes, for `council-from-text`, "
         "`meeting-from-properties`, `committee-from-profile` and `date-weekday-mismatch`; else null.",
+    )
+    minutes_index: int | None = Field(
+        default=None,
+        ge=0,
+        description="Position, from 0, in the pack's `minutes` of the set that has its minute. Null if it is not about "
+        "one minute, and in results from before JSON 1.14.",
+    )
+    item_index: int | None = Field(
+        default=None, ge=0, description="Position, from 0, of its minute in the `items` of that set, or null."
     )
     where: Evidence = ()
 

@@ -35,6 +35,7 @@ CALLS_OF_PACK: Final = {
     **dict.fromkeys(("as_dict", "to_dict"), "pack.model_dump()"),
     **dict.fromkeys(("errors", "warnings"), "pack.diagnostics"),
     **dict.fromkeys(("page_count", "pages"), "pack.source.page_count, or pack.sections for the pages of each paper"),
+    "diagnostics_for": "pack.minutes[0].diagnostics_for(item)",
     "items": "pack.agenda, or pack.minutes[0].items",
     "tables": "pack.rag_tables, or pack.reports[0].tables",
 }

@@ -97,7 +97,7 @@ class RecordSequence(Displayed):
 
         Args:
             tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
-            brief: Whether to return a tidy frame of at most twelve columns: the main content, `meeting_date`,
+            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
                 `committee` and `citation`.
 
         Raises:
@@ -137,7 +137,7 @@ class RecordTuple(RecordSequence, tuple[R_co, ...]):
             tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
             repeats: Only for RAG tables. False counts an indicator that is printed twice once; see
                 `AgendaPack.rag_frame`.
-            brief: Whether to return a tidy frame of at most twelve columns: the main content, `meeting_date`,
+            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
                 `committee` and `citation`. It is the frame that a pack or an archive gives, so each indicator
                 counts once, and minutes and work plans have a row for each item.
 

@@ -1,28 +1,39 @@
-"""Give the records of a pack their file and meeting, so that any list of them has a complete brief frame."""
+"""Give the records of a pack their file, meeting and warnings, so that any list of them has a complete frame."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from operator import is_
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.meeting import Meeting
-from agendaparse.models.minutes import MinuteItem, Minutes
+from agendaparse.models.minute_links import position_of
+from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Vote
 from agendaparse.models.navigation import SectionIndex
-from agendaparse.models.parents import Origin, WithParent, origin_of, set_origin
+from agendaparse.models.parents import (
+    Origin,
+    ParentMinute,
+    ParentMotion,
+    WithParent,
+    origin_of,
+    set_origin,
+    with_parent,
+)
 from agendaparse.models.rag import RagRow, RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
 from agendaparse.models.workplan import WorkPlan
+from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from agendaparse.models.pack import AgendaPack
 
-_LISTS_OF_PACK: Final = (
-    "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections", "diagnostics",
-)  # fmt: skip
+R = TypeVar("R", bound=WithParent)
+
+_LISTS_OF_PACK: Final = ("membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections")
 _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
     AgendaItem: ("applications",),
     Minutes: ("attendance", "items"),
@@ -34,18 +45,39 @@ _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
 }
 
 
-def pass_on_origins(pack: AgendaPack) -> None:
-    """Set the origin of the records of a pack that is being built."""
+def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
+    """Set the origin of the records of a pack that is being built.
+
+    `is_linked` means that the pack is recent enough for its diagnostics to name their minutes.
+    """
     own = _origin_of_pack(pack)
+    all_minutes = _records(pack, "minutes")
+    diagnostics = [_with_origin(_with_heading(found, all_minutes), own) for found in _records(pack, "diagnostics")]
+    _set_if_changed(pack, "diagnostics", diagnostics)
+    by_minutes = group_by(diagnostics, lambda found: found.minutes_index)
+    has_unlinked = not is_linked and any(found.severity != "info" for found in diagnostics)
     later = Origin(own.file)
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
     for name in _LISTS_OF_PACK:
         placed = []
-        for record in _records(pack, name):
+        for index, record in enumerate(_records(pack, name)):
             origin = later if has_later_pack and _is_in_later_pack(record, sections) else own
-            placed.append(_with_origin(record, _for_paper(record, origin)))
+            origin = _for_paper(record, origin)
+            if name == "minutes":
+                origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
+            placed.append(_with_origin(record, origin))
         _set_if_changed(pack, name, placed)
+
+
+def _with_heading(diagnostic: Diagnostic, minutes: Sequence[Minutes]) -> Diagnostic:
+    """Give a diagnostic the number and title of its minute."""
+    if position := position_of(diagnostic):
+        minutes_index, item_index = position
+        if minutes_index < len(minutes) and item_index < len(minutes[minutes_index].items):
+            item = minutes[minutes_index].items[item_index]
+            return with_parent(diagnostic, ParentMinute(item.number, item.title))
+    return with_parent(diagnostic, ParentMinute())
 
 
 def _records(model: object, name: str) -> Sequence[Any]:
@@ -90,7 +122,7 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
     return origin
 
 
-def _with_origin(record: WithParent, origin: Origin) -> WithParent:
+def _with_origin(record: R, origin: Origin) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
     if origin_of(record) not in (None, origin):
         record = record.model_copy()
@@ -98,10 +130,25 @@ def _with_origin(record: WithParent, origin: Origin) -> WithParent:
     for name in _INNER_LISTS.get(type(record), ()):
         if children := _records(record, name):
             inner = origin._replace(parent_type=type(record).__name__, parent_title=vars(record).get("title"))
-            _set_if_changed(record, name, [_with_origin(child, inner) for child in children])
+            origins = _for_children(inner, name, len(children))
+            _set_if_changed(record, name, list(map(_with_origin, children, origins)))
+    if isinstance(record, Motion) and isinstance(record.vote, Vote):
+        vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
+        motion = ParentMotion(record.text, record.kind, record.outcome)
+        object.__setattr__(record, "vote", _with_origin(vote, origin._replace(motion=motion)))
     return record
 
 
-def _set_if_changed(model: object, name: str, records: list[WithParent]) -> None:
+def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
+    """The origin of each record in a list. The diagnostics of a set of minutes are divided among its items."""
+    if name == "attendance":
+        return [origin._replace(diagnostics=(), has_unlinked_warnings=False)] * count
+    if name == "items" and origin.diagnostics:
+        by_item = group_by(origin.diagnostics, lambda found: found.item_index)
+        return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]
+    return [origin] * count
+
+
+def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:
     if records and not all(map(is_, records, getattr(model, name))):
         object.__setattr__(model, name, RecordTuple(records))

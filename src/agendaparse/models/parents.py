@@ -7,9 +7,12 @@ version have it.
 from __future__ import annotations
 
 import datetime as dt
-from typing import Any, NamedTuple, Self, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
 
 from agendaparse.models.common import Model
+
+if TYPE_CHECKING:
+    from agendaparse.models.diagnostic import Diagnostic
 
 R = TypeVar("R", bound="WithParent")
 
@@ -22,6 +25,14 @@ class ParentMinute(NamedTuple):
 
     number: str | None = None
     title: str | None = None
+
+
+class ParentMotion(NamedTuple):
+    """The motion that a vote is on."""
+
+    text: str | None = None
+    kind: str | None = None
+    outcome: str | None = None
 
 
 class ParentPack(NamedTuple):
@@ -37,6 +48,8 @@ class Origin(NamedTuple):
     """The file that a record is from, its meeting as printed, and the type and title of the record that it is in.
 
     `is_dated_by_file` means that no paper dates the meeting, so a date in the name of the file may.
+    `diagnostics` are those of the record's minute or, for a set of minutes, of all its items. `has_unlinked_warnings`
+    means that the pack has warnings, but is too old to say which minutes they are about.
     """
 
     file: str | None = None
@@ -46,6 +59,9 @@ class Origin(NamedTuple):
     is_dated_by_file: bool = False
     parent_type: str | None = None
     parent_title: str | None = None
+    diagnostics: tuple[Diagnostic, ...] = ()
+    has_unlinked_warnings: bool = False
+    motion: ParentMotion | None = None
 
 
 class WithParent(Model):

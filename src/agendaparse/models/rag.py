@@ -250,7 +250,7 @@ class RagTable(MarkdownMixin, Record, WithParent, WithRecordTuples):
 
         Args:
             tidy: Whether to put the main columns first: reference, title, status, figures and commentary.
-            brief: Whether to return a tidy frame of at most twelve columns: the main content, `meeting_date`,
+            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
                 `committee` and `citation`.
 
         Returns:

@@ -8,6 +8,7 @@ from agendaparse.checks.completeness.front_sheet import check_front_sheet
 from agendaparse.checks.completeness.parts import check_parts
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.checks.coverage import check_coverage
+from agendaparse.checks.minute_finder import linked_by_place
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import with_quality
 from agendaparse.checks.rag import check_rag_tables
@@ -45,7 +46,10 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerp
     ]
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
-    return with_quality(pack, coverages or (), [*ctx.diagnostics, *found])
+    earlier = tuple(linked_by_place(pack.diagnostics, pack.minutes))
+    if earlier != pack.diagnostics:
+        pack = pack.model_copy(update={"diagnostics": earlier})
+    return with_quality(pack, coverages or (), list(linked_by_place([*ctx.diagnostics, *found], pack.minutes)))
 
 
 def _check_appendices(labelled: LabelledPack, ctx: Context) -> None:

@@ -19,6 +19,7 @@ from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
 from agendaparse.model_reader.merge import is_other_kind, merge_paper, merge_starts, rejection_of
 from agendaparse.model_reader.merge.disagreements import on_field
+from agendaparse.model_reader.merge.records import same_items
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import (
@@ -31,6 +32,7 @@ from agendaparse.model_reader.requests import (
 )
 from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
+from agendaparse.models.minute_links import MinutePosition, in_minutes, new_positions, relinked
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
@@ -295,10 +297,11 @@ def _merge(
     """Merge each paper's readings, and note on its section what the model chose."""
     pack = rules.unchecked.pack
     cite = context_of(rules.split.layout).cite_each
-    papers = []
+    papers: list[AgendaPack] = []
     found = list(diagnostics)
     warnings = by_section(warnings_in(rules.pack.diagnostics), rules.pack)
-    for paper, own, own_warnings in zip(rules.split.papers, by_paper(pack), warnings, strict=True):
+    by_rules = by_paper(pack)
+    for paper, own, own_warnings in zip(rules.split.papers, by_rules, warnings, strict=True):
         use = uses.get(paper.place)
         answer = answers.get(paper.place)
         if answer is not None:
@@ -308,11 +311,29 @@ def _merge(
             merged = merge_paper(own, answer.reading, answer.text, cite, flagged)
             own = merged.pack
             use = _with_parts(use, answer.model, merged.parts)
-            found += merged.diagnostics
+            found += in_minutes(sum(len(earlier.minutes) for earlier in papers), merged.diagnostics)
         papers.append(own.model_copy(update={"sections": (own.sections[0].model_copy(update={"model": use}),)}))
+    in_paper_order = [minutes for own in by_rules for minutes in own.minutes]
+    of_rules = relinked(pack.diagnostics, new_positions(pack.minutes, in_paper_order))
+    of_rules = relinked(of_rules, _merged_positions(by_rules, papers))
     pack = joined(pack, papers)
-    kept = (diagnostic for diagnostic in pack.diagnostics if not _is_about_replaced_part(diagnostic, pack.sections))
+    kept = (diagnostic for diagnostic in of_rules if not _is_about_replaced_part(diagnostic, pack.sections))
     return pack.model_copy(update={"diagnostics": (*kept, *found)})
+
+
+def _merged_positions(
+    rules: Sequence[AgendaPack], merged: Sequence[AgendaPack]
+) -> dict[MinutePosition, MinutePosition]:
+    """Where each minute of the rules' papers is in the merged ones, unless the model gave it another extent."""
+    moved = {}
+    old = new = 0
+    for before, after in zip(rules, merged, strict=True):
+        for offset, (theirs, ours) in enumerate(zip(before.minutes, after.minutes, strict=False)):
+            for index, partner in same_items(ours.items, theirs.items).items():
+                moved[old + offset, partner] = new + offset, index
+        old += len(before.minutes)
+        new += len(after.minutes)
+    return moved
 
 
 def _is_about_replaced_part(diagnostic: Diagnostic, sections: Sequence[Section]) -> bool:

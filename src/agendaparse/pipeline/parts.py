@@ -15,6 +15,7 @@ from agendaparse.errors import UsageError
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supplement_heading
 from agendaparse.models import Diagnostic, Where
+from agendaparse.models.minute_links import relinked
 from agendaparse.models.pack import AgendaPack, PartName
 from agendaparse.split import front_paper, initial_starts
 from agendaparse.utils.plurals import plural
@@ -69,6 +70,8 @@ def only_parts(pack: AgendaPack, parts: tuple[PartName, ...] | None) -> AgendaPa
     emptied: dict[str, object] = {
         name: AgendaPack.model_fields[name].default for name in ALL_PARTS if name not in parts
     }
+    if "minutes" not in parts:
+        emptied["diagnostics"] = tuple(relinked(pack.diagnostics, {}))
     corrections = tuple(correction for correction in pack.corrections if correction.path.startswith(parts))
     return pack.model_copy(update={**emptied, "corrections": corrections, "parts": parts})
 

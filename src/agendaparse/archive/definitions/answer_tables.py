@@ -14,6 +14,7 @@ from agendaparse.archive.definitions.columns import (
     PERSON_ID,
     TEXT,
     URL,
+    WARNING_CODES,
     define_record_table,
     define_table,
 )
@@ -48,6 +49,7 @@ MEMBER_VOTES: Final = define_record_table(
         *_SOURCE,
         PAPER_NEEDS_REVIEW,
         _WARD,
+        WARNING_CODES,
     ],
     label="name",
 )

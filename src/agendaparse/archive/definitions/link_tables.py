@@ -17,6 +17,7 @@ from agendaparse.archive.definitions.columns import (
     TEXT,
     TEXTS,
     URL,
+    WARNING_CODES,
     WITHDREW,
     define_record_table,
     define_table,
@@ -45,6 +46,7 @@ ITEMS: Final = define_record_table(
         ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
         NOT_HELD,
         ("cut_short", BOOLEAN, "True if a saved page ends its minute before a whole decision."),
+        WARNING_CODES,
     ],
     key=("id", TEXT, "Primary key: the `item_id`, which is the meeting's id and the item's number or title."),
 )
@@ -72,6 +74,7 @@ DECISIONS: Final = define_record_table(
         PAPER_NEEDS_REVIEW,
         ("number", TEXT, "Number of its minute, as printed."),
         ("resolution_kind", TEXT, "`resolved`, `recommended` or `noted`, also where `kind` is `carried`."),
+        WARNING_CODES,
     ],
     label="text",
 )

@@ -15,6 +15,7 @@ from agendaparse.archive.definitions.columns import (
     MATTER_ID,
     TEXT,
     TEXTS,
+    WARNING_CODES,
     define_record_table,
 )
 
@@ -146,6 +147,7 @@ REPORT_TABLES: Final = (
             ("record_title", TEXT, "Title of that record."),
             ITEM_ID,
             ("applicant", TEXT, "Who applies, as printed; not their agent."),
+            WARNING_CODES,
         ],
         label="site",
     ),

@@ -52,6 +52,11 @@ TEXT_TABLES: Final = (
             ("severity", TEXT, "`info`, `warning` or `error`."),
             ("message", TEXT, "What was found."),
             ("value", TEXT, "The name, date or time that the message quotes, for a few codes about the meeting."),
+            (
+                "minute",
+                TEXT,
+                "The `id` in `all_minutes` of the minute it is about. Null if none, or if parsed before 0.19.",
+            ),
         ],
         label="message",
     ),

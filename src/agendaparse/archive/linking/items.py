@@ -25,6 +25,7 @@ from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
 from agendaparse.models.common import line_columns
+from agendaparse.models.minute_warnings import warning_codes
 
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 
@@ -246,6 +247,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "reports": len({report.title for report in item.reports}),
         "decided": any(map(_has_decision, item.minutes)),
         "deferred": are_deferred(item.minutes),
+        "warning_codes": warning_codes(*item.minutes),
         "other_bodies": _other_bodies(item, name.committee),
         "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
         **line_columns(first.where), "page_file": where and where.file,

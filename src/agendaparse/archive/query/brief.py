@@ -10,7 +10,8 @@ import pyarrow.compute as pc
 from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.row_names import lookups_of
 from agendaparse.archive.query.tidy import read_columns, with_pandas_types
-from agendaparse.display.brief import CONTENT, CONTEXT
+from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT
+from agendaparse.display.columns import one_line
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -35,7 +36,8 @@ def brief_table(reader: TableReader) -> pd.DataFrame:
     content = {name: renamed.get(name, name) for name in CONTENT[reader.name]}
     available = {*reader.columns, *lookups_of(reader.about)}
     others = [name for name in (*CONTEXT, *_PLACE, "resolution_kind") if name in available]
-    table = read_columns(reader, [*content.values(), *others])
+    last = AFTER_CONTEXT.get(reader.name, ())
+    table = read_columns(reader, [*content.values(), *others, *last])
 
     columns = {name: table[tidy_name] for name, tidy_name in content.items()}
     if reader.name == "decisions":  # the view's own kind is "carried" where a list of decisions has "resolved"
@@ -47,4 +49,13 @@ def brief_table(reader: TableReader) -> pd.DataFrame:
         for row in table.select([name for name in _PLACE if name in available]).to_pylist()
     )
     columns["citation"] = pa.array([str(citation) or None for citation in citations], pa.string())
+    for name in last:
+        columns[name] = _ratings(reader) if name == "ratings" else table[name]
     return with_pandas_types(pa.table(columns))
+
+
+def _ratings(reader: TableReader) -> pa.Array:
+    """The ratings of each row as a list of records gives them: "Cost: red; Time: green"."""
+    rows = reader.to_arrow("ratings")["ratings"].to_pylist()
+    texts = (one_line({cell["column"]: cell["text"] for cell in cells or ()}) for cells in rows)
+    return pa.array([text or None for text in texts], pa.string())

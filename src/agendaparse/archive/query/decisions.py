@@ -45,7 +45,7 @@ _PLACE: Final = (
     "page_file",
 )
 DECISION_SOURCES: Final = {
-    "minutes": ("id", "pack", "number", "title", "matter_id"),
+    "minutes": ("id", "pack", "number", "title", "matter_id", "warning_codes"),
     "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion", "basis"),
     "motions": (*_PLACE, "minute", "kind", "text", "item_id", "outcome", "paragraph"),
     "votes": ("motion", "ayes", "noes", "abstentions"),

@@ -53,13 +53,19 @@ _LOOKUPS: Final = {
         "proposer_name": _person("proposer_id", "proposer"),
         "seconder_name": _person("seconder_id", "seconder"),
     },
-    "votes": _minute("motion") | {"motion_text": Lookup("motion", "motions", "text")},
+    "votes": {
+        **_minute("motion"),
+        "motion_text": Lookup("motion", "motions", "text"),
+        "motion_kind": Lookup("motion", "motions", "kind"),
+        "outcome": Lookup("motion", "motions", "outcome"),
+    },
     "actions": _minute("minute"),
     "recommendations": {"report_title": Lookup("report", "reports", "title")},
     "rag_periods": {"rag_row_title": Lookup("rag_row", "rag_rows", "title")},
     "applications": {"minute_number": Lookup("record", "minutes", "number")},
     "table_cells": _MINUTE_OR_REPORT,
     "people": _MINUTE_OR_REPORT | {"person_name": _person()},
+    "diagnostics": _minute("minute"),
     "payments": _minute("id"),
 }
 _FROM_NO_SINGLE_FILE: Final = ("files", "attendance_rates")

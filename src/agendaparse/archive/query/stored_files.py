@@ -11,6 +11,7 @@ FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review
 _BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
 _BEFORE_BASIS: Final = re.compile(r"0\.[0-4]\.")  # JSON 1.0 to 1.4
 _BEFORE_AGENDA_APPLICATIONS: Final = re.compile(r"0\.(?:\d|1[0-4])\.")  # JSON 1.0 to 1.12
+_BEFORE_MINUTE_LINKS: Final = re.compile(r"0\.(?:\d|1[0-8])\.")  # JSON 1.0 to 1.13
 BEFORE_DERIVED_VALUES: Final = r"^0\.[0-8]\."  # the versions that stored no `due_date` or `actual_value`
 
 
@@ -55,6 +56,11 @@ def has_vote_links(version: str | None) -> bool:
 def has_agenda_applications(version: str | None) -> bool:
     """Whether the parser with this `files.version` read the applications that an agenda lists."""
     return _BEFORE_AGENDA_APPLICATIONS.match(version or "") is None
+
+
+def has_minute_links(version: str | None) -> bool:
+    """Whether the parser with this `files.version` linked diagnostics to their minutes."""
+    return _BEFORE_MINUTE_LINKS.match(version or "") is None
 
 
 def has_all_decisions(version: str | None) -> bool:

@@ -25,13 +25,14 @@ from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
-from agendaparse.archive.query.table_notes import warn_about_table
+from agendaparse.archive.query.table_notes import warn_about_older_minutes, warn_about_table
 from agendaparse.archive.query.tidy import frame_of, tidy_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
 from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import import_pandas
@@ -220,7 +221,7 @@ class TableReader(ArchiveResult):
             tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, and pandas' own
                 types, so that dates compare with text and resample. It ends with names for the ids, such as `file`,
                 `minute_number` and `person_name`.
-            brief: Whether to return a tidy frame of at most twelve columns: the main content, `meeting_date`,
+            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
                 `committee` and `citation`.
 
         Raises:
@@ -230,6 +231,8 @@ class TableReader(ArchiveResult):
             warn_about_table(self.name, self.catalogue, stacklevel=3)
         if brief and columns:
             raise UsageError("A brief frame has fixed columns.", remedy="To choose your own, pass tidy=True instead.")
+        if WARNING_CODES in (columns or self.columns):
+            warn_about_older_minutes(self.catalogue)
         if brief:
             return brief_table(self)
         if tidy:

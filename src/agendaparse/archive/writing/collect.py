@@ -17,6 +17,7 @@ from agendaparse.archive.writing.printed_text import PrintedText
 from agendaparse.full_text.passages import evidence_of_rows
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
 from agendaparse.models.common import line_columns, line_span
+from agendaparse.models.minute_warnings import WARNING_CODES, warning_codes
 
 Row = dict[str, Any]
 
@@ -123,6 +124,8 @@ class RowNode:
         }
         known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
         values |= line_columns(where)
+        if WARNING_CODES in definition.names:
+            values[WARNING_CODES] = warning_codes(record)
         values["page_file"] = where[0].file if where else None
         self.rows[table].append(
             {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}

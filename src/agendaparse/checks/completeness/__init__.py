@@ -25,6 +25,7 @@ from agendaparse.checks.completeness.reports import check_report
 from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.checks.completeness.tables import check_tables
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.minute_links import in_minutes
 
 
 def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> list[Diagnostic]:
@@ -35,8 +36,8 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
         earlier: The findings of other checks. A table that they report is not reported again.
     """
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
-    for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
-        found += about(
+    for index, (minutes, blocks) in enumerate(with_blocks(pack.minutes, pack.sections, "minutes")):
+        own = about(
             "minutes",
             check_minutes_outline(minutes, blocks),
             check_attendees(minutes, blocks),
@@ -46,6 +47,7 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
             check_actions(minutes, blocks),
             check_payments(minutes, blocks),
         )
+        found += in_minutes(index, own)
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
         found += about("reports", check_report(report, blocks))
     found += [

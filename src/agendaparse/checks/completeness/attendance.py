@@ -29,7 +29,7 @@ from agendaparse.grammar.names.titles import (
 )
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import folded_words, words_in
-from agendaparse.models import Diagnostic, Minutes, Person
+from agendaparse.models import Diagnostic, Minutes, Motion, Person
 
 MIN_PRESENT = 2
 MIN_COMPARABLE = 3  # with fewer attendees, the list is too incomplete to check movers and votes against
@@ -207,14 +207,19 @@ def _check_movers(minutes: Minutes) -> Iterator[Diagnostic]:
     if len(attending) < MIN_COMPARABLE:
         return
     known = {word for person in attending for word in folded_words(person.name)}
-    motions = [motion for item in minutes.items for motion in item.motions]
-    movers = ((person, motion) for motion in motions for person in (motion.proposer, motion.seconder) if person)
-    strangers = {person.name: motion for person, motion in movers if _is_stranger(person, known)}
+    strangers = {
+        person.name: (index, motion)
+        for index, motion in _motions(minutes)
+        for person in (motion.proposer, motion.seconder)
+        if person and _is_stranger(person, known)
+    }
     if strangers:
+        index, motion = next(iter(strangers.values()))
         yield Diagnostic(
             code="mover-not-present",
             message=f"Moved or seconded a motion but is not among those present: {', '.join(strangers)}.",
-            where=next(iter(strangers.values())).where,
+            item_index=index,
+            where=motion.where,
             counts={"people": len(strangers)},
         )
 
@@ -222,16 +227,22 @@ def _check_movers(minutes: Minutes) -> Iterator[Diagnostic]:
 def _check_number_voting(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report a vote with more voters than members present. One more may be the chair's casting vote."""
     present = _number_present(minutes)
-    for vote in (motion.vote for item in minutes.items for motion in item.motions if motion.vote):
+    for index, vote in ((index, motion.vote) for index, motion in _motions(minutes) if motion.vote):
         voting = sum(side.count or len(side.people) for side in (vote.ayes, vote.noes, vote.abstentions))
         if present >= MIN_COMPARABLE and voting > present + 1:
             yield Diagnostic(
                 code="attendance-unaccounted",
                 message=f"{voting} members voted, but only {present} are listed as present.",
+                item_index=index,
                 where=vote.where,
                 counts={"voting": voting, "present": present},
             )
             return
+
+
+def _motions(minutes: Minutes) -> list[tuple[int, Motion]]:
+    """Each motion, with the index of its item."""
+    return [(index, motion) for index, item in enumerate(minutes.items) for motion in item.motions]
 
 
 def _is_stranger(person: Person, known_words: set[str]) -> bool:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
+from agendaparse.checks.minute_finder import MinuteFinder
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.references import find_reference
@@ -74,11 +75,13 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
         first = quoted(f"{missed[0].label or ''} {missed[0].text}")
         more = f" There are {len(missed)} such lines." if len(missed) > 1 else ""
         is_likely = paper != "minutes" or any(map(_is_likely_item, missed))
+        minute_items = [item for item in items if isinstance(item, MinuteItem)]
         yield Diagnostic(
             code="heading-unclaimed",
             severity="warning" if is_likely else "info",
             message=f"In the {paper}, {first} looks like the heading of an item but was not read as one, "
             f"so an item may be missing.{more}",
+            item_index=MinuteFinder(minute_items, blocks).index_of(missed[0].full_text, missed[0]),
             where=missed[0].where,
             counts={"headings": len(missed)},
         )

@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, without_ignored
+from agendaparse.checks.minute_finder import MinuteFinder
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import (
     CONSULTEE,
@@ -54,9 +55,16 @@ def check_listed_applications(minutes: Minutes, blocks: Blocks) -> Iterator[Diag
     numbered = " ".join(text for text, _ in lost)
     unnumbered = _lost_works(minutes, applications)
     lost += [(text, where) for text, where in unnumbered if text[:COMPARED_CHARS] not in numbered]
+    finder = MinuteFinder(minutes.items, blocks)
     for text, where in lost:
         message = f"{quoted(text)} seems to be a planning application, which was not extracted."
-        yield Diagnostic(code="application-unclaimed", message=message, where=where[:1], counts={"cues": 1, "found": 0})
+        yield Diagnostic(
+            code="application-unclaimed",
+            message=message,
+            item_index=finder.index_of(text),
+            where=where[:1],
+            counts={"cues": 1, "found": 0},
+        )
 
 
 def _may_be_consultee(minutes: Minutes) -> bool:

@@ -11,6 +11,7 @@ from agendaparse.checks.completeness.printed import Blocks, committee_line
 from agendaparse.checks.completeness.values import check_bodies, check_titles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Diagnostic, Minutes
+from agendaparse.models.minute_links import in_item
 
 MIN_EMPTY_ITEMS = 3
 EMPTY_ITEM_SHARE = 0.5  # a heading over sub-items is empty too, so a few are normal
@@ -39,9 +40,9 @@ def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnost
     yield from check_titles(minutes.items)
     yield from check_headings(minutes.items, blocks, "minutes")
     yield from _check_number_prefix(minutes, blocks)
-    for item in minutes.items:
+    for index, item in enumerate(minutes.items):
         if item.title and len(item.title.split()) > MAX_TITLE_WORDS:
-            yield implausible("item title", item.title, "is as long as a paragraph", item.where)
+            yield from in_item(index, [implausible("item title", item.title, "is as long as a paragraph", item.where)])
 
 
 def _check_number_prefix(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
@@ -68,7 +69,7 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
     counts = [
         max(len(item.resolutions), sum(motion.kind == "original" for motion in item.motions)) for item in minutes.items
     ]
-    for item, words, decisions in zip(minutes.items, lengths, counts, strict=True):
+    for index, (item, words, decisions) in enumerate(zip(minutes.items, lengths, counts, strict=True)):
         has_most = decisions >= MANY_DECISIONS and 2 * decisions > sum(counts)
         if has_most or 2 * words > total > MIN_WORDS:
             holds = f"{decisions} decisions" if has_most else "most of the text"
@@ -79,6 +80,7 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
                 severity="warning" if has_most or len(titles) >= MIN_POSSIBLE_TITLES else "info",
                 message=f"The minute {quoted(item.title or '')} holds {holds}, "
                 f"so headings in it may have been missed{example}.",
+                item_index=index,
                 where=item.where[:1],
             )
             return

@@ -24,6 +24,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import ONES
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, Motion, VoteSide
+from agendaparse.models.minute_links import in_item
 
 MIN_LISTED_VOTERS = 3
 MIN_SURNAME_SHARE = 0.2  # of the words in a list of voters
@@ -130,12 +131,15 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         for attendee in minutes.attendance
         for word in words_in(attendee.person.name.partition(",")[0].lower())[-1:]
     }
-    for item in minutes.items:
+    for index, item in enumerate(minutes.items):
         texts = [paragraph.text for paragraph in item.paragraphs]
-        yield from _check_unread_motions(item, texts)
-        yield from _check_missing_movers(item, texts)
-        yield from _check_missing_outcomes(item, texts)
-        yield from _check_self_seconded(item)
+        yield from in_item(
+            index,
+            _check_unread_motions(item, texts),
+            _check_missing_movers(item, texts),
+            _check_missing_outcomes(item, texts),
+            _check_self_seconded(item),
+        )
         voting = [text for text in texts if contains_any(text.lower(), _VOTE_WORDS)]
         finding = _check_counts(item, voting)
         if finding is not None:  # rare, so the slower test of each sentence is made only now
@@ -143,7 +147,7 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
             above = {text: previous for previous, text in pairwise(["", *texts])}
             finding = _check_counts(item, [_without_votes_of_others(text, above[text], context) for text in voting])
         if finding := finding or _check_unassigned_counts(item, texts) or _check_voters(item, texts, voting, surnames):
-            yield finding
+            yield from in_item(index, [finding])
 
 
 def _without_votes_of_others(text: str, above: str, context: ItemContext) -> str:
@@ -175,11 +179,14 @@ def _count_seconders(line: str) -> int:
 
 def _check_separated_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report a seconded motion without an outcome, if the next debate starts with a vote on nothing that was moved."""
-    for item, following in pairwise(item for item in minutes.items if item.motions):
+    debates = ((index, item) for index, item in enumerate(minutes.items) if item.motions)
+    for (_, item), (index, following) in pairwise(debates):
         last, first = item.motions[-1], following.motions[0]
         if last.seconder and not (last.outcome or last.vote) and first.vote and not first.proposer:
             message = f"The vote under {quoted(following.title or '')} may be on a motion of an earlier minute."
-            yield Diagnostic(code="vote-unclaimed", message=message, where=(*last.where, *first.where))
+            yield Diagnostic(
+                code="vote-unclaimed", message=message, item_index=index, where=(*last.where, *first.where)
+            )
 
 
 def _check_unread_motions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.minute_finder import MinuteFinder
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.units import SCALE, names_unit, scales_in
 from agendaparse.grammar.tables.money_columns import read_money, unclear_scale
 from agendaparse.models import AgendaPack, Diagnostic, Table
+from agendaparse.models.minute_links import MinutePosition, linked
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADER_LINES = 3  # from the one with the units to the last
@@ -26,8 +28,17 @@ def check_scales(pack: AgendaPack) -> Iterator[Diagnostic]:
         if sign := unclear_scale(table.columns, table.rows, (table.title, table.notes)):
             name = quoted(table.title) if table.title else "a table"
             message = f"Some figures in {name} have no value in pounds: {quoted(sign)} leaves their scale unclear."
-            yield Diagnostic(code="table-scale-unclear", message=message, where=table.where)
+            yield linked(
+                Diagnostic(code="table-scale-unclear", message=message, where=table.where), _minute_of(table, pack)
+            )
     yield from _check_detached(tables)
+
+
+def _minute_of(table: Table, pack: AgendaPack) -> MinutePosition | None:
+    for index, minutes in enumerate(pack.minutes):
+        if (item_index := MinuteFinder(minutes.items, ()).index_of_table(table)) is not None:
+            return index, item_index
+    return None
 
 
 def _check_detached(tables: Sequence[Table]) -> Iterator[Diagnostic]:

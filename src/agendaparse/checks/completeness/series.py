@@ -7,19 +7,24 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of
+from agendaparse.checks.minute_finder import MinuteFinder
 from agendaparse.grammar.debates.defeats import find_defeat, may_reject_clauses
 from agendaparse.grammar.debates.paragraph_kinds import is_afterword, is_narrative, is_worded_as_clause
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_list_label
 from agendaparse.grammar.reports.recommendations import heads_other_actions
 from agendaparse.grammar.sentences import first_sentence
-from agendaparse.models import Diagnostic, Recommendation, Resolution, SectionBlock
+from agendaparse.models import Diagnostic, MinuteItem, Recommendation, Resolution, SectionBlock
+from agendaparse.models.minute_links import in_item
 
 COMPARED_CHARS = 60  # at the start of a clause
 MAX_GAP = 12  # unnumbered blocks between two clauses
 
 
 def check_series(
-    records: Sequence[Resolution | Recommendation], blocks: Blocks, other_texts: Sequence[str]
+    records: Sequence[Resolution | Recommendation],
+    blocks: Blocks,
+    other_texts: Sequence[str],
+    items: Sequence[MinuteItem] = (),
 ) -> Iterator[Diagnostic]:
     """Report each paragraph that has the next label after the clauses of a record, but is in no record.
 
@@ -27,7 +32,9 @@ def check_series(
         records: The decisions or the recommendations of a paper.
         blocks: Its printed text.
         other_texts: The texts of its other records that may have such a label, such as the titles of minutes.
+        items: The paper's items, if it is a set of minutes.
     """
+    finder = MinuteFinder(items, blocks)
     in_series = " ".join(key_of(record.text) for record in records if record.clauses)
     if not in_series:
         return
@@ -47,7 +54,7 @@ def check_series(
         if series.is_next(block.label) and not is_restated and _is_clause(blocks, last, index):
             texts = [*(record.text for record in records), *other_texts]
             if not any(_holds(text, block) for text in texts):
-                yield lost_clause(block)
+                yield from in_item(finder.index_of(block.text, block), [lost_clause(block)])
         series = ClauseSeries()
 
 

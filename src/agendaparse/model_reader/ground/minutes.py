@@ -292,7 +292,7 @@ def _rejects_remark(span: Span, ground: Grounder, cue: Span | None = None) -> bo
         return False
     is_kept = has_past_form(text)
     message = f"The model's decision “{text[:80]}” reads as a remark, and was {'kept' if is_kept else 'left out'}."
-    ground.conflicts.append(models.Diagnostic(code="model-contradicted", message=message, where=ground.where(span)))
+    ground.report_conflict(message, span)
     return not is_kept
 
 

@@ -17,7 +17,7 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.model_reader.pointers import locate
 from agendaparse.model_reader.requests import Question
 from agendaparse.model_reader.store import StoredAnswer
-from agendaparse.model_reader.text import Location, Span, lines_of, locations_of, words_of
+from agendaparse.model_reader.text import Location, Position, Span, lines_of, locations_of, words_of
 from agendaparse.models import Diagnostic, Person, Where
 
 T = TypeVar("T")
@@ -40,13 +40,13 @@ class Grounder:
         missing: How many of them quote words that are not in the text.
         unread: How many gave no value of the right type, or none without another pointer.
         furthest: The number of the last entry in which one was found.
-        conflicts: A diagnostic for each word from a closed list that the printed words contradict.
+        conflicts: A diagnostic for each word from a closed list that the printed words contradict, and its place.
     """
 
     def __init__(self, question: Question, answer: StoredAnswer, cite: Cite) -> None:
         """Take an answer and the function that makes citations."""
         self.pointers = self.missing = self.unread = self.furthest = 0
-        self.conflicts: list[Diagnostic] = []
+        self.conflicts: list[tuple[Diagnostic, Position]] = []
         self._spans = locate(answer.selectors, question.text, question.pages)
         self._cite = cite
 
@@ -97,8 +97,13 @@ class Grounder:
         if printed is None or printed == chosen:
             return chosen, span
         message = f"The model read “{words[:80]}” as {chosen!r}, but the words mean {printed!r}, which is kept."
-        self.conflicts.append(Diagnostic(code="model-contradicted", message=message, where=self.where(span)))
+        self.report_conflict(message, span)
         return printed, span
+
+    def report_conflict(self, message: str, span: Span) -> None:
+        """Note that the printed words contradict the answer."""
+        diagnostic = Diagnostic(code="model-contradicted", message=message, where=self.where(span))
+        self.conflicts.append((diagnostic, span.start))
 
     def _person(self, span: Span) -> Person | None:
         text = span.text.strip(" ,;:")

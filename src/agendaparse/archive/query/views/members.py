@@ -21,7 +21,7 @@ _ATTENDANCE_COLUMNS: Final = (
 def member_votes(tables: Readers) -> Iterator[Row]:
     """Yield each named vote with the motion that it was cast on."""
     persons = by_id(tables["persons"], "name")
-    minutes = by_id(tables["minutes"], "title", "matter_id")
+    minutes = by_id(tables["minutes"], "title", "matter_id", "warning_codes")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
     wards = _Wards(tables)
     for row in tables["people"].where(record_table="votes").rows():

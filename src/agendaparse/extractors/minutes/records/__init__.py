@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications.records import build_applications
 from agendaparse.extractors.common.context import Context
@@ -15,6 +18,7 @@ from agendaparse.extractors.minutes.records.decisions import resolution_records
 from agendaparse.extractors.minutes.records.motions import build_motions
 from agendaparse.extractors.minutes.records.tables import read_tables
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes
+from agendaparse.models.minute_links import in_item
 from agendaparse.split.paper import Paper
 
 __all__ = ["build_minutes"]
@@ -37,7 +41,9 @@ def build_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     ctx.note_rejected(meeting.chooser.rejected, sources_of(outline.preamble[:1]))
     if meeting.moment is not None:
         note_date(meeting.moment, ctx)
-    _note_struck(outline, ctx)
+    _note_struck(None, outline.preamble, ctx)
+    items = _items(outline, ctx)
+    _note_struck(None, outline.closing, ctx)
     return Minutes(
         council=meeting.council.name if meeting.council else None,
         committee=meeting.committee.name if meeting.committee else None,
@@ -46,7 +52,7 @@ def build_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         commenced=meeting.commenced or closing.commenced,
         concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
         attendance=ctx.guarded(build_attendance, outline.attendance, ctx) or (),
-        items=_items(outline, ctx),
+        items=items,
         agenda_item=paper.agenda_item,
         draft=meeting.draft,
         next_meeting=closing.next_meeting,
@@ -54,25 +60,27 @@ def build_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     )
 
 
-def _note_struck(outline: Outline, ctx: Context) -> None:
-    """Report the struck-through words that were left out of each item."""
-    items = [(heading.title, [*heading.sources, *heading.body]) for heading in outline.items]
-    for title, blocks in [(None, outline.preamble), *items, (None, outline.closing)]:
-        struck = [block for block in blocks if block.struck]
-        if struck:
-            words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
-            location = f"In the minute “{title}”" if title else "In the minutes"
-            ctx.add_diagnostic(
-                "struck-text-removed", f"{location} struck-through words were left out: {words}", sources_of(struck)
-            )
+def _note_struck(title: str | None, blocks: Sequence[Block], ctx: Context) -> None:
+    """Report the struck-through words that were left out of an item, or of the text around the items."""
+    if struck := [block for block in blocks if block.struck]:
+        words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
+        location = f"In the minute “{title}”" if title else "In the minutes"
+        ctx.add_diagnostic(
+            "struck-text-removed", f"{location} struck-through words were left out: {words}", sources_of(struck)
+        )
 
 
 def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
-    items = (
-        ctx.guarded(_minute_item, heading, outline, ctx, about=sources_of([*heading.sources, *heading.body]))
-        for heading in outline.items
-    )
-    return tuple(item for item in items if item is not None)
+    """Build the items, and link to each the diagnostics that arose from it."""
+    items: list[MinuteItem] = []
+    for heading in outline.items:
+        start = len(ctx.diagnostics)
+        blocks = [*heading.sources, *heading.body]
+        _note_struck(heading.title, blocks, ctx)
+        if (item := ctx.guarded(_minute_item, heading, outline, ctx, about=sources_of(blocks))) is not None:
+            ctx.diagnostics[start:] = in_item(len(items), ctx.diagnostics[start:])
+            items.append(item)
+    return tuple(items)
 
 
 def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> MinuteItem:

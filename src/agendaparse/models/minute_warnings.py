@@ -1,0 +1,36 @@
+"""The warnings of the minute that a record is in, as frames and displays show them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from agendaparse.models.parents import origin_of
+from agendaparse.utils.advice import warn_caller
+
+WARNING_CODES: Final = "warning_codes"
+"""The name of the column."""
+
+LINKED_SINCE: Final = 14
+"""The minor version of the JSON that linked diagnostics to their minutes."""
+
+UNLINKED_WARNINGS: Final = (
+    "This result has warnings, but was stored before version 0.19, so it does not say which minutes they are about. "
+    "Parse it again."
+)
+
+
+def warning_codes(*records: object) -> str | None:
+    """The codes of the warnings and errors about the minutes of some records, in alphabetical order; None if none.
+
+    An example is "decision-unclaimed; vote-count-mismatch". It is text so that a frame can be sorted and grouped by it.
+    """
+    origins = filter(None, map(origin_of, records))
+    codes = {found.code for origin in origins for found in origin.diagnostics if found.severity != "info"}
+    return "; ".join(sorted(codes)) or None
+
+
+def warn_if_unlinked(records: Iterable[object]) -> None:
+    """Warn if some records are from an older result, in which a minute without diagnostics may have a warning."""
+    if any(origin.has_unlinked_warnings for origin in filter(None, map(origin_of, records))):
+        warn_caller(UNLINKED_WARNINGS)
