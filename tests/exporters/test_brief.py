@@ -11,7 +11,7 @@ from pandas.testing import assert_frame_equal
 
 import agendaparse
 from agendaparse import AgendaPack, UsageError
-from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.definitions.schema import TABLE_OF_FIELD, TABLES
 from agendaparse.archive.export.rowsets import linked_tables
 from agendaparse.models import Application, RagTable, Report, Section, Source, Where
 from agendaparse.models.lists import RecordTuple
@@ -29,6 +29,27 @@ Present: Cllrs Ash, Elm and Oak
 Cllr Ash moved that the pier be let. Carried by 2 votes to 1.
 Action: Clerk to write to the tenant by 1 June 2030."""
 
+DEBATE = """Harnwell Parish Council
+Minutes of the meeting held on 7 May 2030
+Present: Cllrs Ash, Elm, Oak, Yew and Fir
+1. Pier
+It was moved by Cllr Ash and seconded by Cllr Elm that the pier be let.
+An amendment was moved by Cllr Oak and seconded by Cllr Yew that the pier be let for one year.
+The amendment was lost by 1 vote to 4.
+The motion was carried by 4 votes to 1.
+2. Planning
+30/00412/FUL - Gull Cottage, Quay Lane - rear extension. No objection.
+RESOLVED to paint the door of the"""
+DASHBOARD = """Project | Cost | Time | Quality
+Mend the pier | Red | Green | Green
+Dredge | Green | Amber | Green"""
+AGENDA = """Harnwell Parish Council
+A meeting of the Planning Committee will be held on 4 June 2030 at 7 pm
+AGENDA
+1. Apologies
+2. Planning applications
+30/00455/FUL - Net Loft, Quay Lane - new porch"""
+
 
 @pytest.fixture(scope="module")
 def pack():
@@ -39,23 +60,28 @@ def gathered(parents, name):
     return RecordTuple(record for parent in parents for record in getattr(parent, name))
 
 
-def assert_routes_agree(pack):
+def lists_of(pack):
+    """The lists of a pack, by the name of their table."""
     items = gathered(pack.minutes, "items")
     inner = {name: gathered(items, name) for name in ("declarations", "motions", "resolutions", "actions")} | {
         "decisions": gathered(items, "resolutions"),
+        "votes": RecordTuple(motion.vote for motion in gathered(items, "motions") if motion.vote),
         "attendance": gathered(pack.minutes, "attendance"),
         "recommendations": gathered(pack.reports, "recommendations"),
         "applications": gathered([*items, *pack.reports], "applications"),
         "agenda_applications": gathered(pack.agenda, "applications"),
     }
-    lists = {name: getattr(pack, name) for name in PARTS} | {name: found for name, found in inner.items() if found}
-    for name, records in lists.items():
+    return {name: getattr(pack, name) for name in PARTS} | {name: found for name, found in inner.items() if found}
+
+
+def assert_routes_agree(pack):
+    for name, records in lists_of(pack).items():
         assert_frame_equal(records.to_frame(brief=True), pack.to_frame(name, brief=True), obj=name)
 
 
 def assert_is_brief(frame):
-    assert 3 < frame.shape[1] <= 12
-    assert list(frame.columns[-3:]) == ["meeting_date", "committee", "citation"]
+    assert 3 < frame.shape[1] <= 14
+    assert list(frame.loc[:, "meeting_date":"citation"]) == ["meeting_date", "committee", "citation"]
 
 
 def test_every_table_has_a_brief_frame(pack):
@@ -67,7 +93,17 @@ def test_every_table_has_a_brief_frame(pack):
 
 def test_lists_and_their_pack_give_the_same_frames(pack):
     assert_routes_agree(pack)
-    assert_routes_agree(agendaparse.parse_text(MINUTES))
+    for text in (MINUTES, DEBATE, DASHBOARD):
+        assert_routes_agree(agendaparse.parse_text(text))
+
+
+def test_a_brief_frame_ends_with_the_result():
+    pack = agendaparse.parse_text(DEBATE)
+    votes = pack.to_frame("votes", brief=True)[["ayes", "motion_kind", "outcome"]]
+    assert sorted(votes.to_numpy().tolist()) == [[1, "amendment", "lost"], [4, "original", "carried"]]
+    assert pack.to_frame("applications", brief=True).outcome_raw[0].startswith("No objection")
+    rows = agendaparse.parse_text(DASHBOARD).to_frame("rag_rows", brief=True)
+    assert rows.iloc[0, -1] == "Cost: red; Time: green; Quality: green"
 
 
 def test_applications_are_listed_by_an_agenda_and_only_recommended_by_a_report(pack):
@@ -145,6 +181,27 @@ def test_an_archive_gives_the_frames_of_its_pack(pack, tmp_path):
         frame = result.to_frame(brief=True)
         assert_is_brief(frame)
         assert frame.iloc[0, -3:].notna().all()
+
+
+@pytest.mark.extended
+def test_every_kind_of_record_has_one_frame_by_all_three_routes(tmp_path):
+    papers = [PAPER]
+    for index, text in enumerate((MINUTES, DEBATE, DASHBOARD, AGENDA)):
+        papers.append(tmp_path / f"paper-{index}.txt")
+        papers[-1].write_text(text, "utf8")
+    compared = set()
+    for paper in papers:
+        pack = parsed(paper) if paper == PAPER else agendaparse.parse(paper)
+        agendaparse.run_batch([paper], tmp_path / paper.stem, workers=0)
+        with agendaparse.open_archive(tmp_path / paper.stem) as archive:
+            for name, records in lists_of(pack).items():
+                if len(frame := records.to_frame(brief=True)):
+                    table = archive.tables[TABLE_OF_FIELD.get(name, name)]
+                    assert_frame_equal(frame, pack.to_frame(name, brief=True), obj=name)
+                    assert_frame_equal(frame, table.to_frame(brief=True), obj=name)
+                    compared.add(name)
+    inner = "attendance declarations motions votes resolutions decisions actions applications recommendations"
+    assert compared == {*PARTS, *inner.split(), "agenda_applications"}
 
 
 @pytest.mark.extended
