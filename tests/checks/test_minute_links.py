@@ -7,9 +7,22 @@ import pytest
 
 import agendaparse
 from agendaparse import AgendaPack, AgendaParseWarning
+from agendaparse.checks.completeness.actions import check_actions
+from agendaparse.checks.completeness.declarations import check_declarers
+from agendaparse.checks.completeness.headings import check_headings
+from agendaparse.checks.completeness.series import check_series
 from agendaparse.checks.minute_finder import MinuteFinder, linked_by_place
 from agendaparse.corrections import correct
-from agendaparse.models import Diagnostic, MinuteItem, MinuteParagraph, Minutes, SectionBlock, Where
+from agendaparse.models import (
+    Diagnostic,
+    MinuteItem,
+    MinuteParagraph,
+    Minutes,
+    Resolution,
+    ResolutionClause,
+    SectionBlock,
+    Where,
+)
 from tests.checks.warned_minutes import FORMATS, MISCOUNT, in_format, marked, minutes_text
 from tests.corrections.changes import change
 from tests.model_reader import samples
@@ -34,6 +47,10 @@ CASES = {
     "an application": (
         "application-unclaimed",
         {"title": "Planning Applications", "body": "Single storey rear extension and new porch"},
+    ),
+    "a total": (
+        "payments-total-mismatch",
+        {"title": "Payments", "body": "Quay Supplies £120.00\nHall hire £45.50\nNet Loft £10.00\nTotal £200.00"},
     ),
     "a missed minute": (
         "minute-number-gap",
@@ -156,6 +173,42 @@ def test_a_disagreement_follows_its_minute(tmp_path):
     answer["items"][1]["motions"][0] |= {"mover": "@Fir^Elm moved", "seconder": "@Elm^Elm moved"}
     answer["items"].insert(1, {"title": "@the subject of the gate"})
     assert marked(samples.parse(paper, answer, tmp_path)) == [(3, "2", "model-disagrees")]
+
+
+def test_the_checks_of_printed_blocks_find_their_minute_without_places():
+    lost = "that the slip be cleaned."
+    clauses = (ResolutionClause(label="a", text="that the pier be let;"),)
+    decision = Resolution(text="(a) that the pier be let;", clauses=clauses)
+    tasks = [f"The Clerk to write to tenant {number}." for number in range(3)]
+    printed = [(None, "Pier"), ("(a)", clauses[0].text), ("(b)", lost), (None, "Action points")]
+    blocks = [SectionBlock(kind="paragraph", label=label, text=text) for label, text in printed]
+    blocks += [SectionBlock(kind="paragraph", text=task) for task in tasks]
+    items = [
+        MinuteItem(title="Apologies"),
+        MinuteItem(
+            title="Pier", paragraphs=(MinuteParagraph(text=f"{decision.text} (b) {lost}"),), resolutions=(decision,)
+        ),
+        MinuteItem(title="Action points", paragraphs=tuple(MinuteParagraph(text=task) for task in tasks)),
+    ]
+    found = [*check_series([decision], blocks, [], items), *check_actions(Minutes(items=items), blocks)]
+    assert [(each.code, each.item_index) for each in found] == [("decision-unclaimed", 1), ("action-unclaimed", 2)]
+
+
+def test_a_missed_heading_marks_the_minute_that_took_its_text():
+    titles = ("APOLOGIES", "MOORINGS", "THE PIER", "THE LIDO")
+    blocks = [SectionBlock(kind="heading", level=2, label=f"{at}.", text=title) for at, title in enumerate(titles, 1)]
+    items = [
+        MinuteItem(number="1", title=titles[0]),
+        MinuteItem(number="2", title=titles[1], paragraphs=(MinuteParagraph(label="3.", text=titles[2]),)),
+        MinuteItem(number="4", title=titles[3]),
+    ]
+    assert [found.item_index for found in check_headings(items, blocks, "minutes")] == [1]
+
+
+def test_a_member_without_a_declaration_marks_the_minute_that_names_them():
+    named = (MinuteParagraph(text="Councillor Oak declared an interest in the pier."),)
+    items = [MinuteItem(title="Apologies"), MinuteItem(title="Declarations of Interest", paragraphs=named)]
+    assert [found.item_index for found in check_declarers(Minutes(items=items))] == [1]
 
 
 def test_a_text_that_two_minutes_have_is_placed_by_its_order():

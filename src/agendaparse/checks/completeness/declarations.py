@@ -11,20 +11,20 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
+from agendaparse.models.minute_links import in_item
 
 
 def check_declarers(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report the members who are named under declarations of interest for no reason that is known."""
     absent = [attendee.person.name for attendee in minutes.attendance if attendee.status in ("apologies", "absent")]
-    for item in minutes.items:
+    for index, item in enumerate(minutes.items):
         if DECLARATIONS_TITLE.search(item.title or ""):
             explained = {word for text in (*absent, *_recorded(item)) for word in folded_words(text)}
             missed = dict.fromkeys(name for name in _members(item) if explained.isdisjoint(folded_words(name)[-1:]))
             if missed:
                 found = len(item.declarations)
-                yield unclaimed(
-                    "declaration-unclaimed", item, f"an interest of {', '.join(missed)}", found + len(missed), found
-                )
+                what = f"an interest of {', '.join(missed)}"
+                yield from in_item(index, [unclaimed("declaration-unclaimed", item, what, found + len(missed), found)])
 
 
 def _recorded(item: MinuteItem) -> Iterator[str]:
