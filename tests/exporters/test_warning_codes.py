@@ -54,6 +54,14 @@ def test_a_list_ends_with_them_too(pack, form):
             assert (frame.columns[-1], set(frame.warning_codes.fillna(""))) == ("warning_codes", {expected})
 
 
+@pytest.mark.parametrize("brief", [False, True])
+def test_a_record_without_its_pack_has_no_such_column(pack, brief):
+    item = pack.minutes[0].items[1]
+    loaded = type(item).model_validate_json(item.model_dump_json())
+    assert "warning_codes" not in loaded.motions.to_frame(brief=brief)
+    assert "warning_codes" in item.motions[:0].to_frame(brief=brief)
+
+
 def test_each_code_is_given_once_and_a_note_is_not(pack):
     codes = (CODE, "struck-text-removed", "decision-unclaimed")
     more = [Diagnostic(code=code, message="Look.", minutes_index=0, item_index=1) for code in codes]

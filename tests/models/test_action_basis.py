@@ -26,11 +26,11 @@ def test_older_json_and_pickles_have_a_cue():
 
 
 @pytest.mark.parametrize("tidy", [False, True])
-def test_it_is_the_last_column_of_a_frame(tidy):
+def test_it_follows_the_earlier_columns_of_a_frame(tidy):
     pytest.importorskip("pandas")
     pack = agendaparse.parse(PAPER)
     for frame in (pack.to_frame("actions", tidy=tidy), pack.minutes[0].actions().to_frame(tidy=tidy)):
-        assert frame.columns[-1] == "basis"
+        assert list(frame.columns[-2:]) == ["basis", "warning_codes"]
         assert list(frame["basis"]) == ["cue", "narrative"]
 
 

@@ -10,10 +10,10 @@ from agendaparse import models
 from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
 from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns
-from agendaparse.display.frames import DTYPES, cell_value, check_repeats
+from agendaparse.display.frames import DTYPES, cell_value, check_repeats, warning_column
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models.common import line_span
-from agendaparse.models.minute_warnings import WARNING_CODES, warn_if_unlinked, warning_codes
+from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.models.parents import Origin, ParentMotion, origin_of, set_origin
 from agendaparse.utils.extras import import_pandas
 
@@ -78,7 +78,8 @@ def brief_frame(kind: type | None, records: Sequence[Any], *, repeats: bool | No
         table = _table_of(kind, records)
         content = CONTENT[table] if table else _first_fields(kind)
         columns = {name: _column(kind, name, records) for name in content}
-        last = {name: _column(kind, name, records) for name in AFTER_CONTEXT.get(table or "", ())}
+        for name in AFTER_CONTEXT.get(table or "", ()):
+            last |= warning_column(records) if name == WARNING_CODES else {name: _column(kind, name, records)}
     meetings = list(map(_meeting_of, records))
     context = (
         pandas.Series([date for date, _ in meetings], dtype=DTYPES[dt.date]),
@@ -127,9 +128,6 @@ def _first_fields(kind: type) -> Sequence[str]:
 
 
 def _column(kind: type, name: str, records: Sequence[Any]) -> pd.Series:
-    if name == WARNING_CODES:
-        warn_if_unlinked(records)
-        return text_column(list(map(warning_codes, records)))
     if compute := _COMPUTED.get((kind, name)):
         return text_column(list(map(compute, records)))
     fields: dict[str, Column] = {column.name: column for column in (*columns_of(kind), *minute_columns(kind))}
