@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from agendaparse.document import Cell, Table
 from agendaparse.extractors.minutes.blocks import working_copy
 from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
 from agendaparse.grammar.names.parse import parse_people
@@ -290,3 +291,35 @@ def test_a_sentence_after_a_count_does_not_name_its_voters(rest, ayes, abstentio
     )
     assert (motion.vote.ayes.count, motion.vote.abstentions.count) == (4, 4)
     assert (len(motion.vote.ayes.people), len(motion.vote.abstentions.people)) == (ayes, abstentions)
+
+
+def _cells(page, *rows):
+    runs = (
+        run(text, x=100 + 100 * column, y=100 + 20 * at)
+        for at, row in enumerate(rows)
+        for column, text in enumerate(row)
+        if text
+    )
+    return [working_copy(blocks_of([cell], page)[0]) for cell in runs]
+
+
+@pytest.mark.parametrize(("page", "noes"), [(2, 2), (1, 0)])
+def test_a_table_of_marks_goes_on_without_a_header_on_the_next_page(page, noes):
+    first = _cells(1, ["Name", "For", "Against"], ["Ann Ash", "X"])
+    cells = [Cell(*divmod(at, 3), [block]) for at, block in enumerate(first)]
+    top = replace(first[0], table=Table(cells, "source", ruled=False, pages=(1,)))
+    rest = _cells(page, ["Ben Elm", "", "X"], ["Cy Fir", "", "X"], ["It was lost."])
+    found = read_vote_table([top, *rest], 0, parse_people("Councillors Ann Ash, Ben Elm and Cy Fir"))
+    assert sum(len(side.voters) for name, side in found.event.tally.sides.items() if name == "noes") == noes
+    assert found.end == 1 + 2 * noes
+
+
+def test_a_header_at_the_foot_of_a_page_keeps_a_side_that_was_taken_for_a_note_in_the_margin():
+    name, ayes, noes, last = _cells(1, ["Name", "For", "Against", "Abstain"])
+    header = [name, ayes, replace(noes, sources=(*noes.sources, *last.sources))]
+    found = read_vote_table(
+        [*header, *_cells(2, ["Ann Ash", "X"], ["Ben Elm", "", "", "X"])],
+        0,
+        parse_people("Councillors Ann Ash and Ben Elm"),
+    )
+    assert {name: len(side.voters) for name, side in found.event.tally.sides.items()} == {"ayes": 1, "abstentions": 1}

@@ -17,6 +17,7 @@ from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_li
 from agendaparse.grammar.debates.votes import parse_number
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
 from agendaparse.grammar.numbers.pages import bare_page_number
+from agendaparse.layout.page_breaks import on_later_page
 
 MAX_HEADER_ROW = 2  # rows of title above the row that names the sides
 MAX_CELL_CHARS = 60  # characters, in a table without lines
@@ -39,6 +40,7 @@ def read_vote_table(body: Sequence[Block], start: int, attending: Sequence[Perso
         return None
     if body[start].table is not None:
         table, end = _with_last_rows(table, body, end, attending)
+        table, end = _with_marks_overleaf(table, body, end)
     roll = _by_column(table, attending) or _by_row(table, attending)
     event = roll.to_event(body[start:end])
     return RollCall(event, end) if event is not None else None
@@ -56,6 +58,27 @@ def _with_last_rows(
         above = min(columns, key=lambda cell: abs(cell.blocks[0].left - block.left))
         cells.append(Cell(above.row + len(cells) + 1, above.column, list(sources_of([block]))))
     return (Table([*table.cells, *cells], table.method, ruled=table.ruled) if cells else table), end + len(cells)
+
+
+def _with_marks_overleaf(table: Table, body: Sequence[Block], end: int) -> tuple[Table, int]:
+    """Add the rows of a name and a mark that start the next page, where layout found no header and so no table."""
+    if end == len(body) or not on_later_page(table.pages, body[end].pages):
+        return table, end
+    heads = [cell for cell in table.rows[0] if cell.blocks and cell.blocks[0].lines]
+    if sum(parse_side(cell.text) is not None for cell in heads) < 2:
+        return table, end
+    columns = [cell.blocks[0].lines[0].box for cell in heads]
+    rows = list(takewhile(_is_marked_row, _rows_of_cells(body[end:])))
+    cells = [
+        Cell(at, heads[_nearest_column(segment.box, columns)].column, [segment.block])
+        for at, row in enumerate(rows, len(table.rows))
+        for segment in row
+    ]
+    return Table([*table.cells, *cells], table.method, ruled=table.ruled), end + _count_blocks_in(rows, body[end:])
+
+
+def _is_marked_row(row: Sequence[TextCell]) -> bool:
+    return len(row) > 1 and not _is_mark(row[0].text) and _is_mark(row[-1].text)
 
 
 def _names_members(block: Block, attending: Sequence[PersonText]) -> bool:
@@ -208,8 +231,7 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
     header = list(takewhile(_is_cell, body[start : start + HEADER_BLOCKS]))
     if len(header) < 2 or sum(parse_side(block.text) is not None for block in header) < 2:
         return None, start
-    blocks = sources_of(takewhile(_is_cell, body[start:]))
-    rows = group_into_rows(TextCell(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
+    rows = _rows_of_cells(body[start:])
     while rows and len(rows[-1]) < 2:  # a member without a mark was out of the room
         rows.pop()
     sides = [cell.box for cell in (rows[0] if rows else ()) if (side := parse_side(cell.text)) and not side.names]
@@ -222,9 +244,19 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
         for at, row in enumerate(rows)
         for segment in row
     ]
+    return Table(cells, "aligned", ruled=False), start + _count_blocks_in(rows, body[start:])
+
+
+def _rows_of_cells(blocks: Sequence[Block]) -> list[list[TextCell]]:
+    """Group the first blocks into rows, for as long as they may be cells."""
+    cells = sources_of(takewhile(_is_cell, blocks))
+    return group_into_rows(TextCell(block.text, block.lines[0].page, block.lines[0].box, block) for block in cells)
+
+
+def _count_blocks_in(rows: Sequence[Sequence[TextCell]], blocks: Sequence[Block]) -> int:
+    """Return how many of the first blocks are in some rows."""
     used = {id(segment.block) for row in rows for segment in row}
-    read = takewhile(lambda block: not used.isdisjoint(map(id, sources_of([block]))), body[start:])
-    return Table(cells, "aligned", ruled=False), start + len(list(read))
+    return len(list(takewhile(lambda block: not used.isdisjoint(map(id, sources_of([block]))), blocks)))
 
 
 def _is_mark(text: str) -> bool:
@@ -234,6 +266,8 @@ def _is_mark(text: str) -> bool:
 
 def _is_cell(block: Block) -> bool:
     is_joined_row = len(block.sources) > 1 and block.label is None  # a label may be the count in the first column
+    if is_joined_row and block.text == block.sources[0].text:  # the last cell was taken for a note in the margin
+        is_joined_row = False
     return len(block.lines) == 1 and not is_joined_row and len(block.text) <= MAX_CELL_CHARS
 
 
