@@ -475,12 +475,28 @@ PARTS = "£50.00 (precept), £20.00 (rents), £15.00 EDC (grant), £5.00 (refund
         f"There was income in May of £91.00 comprising {PARTS}.",
         "There was income received of £91.00 comprising £50.00 (precept), £21.00\n(rents), £15.00 (grant), £5.00 (fees).",
         f"In all £91.00 was received in May, made up of {PARTS}.",
+        f"The Clerk reported that £91.00 had come in, namely {PARTS} and expenditure of £70.00.",
+        f"Takings at the fair were £91.00, with {PARTS}.",
+        f"In May the hall brought in a sum of £91.00 between {PARTS}.",
         f"The balance on 1 May stood at £91.00, comprising {PARTS}.",
     ],
 )
 def test_the_parts_of_income_in_a_sentence_are_not_payments(sentence):
     pack = parsed(f"Payments\n{sentence}\n{CHEQUES}")
     assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        "The cheques signed were £9.00 (Ash Ltd),",
+        "The sums approved were £9.00 (Ash Ltd),",
+        "Ash Ltd for work that was done on the pier £9.00,",
+        "The float is £9.00.",
+    ],
+)
+def test_a_verb_before_a_list_of_payments_does_not_make_it_a_report(start):
+    assert payments(parsed(f"Payments\n{start} Oak Ltd £12.50, Elm Ltd £30.00, Fir Ltd £7.00"))[-3:] == [12.5, 30, 7]
 
 
 @pytest.mark.parametrize("width", [60, 75, 95])

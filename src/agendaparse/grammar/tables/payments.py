@@ -14,7 +14,14 @@ from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.sentences import BRACKETS, first_sentence, has_finite_verb, sentences, without_brackets
+from agendaparse.grammar.sentences import (
+    BRACKETS,
+    first_sentence,
+    has_finite_verb,
+    sentence_end,
+    sentences,
+    without_brackets,
+)
 from agendaparse.grammar.text import contains_any
 from agendaparse.utils.grouping import group_consecutive
 
@@ -190,6 +197,10 @@ _ORDER_TO_PAY = regex.compile(
     r"""(?ix) £[\d,.]++ \ (?: should\  )? be\ (?: paid | donated | made (?! \ available ) )\b   # "fees of £50 be paid"
     | (?<! not\  ) \b to\ (?: pay | donate | make\ a\ (?: payment | donation ) )
       \ (?! [^£:]{0,60} ; ) [^£.]{0,60}+ £  # a semicolon ends the clause, but after a colon it only ends a row"""
+)
+_BEFORE_STATED_SUM = regex.compile(r"(?r)(?:^|\b(?:that|of|to|at|in|was|were|is|\p{Ll}+(?:ed|ing)) )$")  # not a payee
+_PAYING = regex.compile(
+    rf"(?i)\b(?:{'|'.join(_PAYING_STEMS)}|approv|authoris|agreed|resolved|reimburs|spent|donate|salar|wages)"
 )
 _TURN_TO_PAYMENTS = regex.compile(r"(?i)(?:,| and) (?=payments|cheques)")
 _LEAD_IN = regex.compile(  # of a list that completes its sentence: "and expenditure was J Ash £9, Elm Ltd £4"
@@ -594,8 +605,26 @@ def read_entries(line: str) -> Sequence[MoneyEntry]:
     ]
     lead_in = _LEAD_IN.search(line, 0, groups[0][0].start()) if cuts else None
     parts = list(zip(groups, pairwise([lead_in.end() if lead_in else 0, *cuts, len(line)]), strict=True))
-    rows = [(group, span) for group, span in parts if in_cells or not _is_in_sentence(line, group, *span)]
+    if in_cells:
+        return [_entry(line, group, *span) for group, span in parts]
+    reported = _end_of_report(line, *parts[0]) if cuts else 0
+    listed_parts = [(group, span) for group, span in parts if group[0].start() >= reported]
+    rows = [(group, span) for group, span in listed_parts if not _is_in_sentence(line, group, *span)]
     return [_entry(line, group, *span) for group, span in rows] if 2 * len(rows) > len(parts) else []
+
+
+def _end_of_report(line: str, first: _Group, span: tuple[int, int]) -> int:
+    """Where a sentence ends that states a sum, but not that it is paid: "It was said that £90 had come in, £50 from".
+
+    Its later amounts are details of that sum, however much they resemble rows. 0 if the line starts otherwise.
+    """
+    if not _is_in_sentence(line, first, *span) or not _BEFORE_STATED_SUM.match(line, 0, first[0].start()):
+        return 0
+    end = sentence_end(line, first[0].start())
+    paying = _PAYING.search(line, 0, end)
+    if paying is None:
+        return end
+    return paying.start() if paying.start() > first[-1].end() else 0
 
 
 def continues_other_sum(above: Sequence[str], line: str) -> bool:
