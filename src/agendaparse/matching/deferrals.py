@@ -6,6 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar.debates.decisions import verb_after_cue
 from agendaparse.grammar.debates.deferrals import (
+    belongs_to_somebody,
+    deferred_after_decision,
     defers_the_item,
     first_verb,
     has_inner_list,
@@ -83,7 +85,8 @@ def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:
         verb = first_verb(text)
         if verb == "settles":
             return False
-        if verb == "defers" and (index == 0 or _names_the_item(item, text)) and _leaves_undecided(text, clauses):
+        defers = verb == "defers" and (index == 0 or _names_the_item(item, text))
+        if defers and _leaves_undecided(item, text, clauses):
             return not _gathers_matters(item) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
     return False
 
@@ -113,14 +116,24 @@ def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> b
         return defers_the_item(text)
     if first_verb(text) != "defers" or not _names_the_item(item, text):
         return False
-    return _leaves_undecided(text, [decision.text for decision in decisions])
+    return _leaves_undecided(item, text, [decision.text for decision in decisions])
 
 
-def _leaves_undecided(deferral: str, decisions: Sequence[str]) -> bool:
+def _leaves_undecided(item: MinuteItem, deferral: str, decisions: Sequence[str]) -> bool:
     """Whether a deferral is of all the business. It may only move an event, or be of a part whose rest is settled."""
     if defers_the_item(deferral):
         return True
-    return not reschedules(deferral) and not any(map(settles_a_part, decisions))
+    if reschedules(deferral) or _defers_a_detail(item, deferral):
+        return False
+    return not any(map(settles_a_part, decisions))
+
+
+def _defers_a_detail(item: MinuteItem, deferral: str) -> bool:
+    """Whether a sentence decides something, and then puts off what is not simply the subject of the title."""
+    subject = deferred_after_decision(deferral)
+    if subject is None:
+        return False
+    return belongs_to_somebody(subject) or bool(terms_of(subject) - terms_of(item.title))
 
 
 def _defers_under_subheading(item: MinuteItem) -> bool:

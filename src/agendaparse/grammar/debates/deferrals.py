@@ -110,6 +110,21 @@ _WORKS = regex.compile(
     regex.IX,
 )
 _INTERIM_STEP = regex.compile(r"\b(?:authoris|quot(?:e|ation)s|site visit|survey)", regex.IGNORECASE)
+_DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his rent deferred"
+    r"""(?: \b be \ (?:\w+ly\ )? (?P<verb> \w+(?:ed|en) | cut | let | made | paid | sent | sold | bought | set ) \b
+          | (?: ^ | \b(?: agreed | resolved | decided )\  ) to \ (?P<verb> \w+ )
+        ) (?P<rest> [^.;]{0,200}? ) \ (?: and | but ) \ (?: that\  )?
+        (?P<subject> (?: [^\ .;]+\  ){0,8}? ) (?: should\  )? (?: be\  )?
+        (?P<deferral> (?: defer | postpone ) \w* )""",
+    regex.IX,
+)
+_POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
+_DECIDES_NOTHING = regex.compile(  # verbs of putting off, taking note and finding out
+    r"""defer | postpon | adjourn | withdr | not(?:e|ed)$ | receiv | thank | ask | request | invit | instruct | seek
+      | obtain | get$ | investigat | check | consult | contact | writ | circulat | review | consider | discuss | refer
+      | wait | await | look | find | prepar | arrang | visit | inspect | research | explor""",
+    regex.IX,
+)
 _OTHER_MATTER = regex.compile(
     rf"""(?! (?i: {_BUSINESS} | {ANY_CLLR} | proposed | seconded | all | outcome | action | note )\b )
         (?P<heading> \p{{Lu}} [^.:–—]{{2,60}} ) (?: \ [-–—] | : )\   # "Gates – ", but not "Discussion: "
@@ -171,6 +186,26 @@ def reschedules(deferral: str) -> bool:
 def settles_a_part(decision: str) -> bool:
     """Whether a decision settles something, other than a step to take in the meantime, such as a site visit."""
     return any(first_verb(part) == "settles" and not _INTERIM_STEP.search(part) for part in decision.split(" and to "))
+
+
+def deferred_after_decision(deferral: str) -> str | None:
+    """Return what a sentence puts off after it decides something else; None if it decides nothing first.
+
+    That is "the painting" in "that the hedge be cut and the painting deferred".
+    """
+    first = _DECIDES_FIRST.search(deferral)
+    if first is None or mentions_deferral(deferral[: first.start()]):
+        return None
+    if _DECIDES_NOTHING.match(first["verb"]) or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
+        return None
+    if first["deferral"].lower().endswith("ed"):
+        return first["subject"]
+    return _AFTER_NOUN.sub("", without_terms(deferral)[first.end() :])
+
+
+def belongs_to_somebody(subject: str) -> bool:
+    """Whether something is one person's share of a matter: "his rent"."""
+    return _POSSESSIVE.search(subject) is not None
 
 
 def heading_of_matter(paragraph: str) -> str | None:
