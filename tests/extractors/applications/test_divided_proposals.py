@@ -14,6 +14,10 @@ TOP = "Overton Parish Council\n\nYou are summoned to a meeting on 9 July 2031.\n
         pytest.param("Listed building consent - repointing of chimney", "", id="kind of consent"),
         pytest.param("Variation of condition 2 – changes to doors", "", id="after a number"),
         pytest.param("Non-material amendment: wider gates", "", id="colon"),
+        pytest.param("Non-material amendment: slate in place of tiles", "", id="unusual words"),
+        pytest.param("Listed building consent - lime plaster throughout", "", id="unusual words after a dash"),
+        pytest.param("Listed building consent", " - reply by Friday", id="deadline"),
+        pytest.param("Listed building consent", " - copies already sent round the council", id="circulation"),
         pytest.param("Discharge of condition 4 - parking", "", id="one word"),
         pytest.param("Demolition of garage - erection of a dwelling - new access", "", id="three parts"),
         pytest.param(

@@ -103,7 +103,6 @@ def test_a_heading_is_split_into_site_and_proposal(text, site, proposal):
     [
         "Formation of access from Mill Lane, Overton",
         "Formation of access onto Mill Lane, Overton",
-        "Erection of a hall (nursery, D1) Hill Farm, Overton",
         "Erection of a wall along Mill Lane, Overton",
         "Conversion of former Methodist Church, Overton",
         "Change of use to form 2 Holiday Cottages",

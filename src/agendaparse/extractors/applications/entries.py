@@ -99,7 +99,8 @@ class _Seen:
         if part.references or "site" in part.details:
             self.words.append(without_references(line.text, part.references))
         self.details |= part.details
-        self.has_address |= not self.remarks and "site" in part.details and address_score(line.text) > 1
+        if not self.remarks and "site" in part.details:
+            self.has_address |= address_score(line.text) > 1 or (part.is_title and "proposal" in part.details)
         self.remarks += part.has_remark
         self.is_decided |= part.has_remark and (line.decision is not None or line.field == "decision")
 

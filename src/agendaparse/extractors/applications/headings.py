@@ -14,10 +14,12 @@ from agendaparse.grammar.applications.references import ApplicationNumber, find_
 from agendaparse.grammar.applications.subjects import (
     Subject,
     address_score,
+    is_address,
     split_subject,
     starts_proposal,
     starts_site,
 )
+from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import first_sentence, sentences, without_brackets
 from agendaparse.grammar.tables.payments import has_money
@@ -50,6 +52,23 @@ _NOT_A_DESCRIPTION = regex.compile(
     """,
     regex.IX,
 )
+_PROCEEDINGS = regex.compile(
+    r"""  ^(?:\w+\ ){0,2} (?: speakers? | speaking | objectors? | site\ (?:visit|inspection)s? | recording | webcast
+                            | interests? | debate | discussion | presentation | questions | updates? | representations
+                          )\b                                  # "Late representations"
+        | \b(?:the|this)\ meeting\b(?!\ (?:house|room|hall))   # "Papers handed out at the meeting"
+    """,
+    regex.IX,
+)
+_MOTION = regex.compile(
+    rf"""  (?:it\ was\ )?(?:moved|proposed|seconded)(?:\ by|\ that|:?\ {ANY_TITLE})\b  # "Moved by the Chair"
+         | {ANY_TITLE}\b[^.;:]{{1,60}}\ (?:moved|proposed|seconded)\b                  # "Councillor Ash moved"
+         | (?:\w+\ ){{0,3}} (?:moved|proposed|proposal|motion):?\ that\b            # "Ann Ash moved that"
+         | \W?(?:that|to\ (?:approve|grant|refuse|defer|accept))\ (?:the\ |this\ |planning\ )?
+           (?:application|permission|officer|recommendation)                       # "To approve the application"
+    """,
+    regex.IX,
+)
 _MENTION = regex.compile(
     r"""\b(?: of|under|to|on|following|permission|approved|previous
             | pursuant\ to\ [\w ]{1,40}\(                  # pursuant to outline permission (ref. 29/0412/OUT)
@@ -73,7 +92,8 @@ _REMARK = regex.compile(
 )
 HEADS_LIST = regex.compile(r":$|\b(?:applications|decisions)\b", regex.IGNORECASE)
 _DASH = regex.compile(r"(?: [-–—]|:) (?=\p{Lu})")
-_EMPTIED_BRACKETS = regex.compile(r"\(\s+-\s+(?:, \p{Lu}{2,3})?\)")  # of "(31/0412/F)", also with an officer's initials
+# Of "(31/0412/F)", also with codes such as an officer's initials.
+_EMPTIED_BRACKETS = regex.compile(r"\(\s+-\s+(?:, [\p{Lu}\d/.]{2,10}){0,5}\)")
 _ASIDE_START = regex.compile(r"\(|\b(?:which|where|that)\b")
 MAX_ADDRESS_WORDS = 25
 WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
@@ -175,6 +195,19 @@ def is_prose(text: str) -> bool:
     verbs = NARRATIVE.finditer(_ASIDE_START.split(without_brackets(first_sentence(text)), maxsplit=1)[0])
     is_detail = (starts_site(text) or starts_proposal(text)) and not text.startswith("The propos")
     return not is_detail and any(verb.group().islower() for verb in verbs)
+
+
+def is_motion(text: str) -> bool:
+    """Whether a text starts as a motion does. The label "Proposal" may head one, as well as the works."""
+    return _MOTION.match(text) is not None
+
+
+def is_on_proceedings(text: str) -> bool:
+    """Whether a line is a note on the meeting, and so gives no site or works: "Speakers: Ms Roe (Quay Homes)"."""
+    opening = _DASH.split(text, maxsplit=1)[0]
+    if not _PROCEEDINGS.search(opening):
+        return False
+    return not (starts_proposal(opening) or is_address(opening) or names_building_works(text))
 
 
 def is_description(text: str) -> bool:

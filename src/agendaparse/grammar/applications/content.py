@@ -35,6 +35,7 @@ _AFTER_ADDRESS = regex.compile(
     rf"""  {POSTCODE.pattern}\K.+
          | \ \((?:[Rr]etrospective|\p{{Ll}}+ed\ to\ [^()]{{1,40}})\)$   # "(emailed to members)"
          | \ (?i:planning\ appeal|(?:planning\ )?application)$
+         | (?<=,\ \p{{Lu}}\p{{Ll}}{{2,20}})\ for\ \p{{Lu}}[^,]{{1,60}}$             # ", Overton| for Quay Estates"
          | ,\ {COMMON_HONORIFIC}\b.+""",
     regex.VERBOSE,
 )

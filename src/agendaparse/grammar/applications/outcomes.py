@@ -6,7 +6,7 @@ officers' advice or a fallback does not count: "that the request to grant a lice
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -169,7 +169,8 @@ _HISTORY = regex.compile(
 )
 MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(
-    rf"\b(?:(?P<lost>{DEFEATED}|fell|failed|(?:motion|amendment) was {LOST})|carried)\b", regex.IGNORECASE
+    rf"\b(?:(?P<lost>{DEFEATED}|fell|failed|(?:motion|amendment) was {LOST}|no seconder|not seconded)|carried)\b",
+    regex.IGNORECASE,
 )
 _DETAIL = regex.compile(
     r"""
@@ -324,8 +325,14 @@ def may_state_outcome(sentence: str) -> bool:
     return bool(MOVED.search(sentence) or read_decision(sentence) or follows_officers(sentence))
 
 
-def read_narrative(text: str) -> StatedOutcome | None:
-    """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried."""
+def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | None:
+    """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried.
+
+    Args:
+        text: The paragraphs of a minute.
+        failed: The wording of the motions that are known to have failed. It decides nothing, however it is phrased.
+    """
+    void = [clause for wording in failed for clause in decision_sentences(wording)]
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
     for sentence in decision_sentences(text):
@@ -338,7 +345,11 @@ def read_narrative(text: str) -> StatedOutcome | None:
             found = found if result["lost"] else moved
             moved = None
         elif _reports_decision(sentence):
-            found = read_decision(sentence) or found
+            stated = read_decision(sentence)
+            if stated and " be " in sentence and not narrates_outcome(sentence):  # worded as a motion
+                moved = stated
+                stated = None if contains_any(sentence, void) else stated
+            found = stated or found
     return found
 
 

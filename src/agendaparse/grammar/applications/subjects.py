@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.works import TREE_BEFORE_WORKS, names_building_works, starts_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.names.words import COMPANY_SUFFIX
+from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS, STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
 from agendaparse.utils.grouping import join_consecutive
@@ -112,6 +113,13 @@ _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word be
         )\ (?=[\p{Lu}\d])""",
     regex.VERBOSE,
 )
+_BEFORE_FULL_ADDRESS = regex.compile(  # a whole address needs less: "A PORCH, HILL FARM, MILL LANE"
+    r"""(?: [,.] | (?<=\))
+          | (?<=\b\p{Ll}{4,20})(?<!\b(?:from|onto|into|with|along|near|opposite|behind|between|\w+(?:ing|ed|side|nt)))
+            (?=\ \d)                                            # "a porch| 4 Mill Lane"
+        )\ (?=[\p{Lu}\d])""",
+    regex.VERBOSE,
+)
 _REPORTS_EVENT = regex.compile(r"(?<!\b(?:which|that)) (?:has|have|had|was|were) ")
 _COMPANY = regex.compile(rf"\b(?:{COMPANY_SUFFIX})$", regex.IGNORECASE)
 _AFTER_LICENCE = regex.compile(
@@ -123,6 +131,7 @@ _AFTER_LICENCE = regex.compile(
 )
 _AFTER_LEAD_IN = regex.compile(
     r"""  (?<=\b(?:on|in|consider)\ an\ )application\ for\b                # "Report on an| application for"
+        | ^by\ (?:(?!for\ )\S+\ ){1,8}for\ \K                            # "by Quay Ltd for| the erection of"
         | ^appeal\ (?:against\ refusal,|(?:application\ )?for)\ \K       # "Appeal for| Land at Fernlea"
     """,
     regex.IX,
@@ -137,6 +146,7 @@ _SEPARATOR = regex.compile(
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
         | (?=;)(?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                # but not one between two kinds of works
         | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2}|\b(?:End|Way|Row|Inn))\.\ (?!of\ )  # a stop, but not in "Const. of"
+        | (?<=\)|\ \p{Lu}\d|\p{Lu}{4})\.\ (?=\d{1,4}\p{L}?\ \p{Lu}|(?i:land)\ )  # "(Class E). 4 Mill Lane"
     """,
     regex.VERBOSE,
 )
@@ -144,10 +154,18 @@ _DASH_OR_COLON = regex.compile(r" ?(?:[-–—]{1,2}|:) ?")
 _NOUN_OF_ACTION = regex.compile(  # "repointing of chimney", "minor changes to doors", but not "members to reply"
     r"(?:[\w-]+ )?[\w-]+(?<![eo]rs|llrs) (?:of|(?<=s )to) \w"
 )
+_NOTE_ON_CASE = regex.compile(
+    r"""  ^(?: for | not? | see | to | as | in | on | by | from | under | still | \w+ed )\b  # "for information only"
+        | \b(?: \w+(?:[eo]rs|llrs)\ to | clerk | council | meeting | reply | respon\w+ | \w+day | date | due )\b
+        | ed$                                                                                # "not yet decided"
+    """,
+    regex.IX,
+)
 _LAST_BRACKET = regex.compile(r"(?P<outside>[^()]++)\((?P<inside>[^()]++)\)\W*")
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
+      | ,?\ (?:on\ behalf\ of|submitted\ by)\ (?:(?!\ (?:at|for)\ )[^-–—:;]){{1,80}}+$
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:{COMPANY_SUFFIX}|Homes)\b\.?$""",
     regex.IX,
 )
@@ -164,13 +182,14 @@ _NOT_A_SITE = regex.compile(
     rf"|{_BEFORE_WORKS}works$"
     r"|\b(?:approval|consent|permission|plans|refusal|request|resubmission)$"  # "Approval| for a barn"
     r"|\b(?:plan|order)$"  # a document
+    r"|^(?:to|that) "  # a decision
     r"|\d/|\d{6}|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
     r"|^(?-i:[A-Z]{1,3}(?:[BCD]C|NPA))$"  # the initials of a planning authority
     rf"|^(?:{COMMON_HONORIFIC}\.?|\w\.) ",  # an applicant or a correspondent
     regex.I,
 )
 _NUMBERED_TREE = regex.compile(r" T\.?1\b")
-_BEFORE_SITE = regex.compile(r" (?:at|on|for) (?:the )?$", regex.IGNORECASE)
+_BEFORE_SITE = regex.compile(r" (?:at|(?:at|on|for) (?:the )?)$", regex.IGNORECASE)
 _VAGUE_PROPOSALS = ("proposed", "fell", "consent")  # alone, they do not say what the works are
 _TRIM = " ,;:.–—-"
 MAX_SITE_CHARS = 120  # of an address that follows a proposal with no word between them
@@ -219,6 +238,11 @@ def names_structure(text: str) -> bool:
     """Whether capitalised words can be what is to be built, if the site is printed elsewhere: "Tennis Court"."""
     rest = _STRUCTURE.sub("", text)
     return rest != text and not text.startswith("The ") and not address_score(rest)
+
+
+def mentions_works(text: str) -> bool:
+    """Whether a text has a word for works, or for something that may be built."""
+    return names_building_works(text) or bool(_MENTIONS_WORKS.search(text) or _STRUCTURE.search(text))
 
 
 def ends_with_works(text: str) -> bool:
@@ -364,15 +388,17 @@ def _is_detail(part: str, works: str) -> bool:
         return False
     if starts_proposal(part):
         return " " in part  # "Outline" alone is the type of the application
-    if names_building_works(part) or _MENTIONS_WORKS.search(part) or _STRUCTURE.search(part):
+    if mentions_works(part):
         return True
-    return not names_building_works(works) and _NOUN_OF_ACTION.match(part) is not None
+    if names_building_works(works):
+        return False
+    return bool(_NOUN_OF_ACTION.match(part)) or (part.count(" ") > 1 and not _NOTE_ON_CASE.search(part))
 
 
 def _may_be_works(text: str) -> bool:
     """Whether a part of a heading is in sentence case and reports no event: "works to trees"."""
     return (
-        text[1:].islower()
+        without_brackets(text)[1:].islower()
         and (" " in text or text.islower())
         and not (_REPORTS_EVENT.search(text) or _NOT_A_SITE.search(text))
     )
@@ -454,6 +480,20 @@ def _split_before_site(text: str) -> Subject:
             return Subject(clean(site), clean(works))
         if split[0] == ", " and describes_building_works(works) and _NAMED_PLACE.fullmatch(site):
             return Subject(site, clean(works))
+    return _split_before_full_address(text)
+
+
+def _split_before_full_address(text: str) -> Subject:
+    """Split works from a house and its street or town: "Erection of a Barn (Class B8), Hill Farm, Overton"."""
+    for split in _BEFORE_FULL_ADDRESS.finditer(text, max(len(text) - MAX_SITE_CHARS, 0)):
+        works, site = text[: split.start()], text[split.end() :]
+        house, _, rest = site.partition(", ")
+        if starts_site(site):
+            is_place = names_street(house)
+        else:
+            is_place = bool(rest) and address_score(house) > 0 and not mentions_works(house.lower())
+        if is_place and _is_bare_address(site) and starts_proposal(works):
+            return Subject(clean(site), clean(works))
     return Subject()
 
 

@@ -1,0 +1,150 @@
+"""The proposal and the site in a sentence of a minute: "Members heard an application for a porch at 4 Mill Lane".
+
+Each place where a description may start gives a candidate, which ends where the site, the applicant or the next clause
+starts. The caller chooses among the candidates with `rank_as_works`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import is_form_wording
+from agendaparse.grammar.applications.subjects import (
+    Subject,
+    address_score,
+    clean,
+    mentions_works,
+    split_description,
+    split_subject,
+    starts_proposal,
+)
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.sentences import sentences
+
+MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
+
+_CASE = r"\b(?:application|proposal|scheme|applicants?)\b(?!\ site\b|['’])"
+_IS_SOUGHT = r"\b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested)"
+# The words between the case and its description, such as "by Quay Ltd, which". None starts another subject.
+_LINK = r"""(?:,?\ (?!(?: not | no | if | as | because | but | although | for | since | object\w* | concern(?:s|ed)?
+                      | condition\w* | recommend\w* | refused | approved | granted | deferred | agreed | amended
+                      | would | could | should | also | includ\w* | that(?!\ (?:had|has|was|sought|proposed)\b)
+                     )\b)[^\s,;:]++){0,14}?"""
+_ACTION = r"""(?:
+      (?:the\ |an?\ )?(?:proposed\ |partial\ )?
+      (?: (?:erection|construction|demolition|conversion|installation|(?:re)?development|siting|retention)
+          \ (?:and\ \w+\ )?of
+        | change\ of\ use | (?:residential|mixed[\ -]use)\ development | variation\ of\ conditions? )
+    | to\ (?:erect|construct|demolish|convert|install|redevelop|build|change\ the\ use|renew|vary|review|transfer)
+)\b"""
+_STARTS_ACTION = regex.compile(_ACTION, regex.IX)
+_BEFORE_DESCRIPTION = regex.compile(
+    rf"""(?:{_CASE}|{_IS_SOUGHT}) {_LINK}
+         (?: ,?\ for\b:?\ ?                                       # "application by Quay Ltd for| a porch"
+           | \ (?:sought|seek(?:s|ing)|(?:propos|involv|compris)(?:ed|es|ing))\ (?=(?:the|an?|to|\d+)\ )
+           | \ (?=an?\ proposed\ )                                # "application regarding| a proposed porch"
+           | (?::\ |,?\ \(?)(?={_ACTION})                         # "application to convert a barn"
+           | (?P<dash>(?<=/\w+)\ [-–—]\ )                         # "application 31/0412/F - Porch - 4 Mill Lane"
+         )
+       | \b(?:report\b{_LINK}\ (?:on|regarding|concerning|(?:respect|relation|relating|related)\ \w\w)|considered)
+         \ (?={_ACTION})                                          # "a report on| the erection of a porch"
+    """,
+    regex.IX,
+)
+_TYPE_OF_CONSENT = regex.compile(  # "outline planning permission for| a porch"
+    r"""(?:(?:an?|the|full|outline|detailed|retrospective|planning|listed\ building)\ ){0,4}
+        (?:permission|consent|approval)(?:\ in\ principle)?\ (?:for\ |(?=to\ ))""",
+    regex.IX,
+)
+_FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|would|will|(?<!\bto\ )be)\b"
+_AFTER_DESCRIPTION = regex.compile(
+    rf"""  \([^()]{{1,200}}+\)(*SKIP)(*FAIL)
+         | \)                                                                 # the end of a bracket around it
+         | [,;]?\ (?:(?:and|but|which|that)\ )?(?:(?:it|this|the\ \w+)\ (?<=(?:and|but|that|[,;])\ .{{1,20}}))?
+           {_FINITE_VERB}                                                     # "and was recommended for refusal"
+         | ,?\ and\ (?:\w+ed|drew|gave|said)\ (?:that|the|an?|to|for|[Mm]embers|attention|approval|refusal)\b
+         | ,?\ (?:(?:and|with)\ (?:an?|the)\ (?:officer\S*\ )?)?recommend     # "with a recommendation to approve"
+         | ,?\ (?:as\ )?(?:set\ out|detailed|described|outlined)\ in\ the\b
+         | \ (?:at|on)\ (?:the\ above|this)\b                                 # "at the above address"
+         | ,?\ {ANY_CLLR}\b
+    """,
+    regex.VERBOSE,
+)
+_OTHER_CASE = regex.compile(
+    r"""\b(?:previous|earlier|original|extant|another|other|separate|similar|future|further)\ (?:\w+\ ){0,2}
+        (?:application|proposal|scheme)\b""",
+    regex.IX,
+)
+_WAS_DECIDED = regex.compile(
+    r" (?:had been|was) (?:previously )?(?:refused|approved|granted|withdrawn|dismissed) (?:in|on|at appeal|last)\b"
+)
+_THING = regex.compile(  # works in unusual words: "a slipway", "up to 40 moorings", "the keeping of horses"
+    r"""(?!(?:\S+\ ){0,2}(?:reasons?|visit|inspection|decision|deferral|determination|consideration|time|period)\b)
+        (?: an?\  | up\ to\  | \d | (?:one|two|three|four|five|six)\  | (?:the\ )?\w+(?:ing|ion|ment)\ of\  )""",
+    regex.IX,
+)
+_SENTENCE = regex.compile(  # a subject, and then a verb in the past with its object
+    rf"""(?:The|This|It|Members|Officers|{ANY_TITLE})\b(?:\.?\ [^\s:–-]\S*+){{0,6}}?
+         \ (?:\p{{Ll}}+ed|heard|sought|took|left)\ (?:an?|the|that|to|from|of|by|refusal|approval)\b""",
+    regex.VERBOSE,
+)
+
+
+def is_narrated(text: str) -> bool:
+    """Whether a line is a sentence, whatever its verb: "The site comprised a house", "Councillor Ash moved that"."""
+    if text.startswith("The ") and _BEFORE_DESCRIPTION.match(text, len("The ")):
+        return True
+    return _SENTENCE.match(text) is not None and not starts_proposal(text)
+
+
+def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subject]]:
+    """Yield each proposal that a paragraph describes, with any site after it, and the offset of what introduces it.
+
+    Args:
+        text: "The application, which was for a porch at 4 Mill Lane, had been called in."
+        site: The site in the heading, if there is one.
+    """
+    for offset, sentence in sentences(text):
+        other_case = _OTHER_CASE.search(sentence)
+        for lead_in in _BEFORE_DESCRIPTION.finditer(sentence, overlapped=True):
+            if other_case and other_case.start() < lead_in.end():
+                break
+            words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
+            subject = split_subject(words, named=True) if lead_in["dash"] else _split_at_site(words, site)
+            if rank_as_works(subject.proposal) or (lead_in["dash"] and all(subject)):
+                yield offset + lead_in.start(), subject
+
+
+def rank_as_works(proposal: str | None) -> int:
+    """2 for words that name works or a licence, 1 for another thing that may be applied for, and otherwise 0."""
+    if not proposal or is_form_wording(proposal):
+        return 0
+    if starts_proposal(proposal) or _STARTS_ACTION.match(proposal):
+        return 2
+    if proposal.istitle() and address_score(proposal):  # "an application for Quay Caravan Park"
+        return 0
+    if mentions_works(proposal):
+        return 2
+    return 1 if _THING.match(proposal) else 0
+
+
+def _description(rest: str) -> str:
+    """The description at the start of the rest of a sentence; empty if it is that of a case already decided."""
+    if consent := _TYPE_OF_CONSENT.match(rest):
+        rest = rest[consent.end() :]
+    end = _AFTER_DESCRIPTION.search(rest)
+    if end is None:
+        return rest
+    return "" if _WAS_DECIDED.match(rest, end.start()) else rest[: end.start()]
+
+
+def _split_at_site(words: str, site: str | None) -> Subject:
+    """Split a description where it repeats the site of the heading, or else before an address at its end."""
+    subject = split_description(words)
+    if site is None and subject.site is None and all(named := split_subject(words)):  # "a mast at Buck Pike"
+        return named
+    start = words.lower().rfind(f" at {site.partition(',')[0].lower()}") if site else -1
+    if 0 < start < len(subject.proposal or words):
+        return Subject(clean(words[start + len(" at ") :]), clean(words[:start]))
+    return subject if subject.proposal else Subject(None, clean(words))

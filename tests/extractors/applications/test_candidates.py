@@ -1,0 +1,194 @@
+"""A committee's site and proposal are the best of what its minute prints, and a failed motion decides nothing."""
+
+import pytest
+
+from agendaparse import extract_minutes
+
+TITLE = "31/0412/FUL - 4 Mill Lane, Overton"
+SITE = "4 Mill Lane, Overton"
+WORKS = "the erection of a hay barn"
+GRANTED = "RESOLVED that planning permission be granted."
+
+
+def applications(*paragraphs, title=TITLE):
+    top = "Elmbury Borough Council\nPlanning Committee\nMinutes of the meeting held on 4 May 2031"
+    parts = [top, "Present: Councillors Roe, Lee and Oak", "1. Apologies", "There were none.", f"2. {title}"]
+    [minutes] = extract_minutes(text="\n\n".join([*parts, *paragraphs, "3. Urgent Business", "There was none."]))
+    return [application for item in minutes.items for application in item.applications]
+
+
+def subject(*paragraphs, title=TITLE):
+    [found] = applications(*paragraphs, GRANTED, title=title)
+    return found.site, found.proposal
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Members heard an application which proposed {}.",
+        "Members took an application that had been lodged for {}.",
+        "The Planner spoke to application 31/0412/FUL seeking {}.",
+        "The Planner spoke. Permission was sought for {}.",
+        "The Planner presented an application by Roe Ltd for outline planning permission for {}.",
+        "Members had an application for full planning permission. The scheme involved {}.",
+        "The application was for a second look. The proposal was for {}.",
+        "Members had a report regarding {} at the above address.",
+        "The Committee considered {}.",
+        "The Planner described the application ({}).",
+        "The application was for {} and was recommended for refusal.",
+        "The application for {} had been called in.",
+        "The Planner showed the application for {}, and drew attention to a late letter.",
+        "Members had an application for {} with a recommendation to approve.",
+        "Members had an application for {}, as set out in the report.",
+        "The application was for {} at 4 Mill Lane for Roe Estates.",
+        "The application was for {} on land at 4 Mill Lane.",
+        "The application was for {} on behalf of the tenant.",
+    ],
+)
+def test_a_proposal_in_a_sentence(sentence):
+    assert subject(sentence.format(WORKS)) == (SITE, WORKS)
+
+
+@pytest.mark.parametrize(
+    "works", ["a slipway", "up to 40 moorings", "the keeping of alpacas", "a barn (which is listed)"]
+)
+def test_works_in_unusual_words(works):
+    assert subject(f"The application was for {works}.") == (SITE, works)
+
+
+def test_a_proposal_below_several_notes():
+    notes = ["Councillor Roe left the room.", "Councillor Lee took the chair.", "Members had seen the site."]
+    assert subject(*notes, "It was an application to convert a barn.") == (SITE, "to convert a barn")
+
+
+@pytest.mark.parametrize(
+    "paragraph",
+    [
+        "Members had an application for planning permission.",
+        "Members had the application for determination.",
+        "The Planner put the application forward for a site visit.",
+        "The application was recommended for a temporary building licence.",
+        "Mr Ash said that an earlier application for two houses was poor.",
+        "Members recalled that an application for two houses had been refused in 2019.",
+        "The application was called in because of the erection of a fence.",
+        "The application site comprised a two storey dwelling.",
+        "Speakers: Tom Ash (objector), Jo Elm (Quay Homes)",
+        "Members had an application for Quay Caravan Park.",
+        "Site visit held on Monday",
+        "Further papers handed out at the meeting",
+        "Proposal: To approve the application as advised",
+        "Proposal\n\nMoved by the Chair,",
+        "Proposal\n\nCouncillor Roe moved approval.",
+    ],
+)
+def test_other_words_are_no_proposal(paragraph):
+    assert subject(paragraph) == (SITE, None)
+
+
+def test_a_note_is_no_site():
+    assert subject("Sound Recording - 14 Minutes 3 Seconds", title="31/0412/FUL - Rear extension") == (
+        None,
+        "Rear extension",
+    )
+
+
+@pytest.mark.parametrize(
+    "works", ["Erection of a room for public speaking", "Hide and viewing platform for a site of scientific interest"]
+)
+def test_works_may_have_a_word_of_the_proceedings(works):
+    assert subject(works) == (SITE, works)
+
+
+@pytest.mark.parametrize("title", ["Application 31/0412/FUL", "31/0412/FUL - Overton"])
+def test_a_site_in_a_sentence(title):
+    assert subject(f"Members had an application for {WORKS} at {SITE} for Roe Estates.", title=title) == (SITE, WORKS)
+
+
+def test_a_sentence_does_not_replace_another_site():
+    assert subject(f"The application was for {WORKS} at {SITE}.", title="31/0412/FUL - Fernlea") == ("Fernlea", WORKS)
+
+
+def test_a_heading_inside_a_sentence():
+    sentence = f"On application 31/0412/FUL - Three eco lodges - {SITE}, Councillor Roe asked about parking."
+    assert subject(sentence, title="Planning Applications") == (SITE, "Three eco lodges")
+
+
+@pytest.mark.parametrize(
+    ("proposal", "gap", "site"),
+    [
+        ("Change of use to a cafe (Class E)", ". ", "12 Tenter Fold"),
+        ("Change of use from C3 to C4", ". ", "12 Tenter Fold"),
+        ("Erection of a barn (amended plans)", " ", SITE),
+        ("ERECTION OF A BARN", ", ", SITE.upper()),
+        ("ERECTION OF A BARN", ". ", "HILL FARM, OVERTON"),
+        ("Erection of a Barn, Office", ", ", "Hill Farm, Overton"),
+        ("Erection of a hall (nursery, D1)", " ", "Hill Farm, Overton"),
+        ("Erection of a hay store", " ", "4 Mill Lane Overton"),
+        ("Biogas plant (EIA) and lagoon", " - ", SITE),
+    ],
+)
+def test_an_address_ends_a_title(proposal, gap, site):
+    assert subject(title=f"31/0412/FUL - {proposal}{gap}{site}") == (site, proposal)
+
+
+@pytest.mark.parametrize(
+    "works",
+    [
+        "Erection of a wall along Mill Lane, Overton",
+        "Erection of a fence adjoining Hill Farm, Overton",
+        "Erection of a Barn, Stable Yard, Store",
+        "Conversion of a barn to form 2 Holiday Cottages",
+        "Erection of a fence adjoining 4 Mill Lane",
+    ],
+)
+def test_capitals_inside_the_works(works):
+    assert subject(title=f"31/0412/FUL - {works}")[1] == works
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        f"Application 31/0412/FUL by Roe Ltd for {WORKS} at {SITE}",
+        f"31/0412/FUL - {WORKS} at {SITE} submitted by Roe Ltd",
+        f"Full Application - {WORKS} at {SITE} (31/0412/FUL, P12, JK)",
+    ],
+)
+def test_other_details_in_a_title(title):
+    assert subject(title=title) == (SITE, WORKS)
+
+
+def test_a_decision_is_no_site():
+    decision = "RESOLVED:\n\nTo APPROVE Tree Preservation Order TPO 14/2031 as made"
+    assert not any(found.site for found in applications("The Planner spoke.", decision, title="Trees"))
+
+
+def test_a_reference_far_below_a_full_title():
+    lines = ["The Planner spoke.", "Members had seen the site.", "Application No. 31/0412/FUL", "Interests: None"]
+    assert subject(*lines, title="Erection of a barn - Land At Hill Top") == ("Land At Hill Top", "Erection of a barn")
+
+
+@pytest.mark.parametrize(
+    "debate",
+    [
+        "Councillor Oak moved that the application be refused. This was seconded. The motion was lost.",
+        "Cy Oak moved that the application be refused. The motion was lost.",
+        "A motion that the application be refused was lost.",
+        "That the application be refused.|Moved by Councillor Oak.|LOST",
+        "Proposal|That the application be refused.|On a vote the proposal was declared lost.",
+        "Councillor Oak moved that the application be refused. There was no seconder.|The next motion was carried.",
+    ],
+)
+def test_a_failed_motion_decides_nothing(debate):
+    [found] = applications(*debate.split("|"))
+    assert (found.proposal, found.outcome) == (None, None)
+
+
+def test_a_failed_motion_among_several_applications():
+    lost = "A motion that the application be refused was lost."
+    found = applications(TITLE, lost, "31/0500/FUL - 9 Ash Road", GRANTED, title="Planning Applications")
+    assert [application.outcome for application in found] == [None, "granted"]
+
+
+def test_a_decision_after_a_failed_motion():
+    lost = "Councillor Oak moved that the application be refused. The motion was lost."
+    assert applications(lost, "The Committee approved the application.")[0].outcome == "granted"
