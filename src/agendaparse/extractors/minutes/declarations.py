@@ -8,6 +8,7 @@ from functools import cached_property
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.minutes.flatten.paper import blocks_of_table
+from agendaparse.extractors.minutes.loose_cells import loose_rows, member_position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import (
     Force,
@@ -18,6 +19,8 @@ from agendaparse.grammar.attendance.declarations import (
 )
 from agendaparse.grammar.attendance.declarers import Subject
 from agendaparse.grammar.attendance.interests import (
+    INTEREST_HEADER,
+    MEMBER_HEADER,
     InterestDetails,
     find_classes,
     names_business,
@@ -28,17 +31,10 @@ from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARAT
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.entries import read_as_members
 from agendaparse.grammar.names.parse import PersonText, parse_people, same_person, starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import is_finished
 
 MAX_SUBHEADING_CHARS = 60
 
-_MEMBER_HEADER = regex.compile(
-    rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | declared\s+by
-      | y\s+cynghorydd | aelod )
-    (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name | \s+(?:declaring|disclosing|making|with)\b.{{0,30}} )? :?"""
-)
-_INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
 _BUSINESS_HEADING = regex.compile(
     r"""
     \W*+
@@ -104,7 +100,14 @@ def label_declarations(title: str | None, body: Sequence[Block], names: Sequence
     reader = _Reader(title or "", names)
     is_titled = DECLARATIONS_TITLE.search(title or "") is not None
     is_headed = False  # by a subheading, as in an item on procedural business
-    for block in body:
+    end_of_rows = 0
+    for index, block in enumerate(body):
+        if index < end_of_rows:
+            continue
+        if (is_titled or is_headed) and (rows := loose_rows(body, index)):
+            reader.read_loose_rows(rows)
+            end_of_rows = index + sum(map(len, rows))
+            continue
         if len(block.text) <= MAX_SUBHEADING_CHARS and not is_finished(block.text):
             heads_interests = DECLARATIONS_TITLE.match(block.text) is not None
             if heads_interests != is_headed and not starts_with_person(block.text):
@@ -368,10 +371,18 @@ class _Reader:
             cells = [(headers.get(cell.column, ""), cell.text) for cell in row if cell.text and cell.column != member]
             self._read_row(who, cells, row)
 
+    def read_loose_rows(self, rows: Sequence[Sequence[Block]]) -> None:
+        """Read a header and its rows, in which each cell is a block."""
+        header, *body = rows
+        member = member_position(header) or 0
+        for row in body:
+            cells = [(header[at].text, block.full_text) for at, block in enumerate(row) if at != member]
+            self._read_row(row[member].full_text, cells, [source for block in row for source in block.sources])
+
     def _read_row(self, who: str, cells: list[tuple[str, str]], sources: Sources) -> None:
         """Record the interest in a row, given the header and the text of each cell beside the member's."""
         texts = [text for _, text in cells]
-        described = [text for header, text in cells if _INTEREST_HEADER.search(header)] or texts
+        described = [text for header, text in cells if INTEREST_HEADER.search(header)] or texts
         if declares_nothing(who) or (described and all(map(declares_nothing, described))):
             return
         details = read_row(cells)
@@ -385,7 +396,7 @@ class _Reader:
 def _member_column(table: Table, headers: dict[int, str]) -> int | None:
     """The column of the declarers, by its header ("Name of Member") or else by its cells."""
     for column, header in headers.items():
-        if _MEMBER_HEADER.fullmatch(header):
+        if MEMBER_HEADER.fullmatch(header):
             return column
     return next((column for column in headers if _lists_members(table, column)), None)
 

@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.attendance.kinds import InterestKind
 from agendaparse.grammar.debates.votes import NUMBER_WORDS
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
 
@@ -85,6 +86,14 @@ _ITEM_NUMBERS = regex.compile(
 )
 # An item's number without the word "item": "7 - Allotments", "7 re allotments", but not "7 Mill Lane".
 _LEADING_NUMBER = regex.compile(rf"(?ix) {_NO}? (?=\d) (?P<number>{_NUMBER}) (?= \.?$ | \s[-–—(] | \sre\b )")
+MEMBER_HEADER = regex.compile(
+    rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | declared\s+by
+      | y\s+cynghorydd | aelod )
+    (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name | \s+(?:declaring|disclosing|making|with)\b.{{0,30}} )? :?"""
+)
+"""The header of the column of declarers in a table of interests."""
+INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
+"""In the header of a column that describes the interest."""
 _NUMBER_HEADER = regex.compile(r"(?i)\b(?:min(?:ute)?|agenda|e?item|cofnod)(?=s?\b)")
 _CASE_NUMBER = regex.compile(r"\w+/\w+/")  # in a column headed "Item", an application
 BEFORE_BUSINESS: regex.Pattern[str] = regex.compile(

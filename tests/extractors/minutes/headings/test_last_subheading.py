@@ -45,6 +45,9 @@ def test_a_subheading_does_not_replace_the_title_above_it(monkeypatch):
         (f"{REPORT}{DECISION}## Public Sector Equality Duty{NOTE}", []),
         (f"{REPORT}## Visiting Yachts{NOTE}{DECISION}", ["Visiting Yachts"]),
         (f"{REPORT}## Summary{NOTE}{DECISION}", []),
+        (f"{REPORT}## Discussion{NOTE}{DECISION}", []),
+        (f"{REPORT}## Member Debate{NOTE}{DECISION}", []),
+        (f"{REPORT}## Discussion of Buoys{NOTE}{DECISION}", ["Discussion of Buoys"]),
         (f"{REPORT}## Risk Assessment{NOTE}{DECISION}", ["Risk Assessment"]),
         (f"{DECISION}## Risk Assessment{NOTE}", ["Risk Assessment"]),
         (f"{DECISION}## Equality Impact Assessment{NOTE}{DECISION}", ["Equality Impact Assessment"]),
@@ -66,3 +69,29 @@ def test_a_heading_like_the_subheading_under_the_title_is_another(monkeypatch, t
     text = f"{top}{REPORT}## Visiting Yachts{NOTE}{DECISION}## 9. Buoys|{DECISION}"
     favour(monkeypatch, "## Minutes|## Fees|## Visiting Yachts|## Buoys")
     assert titles(text) == ["Minutes", "Fees", *further, "Buoys"]
+
+
+CASE = "31/0412/FUL - Erection of a porch - 4 Mill Lane|"
+GRANTED = "Resolved: That the application be approved.|"
+
+
+@pytest.mark.parametrize(
+    ("text", "further"),
+    [
+        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}", [], id="last minute"),
+        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}## Ward View{NOTE}{GRANTED}## 9. Buoys|", ["Buoys"], id="two"),
+        pytest.param(f"{REPORT}{CASE}{GRANTED}{CASE}## Updates{NOTE}{GRANTED}", [], id="second application"),
+        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{DECISION}", ["Updates"], id="other decision"),
+        pytest.param(f"{REPORT}## Updates{NOTE}{GRANTED}", ["Updates"], id="no application"),
+        pytest.param(f"{REPORT}{CASE}{GRANTED}## Updates{NOTE}{GRANTED}", ["Updates"], id="already decided"),
+        pytest.param(f"{REPORT}{CASE}## Updates|{CASE}{GRANTED}", ["Updates"], id="its own application"),
+        pytest.param(f"{REPORT}{CASE}## 9 Ash Road, Overton{NOTE}{GRANTED}", ["Ash Road, Overton"], id="numbered"),
+        pytest.param(f"{REPORT}{CASE}## Land at Ash Road{NOTE}{GRANTED}", ["Land at Ash Road"], id="address"),
+        pytest.param(f"{REPORT}{CASE}## Any Other Business{NOTE}{GRANTED}", ["Any Other Business"], id="late item"),
+        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}## 10. Buoys|", ["Updates", "Buoys"], id="lost number"),
+        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}## 9. Buoys|{GRANTED}", ["Updates", "Buoys"], id="next minute's"),
+    ],
+)
+def test_a_subheading_does_not_separate_an_application_from_its_decision(text, further, monkeypatch):
+    favour(monkeypatch, TOP + text)
+    assert titles(text) == ["Minutes", "Fees", *further]

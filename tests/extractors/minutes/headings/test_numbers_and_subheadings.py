@@ -164,7 +164,14 @@ def test_numbers_that_start_again_are_sub_items_if_the_items_resume(monkeypatch,
 
 
 @pytest.mark.parametrize(
-    ("numbers", "items"), [("6 01 7", "6 7"), ("6 01 02 7", "6 01 02 7"), ("06 01 07", "06 01 07")]
+    ("numbers", "items"),
+    [
+        ("6 01 7", "6 7"),
+        ("6 02 7", "6 7"),
+        ("16 004 17", "16 17"),
+        ("6 01 02 7", "6 01 02 7"),
+        ("06 01 07", "06 01 07"),
+    ],
 )
 def test_one_padded_number_between_two_items_is_a_row_of_a_list(monkeypatch, numbers, items):
     lines = ((f"{number} Ward {letter}", 0.9) for number, letter in zip(numbers.split(), "ABCD", strict=False))

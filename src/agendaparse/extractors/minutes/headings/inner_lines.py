@@ -1,17 +1,25 @@
-"""Drop the chosen headings that the numbers of the items show to be inside a minute."""
+"""Drop the chosen headings that the numbers or the decisions of the items show to be inside a minute."""
 
 from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Sequence
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, continuity
+from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.series import find_decision_series
-from agendaparse.grammar.meetings.minutes_words import has_standing_words
+from agendaparse.grammar.applications.labels import mentions_permission
+from agendaparse.grammar.applications.outcomes import is_about_application, read_decision
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import is_address
+from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.meetings.minutes_words import OTHER_BUSINESS_TITLE, has_standing_words
 from agendaparse.grammar.text import folded_words
+
+DECISION_BLOCKS = 2  # a cue, and the wording below it
 
 
 def without_clauses(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
@@ -42,6 +50,46 @@ def without_parts_of_titles(headings: Sequence[HeadingCandidate]) -> list[Headin
         if _is_next(headings[start], headings[end]) and _is_part_of_title(heading.title, headings[start].title)
     }
     return [heading for heading in headings if heading.index not in parts]
+
+
+def without_parts_of_hearings(
+    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
+) -> list[HeadingCandidate]:
+    """Drop the unnumbered subheadings, such as "Updates", between an application and the decision on it."""
+    kept: list[HeadingCandidate] = []
+    minute: HeadingCandidate | None = None
+    for at, heading in enumerate(headings):
+        if heading.number is not None:
+            minute = heading
+        elif minute is not None and _is_in_hearing(blocks, kept[-1], heading, business):
+            decision = business.first_after(heading.index)
+            following = (later for later in islice(headings, at + 1, None) if later.number is not None)
+            after = next(following, None)
+            if after is None or (decision < after.index and _is_next(minute, after)):
+                continue
+        kept.append(heading)
+    return kept
+
+
+def _is_in_hearing(blocks: Sequence[Block], item: HeadingCandidate, line: HeadingCandidate, business: Business) -> bool:
+    """Whether an application above a line is undecided, and the next decision is on an application."""
+    if is_address(line.title) or OTHER_BUSINESS_TITLE.match(line.title):
+        return False
+    decision = business.first_after(line.index)
+    wording = " ".join(block.text for block in blocks[decision : decision + DECISION_BLOCKS])
+    if not is_about_application(wording) or read_decision(wording) is None:
+        return False
+    if any(_heads_application(block.full_text) for block in blocks[line.index : decision]):
+        return False
+    start = max(item.index, business.last_before(line.index) + 1)
+    return any(_heads_application(block.full_text) for block in blocks[start : line.index])
+
+
+def _heads_application(text: str) -> bool:
+    """Whether a line has an application's number or names a licence, and is no sentence."""
+    if is_narrative(text):
+        return False
+    return mentions_permission(text) or any(reference.certain for reference in find_references(text))
 
 
 def _is_part_of_title(line: str, title: str) -> bool:
