@@ -1,5 +1,27 @@
 """Turn UK council agenda packs into typed, cited data.
 
+>>> import agendaparse
+>>> pack = agendaparse.parse_text('''Minutes of the Harbour Committee held on 7 May 2030
+... Present: Cllrs Ash (Chair) and Elm
+... 11. Moorings
+... Resolved: That the fees stay the same.''')
+>>> minutes = pack.minutes[0]
+>>> minutes.committee, [entry.name for entry in minutes.attendance]
+('Harbour Committee', ['Ash', 'Elm'])
+>>> [(section.kind, len(section.blocks)) for section in pack.sections]
+[('minutes', 4)]
+>>> decision = minutes.items[0].resolutions[0]
+>>> decision.text, decision.where[0].lines
+('That the fees stay the same.', (4, 4))
+
+`parse` does the same for a PDF or another file, and then cites pages. Read the source in this order:
+
+1. `api.py` reads a file and lays it out as blocks and tables.
+2. `pipeline/stages.py` lists the later stages: split into papers, label, extract and check.
+3. `extractors/` has a folder for each part of a pack. The five main ones start with an example.
+4. `grammar/` has the functions on plain text that they use, for names, dates, votes and the like.
+5. `models/` has the records that they return.
+
 The public names are imported on first use, so `import agendaparse` is quick and loads no PDF engine.
 """
 

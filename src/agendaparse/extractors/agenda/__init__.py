@@ -1,6 +1,27 @@
 """The items of an agenda, their descriptions and the headings of its parts.
 
-`label_agenda` takes the papers of a pack, and `build_agenda` makes `AgendaItem` models of its result. The steps are:
+`label_agenda` takes the papers of a pack, and `build_agenda` makes `AgendaItem` models of its result:
+
+>>> from agendaparse.examples import paper_of
+>>> from agendaparse.extractors.common.context import Context
+>>> from agendaparse.extractors.agenda import build_agenda, label_agenda
+>>> paper = paper_of('''Agenda
+... 1. Harbour Plan (Pages 3 - 8)
+...
+... To approve the plan.
+...
+... 2. Moorings''')
+>>> agenda = label_agenda([paper])
+>>> for entry in agenda.entries[1:]:
+...     print(f"{entry.role.term:13} {entry.text}")
+item heading  Harbour Plan (Pages 3 - 8)
+description   To approve the plan.
+item heading  Moorings
+>>> item = build_agenda(agenda, Context())[0]
+>>> item.number, item.title, item.pages, item.description
+('1', 'Harbour Plan', <PageRange first=3 last=8>, 'To approve the plan.')
+
+The steps are:
 
 1. `sheets` finds the front sheet. `label` runs the next five steps on its blocks and tables, in `read_agenda`.
 2. `entries` turns them into paragraphs, with `paragraphs` and `typed_rows`, and attaches the `columns` beside them.
@@ -18,3 +39,5 @@ from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.agenda.records import build_agenda
 
 __all__ = ["Agenda", "ListedItem", "build_agenda", "label_agenda", "read_agenda"]
+
+extract_agenda = build_agenda  # its name before 0.19

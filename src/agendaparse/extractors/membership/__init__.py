@@ -1,7 +1,25 @@
 """The membership of a committee.
 
 `label_membership` takes the lines around the items of a front sheet, and `build_membership` makes `Member` models of
-its result. The steps are:
+its result:
+
+>>> from agendaparse.examples import paper_of
+>>> from agendaparse.extractors.common.context import Context
+>>> from agendaparse.extractors.membership import build_membership, label_membership
+>>> from agendaparse.extractors.agenda import read_agenda
+>>> paper = paper_of('''Members: Cllr Ash (Chair), Cllr Elm
+...
+... Substitutes: Cllr Oak''')
+>>> listed = label_membership(read_agenda(paper.items).entries)
+>>> for member in listed:
+...     print(f"{member.role:11} {member.person.raw}")
+chair       Cllr Ash (Chair)
+member      Cllr Elm
+substitute  Cllr Oak
+>>> build_membership(listed, Context())[0]
+<Member person.name='Ash' role='chair'>
+
+The steps are:
 
 1. `rows` arranges the lines in rows, and joins those that wrap.
 2. `columns` attaches the cells under headings such as "Ward" and "Party" to the names beside them.
@@ -15,3 +33,5 @@ from agendaparse.extractors.membership.label import ListedMember, label_membersh
 from agendaparse.extractors.membership.records import build_membership
 
 __all__ = ["ListedMember", "build_membership", "label_membership", "with_commas_restored", "with_roles"]
+
+extract_membership = build_membership  # its name before 0.19

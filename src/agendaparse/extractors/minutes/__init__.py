@@ -1,7 +1,26 @@
 """Minutes: attendance, items, declarations, motions and decisions.
 
-`label_minutes` takes the blocks and tables of a paper, and `build_minutes` makes `Minutes` of its result. `label`
-runs all but the last of these steps:
+`label_minutes` takes the blocks and tables of a paper, and `build_minutes` makes `Minutes` of its result:
+
+>>> from agendaparse.examples import paper_of
+>>> from agendaparse.extractors.common.context import Context
+>>> from agendaparse.extractors.minutes import build_minutes, label_minutes
+>>> paper = paper_of('''Minutes of the meeting held on 7 May 2030
+... Present: Cllrs Ash and Elm
+... 11. Moorings
+... Cllr Elm moved that the fees be frozen.
+... Resolved: That the fees be frozen.''')
+>>> outline = label_minutes(paper.items)
+>>> for block in outline.blocks[1:]:
+...     print(f"{block.role.term:17} {block.text}")
+attendance label  Present: Cllrs Ash and Elm
+item heading      Moorings
+motion            Cllr Elm moved that the fees be frozen.
+decision          Resolved: That the fees be frozen.
+>>> build_minutes(outline, paper, Context()).items[0].motions[0]
+<Motion kind='original' text='that the fees be frozen.' proposer.name='Elm' outcome='carried'>
+
+`label` runs all but the last of these steps:
 
 1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
 2. `block_roles` gives each block a role, and `headings` chooses the item headings with fitted weights.
@@ -22,7 +41,7 @@ else:
 
     def __getattr__(name: str) -> object:
         """Import `records` on first use, because a paper may be labelled only to find its kind."""
-        if name != "build_minutes":
+        if name not in ("build_minutes", "extract_minutes"):  # the second is its name before 0.19
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         from agendaparse.extractors.minutes.records import build_minutes
 

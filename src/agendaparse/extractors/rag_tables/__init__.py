@@ -1,7 +1,26 @@
 """RAG tables: scorecards, action plans, savings trackers and risk registers that rate their rows.
 
-`label_rag_tables` takes the papers of a pack, and `build_rag_tables` makes `RagTable` models of its result. The steps
-are:
+`label_rag_tables` takes the papers of a pack, and `build_rag_tables` makes `RagTable` models of its result:
+
+>>> from agendaparse.examples import paper_of
+>>> from agendaparse.extractors.common.context import Context
+>>> from agendaparse.extractors.rag_tables import build_rag_tables, label_rag_tables
+>>> paper = paper_of('''
+... | No. | Action             | Progress  |
+... | --- | ------------------ | --------- |
+... | H1  | Dredge the channel | Off track |
+... | H2  | Mend the pier      | On track  |''')
+>>> tables = label_rag_tables([paper])
+>>> structure = tables[0].found.structure
+>>> for field, column in sorted(structure.fields.items()):
+...     print(f"{field:7} {structure.header.columns[column]}")
+ref     No.
+status  Progress
+title   Action
+>>> build_rag_tables(tables, Context())[0].rows[0]
+<RagRow ref='H1' title='Dredge the channel' status='red' status_source='text'>
+
+The steps are:
 
 1. `label` takes the papers of each agenda item, and `legend` reads their key. `papers` runs the next two steps.
 2. `cards` finds the records that are printed one at a time, and makes rows of them.
@@ -33,3 +52,5 @@ __all__ = [
     "label_rag_tables",
     "status_test",
 ]
+
+extract_rag_tables = build_rag_tables  # its name before 0.19
