@@ -1,4 +1,4 @@
-# `make demo` parses a pack and `make test` runs a sample of the tests. Both need only Python 3.11 or later.
+# `make demo` parses a pack and `make test` checks the installation. Both need only Python 3.11 or later.
 PYTHON ?= python3
 VENV ?= .venv
 BIN = $(VENV)/bin
@@ -25,7 +25,7 @@ define install
 endef
 
 .PHONY: check demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
-.PHONY: test-cases test-reference accuracy archives compare floors train schema bench tables
+.PHONY: precommit test-cases test-reference accuracy archives compare floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -33,14 +33,14 @@ demo: $(VENV)/installed
 # The tests of a bare `pytest`, on several cores. ARGS goes to pytest.
 # They have no property tests, so this leaves out the plugin of Hypothesis, which would read the whole source.
 test: $(VENV)/installed-test
-	@echo "Running a sample of each file's tests. 'make quick' runs all cases, with lint and types."
 	$(PYTEST) -p no:hypothesispytest $(ARGS)
+	@echo "This sample of the tests checks the installation. To check a change, run 'make precommit'."
 
 tests: test
 
 # Every case of every test that is not slow.
 test-cases: $(VENV)/installed-test
-	$(PYTEST) -p no:hypothesispytest --quick $(ARGS)
+	$(PYTEST) -p no:hypothesispytest --all-cases $(ARGS)
 
 check: lint types
 	$(BIN)/pytest --quiet tests/test_architecture.py
@@ -65,7 +65,9 @@ test-windows:
 	$(WINDOWS)/python -m pytest -m "not ($(NEEDS_MORE))" $(WINDOWS_TESTS) $(ARGS)
 
 # What to run before a commit.
-quick: check test-cases
+precommit: check test-cases
+
+quick: precommit
 
 lint: $(VENV)/installed-check
 	$(BIN)/ruff check .

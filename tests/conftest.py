@@ -32,14 +32,16 @@ CRASH_LOG = crashes.CrashLog()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--quick", action="store_true", help="run every case of all tests but the slow ones")
+    parser.addoption(
+        "--all-cases", "--quick", action="store_true", help="run every case of all tests but the slow ones"
+    )
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
     parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/test_reference_pack.py checks")
 
 
 def pytest_report_header(config: pytest.Config) -> str | None:
     if is_short_run(config):
-        return "This is a sample of each file's tests. Give --quick for all but the slow ones, or name a path."
+        return "This sample of the tests checks the installation. To check a change, give --all-cases or a path."
     return None
 
 

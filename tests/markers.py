@@ -1,12 +1,12 @@
 """Which tests each command runs.
 
-    make test, pytest             the short run: a sample of the quick tests
-    make quick, pytest --quick    the quick tests, which include every case of every rule
-    make test-more                the slow tests
-    pytest PATH, -k or -m         all tests that match; with `--quick`, the quick ones
+    make test, pytest                     the short run: a sample of the quick tests, to check an installation
+    make precommit, pytest --all-cases    the quick tests, which include every case of every rule
+    make test-more                        the slow tests
+    pytest PATH, -k or -m                 all tests that match; with `--all-cases`, the quick ones
 
-The short run takes a few test functions from each file, evenly spaced, and the first case of each. So neither a new
-row in a table nor a new function in a long file lengthens it.
+The short run takes a few test functions from each file that has quick ones, evenly spaced, and the first case of each.
+So neither a new row in a table nor a new function in a long file lengthens it.
 
 A test is quick unless it is marked:
 
@@ -45,13 +45,13 @@ NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
 
 def is_short_run(config: pytest.Config) -> bool:
     """Whether no tests were chosen. `pytest tests` chooses none."""
-    if config.option.quick or config.option.markexpr or config.option.keyword:
+    if config.option.all_cases or config.option.markexpr or config.option.keyword:
         return False
     return all(Path(argument).resolve() in (TESTS, TESTS.parent) for argument in config.args)
 
 
 def leaves_out_slow_tests(config: pytest.Config) -> bool:
-    return config.option.quick or is_short_run(config)
+    return config.option.all_cases or is_short_run(config)
 
 
 def is_slow_file(path: Path) -> bool:

@@ -1,4 +1,4 @@
-"""Tests are divided among `make test`, `make quick` and `make test-more`."""
+"""Tests are divided among `make test`, `make precommit` and `make test-more`."""
 
 import os
 import subprocess
@@ -64,13 +64,13 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
         ("tests", {}, True),
         (".", {}, True),
         ("tests/archive", {}, False),
-        ("tests", {"quick": True}, False),
+        ("tests", {"all_cases": True}, False),
         ("tests", {"markexpr": "browser"}, False),
         ("tests", {"keyword": "votes"}, False),
     ],
 )
 def test_the_run_is_short_unless_tests_are_chosen(path, options, is_short):
-    option = SimpleNamespace(**{"quick": False, "markexpr": "", "keyword": ""} | options)
+    option = SimpleNamespace(**{"all_cases": False, "markexpr": "", "keyword": ""} | options)
     assert markers.is_short_run(SimpleNamespace(option=option, args=[str(ROOT / path)])) == is_short
 
 

@@ -18,7 +18,7 @@ from tools.scoring.common import cases_in
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 GATE = FIXTURES / "gate"
-QUICK_SUITE = "house-styles"  # the one that `make quick` scores
+QUICK_SUITE = "house-styles"  # the one that `make precommit` scores
 INVENTED_SUITES = {
     QUICK_SUITE: FIXTURES / QUICK_SUITE,
     **{folder.relative_to(GATE).as_posix(): folder for folder in sorted(GATE.glob("*/*/"))},
