@@ -1,5 +1,6 @@
 """Whichever file an archive loses, `batch` restores it or names what is lost."""
 
+import json
 import shutil
 from pathlib import Path
 from random import Random
@@ -86,6 +87,19 @@ def truncate(path):
     path.write_bytes(path.read_bytes()[:20])
 
 
+def rename_a_table(path):
+    path.write_bytes(path.read_bytes().replace(b'"files"', b'"fhles"').replace(b'"items"', b'"itemr"'))
+
+
+def forget_a_replaced_chunk(path):
+    stored = json.loads(path.read_text())
+    path.write_text(json.dumps(stored | {"replaces": stored["replaces"][1:]}))
+
+
+def rename_the_chunk(path):
+    path.write_text(path.read_text().replace(path.stem, f"b{path.stem[1:]}"))
+
+
 def test_each_file_in_turn_is_deleted_or_truncated(batch, archive, papers, tmp_path):
     vacuum(open_store(archive), load_catalogue(open_store(archive)))
     expected = facts(archive)
@@ -126,6 +140,10 @@ def test_the_results_and_recovery_records_are_enough(batch, archive, intact):
         (Path.unlink, "files", False),
         (truncate, "files", False),
         (truncate, "items", False),
+        (rename_a_table, "files", True),
+        (rename_a_table, "items", True),
+        (forget_a_replaced_chunk, "files", True),
+        (rename_the_chunk, "files", False),
     ],
 )
 def test_a_lost_manifest_is_reported_until_it_is_restored(batch, archive, intact, damage, table, has_records):
@@ -138,6 +156,54 @@ def test_a_lost_manifest_is_reported_until_it_is_restored(batch, archive, intact
             use(archive)
         assert "the same --out" in raised.value.remedy
     assert batch(archive).repaired == (f"manifests/{lost.name}",)
+    assert facts(archive) == facts(intact)
+
+
+def test_an_altered_manifest_without_a_record_fails_the_check_and_loses_no_paper(batch, archive, intact):
+    rename_a_table(manifest(archive))
+    shutil.rmtree(archive / "recovery")
+    with pytest.raises(SourceError, match="fhles"):
+        agendaparse.check(archive)
+    batch(archive)
+    assert facts(archive) == facts(intact)
+
+
+def test_a_damaged_record_does_not_condemn_its_manifest(archive, intact):
+    truncate(archive / "recovery" / f"{manifest(archive).name}.zst")
+    assert rows_of(archive, "select id from files") == rows_of(intact, "select id from files")
+
+
+@pytest.mark.parametrize(
+    "lost",
+    [
+        ("manifests", "recovery"),
+        ("manifests", "recovery", "tables", "packs"),
+        ("archive.json",),
+        ("archive.json", "manifests", "recovery", "tables"),
+        ("archive.json", "manifests", "recovery", "packs"),
+        ("archive.json", "manifests", "tables", "packs"),
+    ],
+    ids=" ".join,
+)
+def test_check_fails_on_an_incomplete_copy(intact, tmp_path, lost):
+    copy = shutil.copytree(intact, tmp_path / "copy", ignore=lambda folder, _: lost if Path(folder) == intact else ())
+    with pytest.raises(SourceError):
+        agendaparse.check(copy)
+
+
+def test_check_reads_a_folder_with_another_programs_archive_json(tmp_path):
+    (tmp_path / "archive.json").write_text("[2031]")
+    (tmp_path / "packs/25").mkdir(parents=True)
+    (tmp_path / "packs/25/may.txt").write_text(MINUTES.format(70), "utf8")
+    assert [Path(paper.source).name for paper in agendaparse.check(tmp_path).papers] == ["may.txt"]
+
+
+def test_the_companion_files_of_macos_are_ignored(batch, archive, intact):
+    (archive / "corrections").mkdir(exist_ok=True)
+    for path in [*every_file(archive), archive / "corrections" / f"{'a' * 64}.json"]:
+        path.with_name(f"._{path.name}").write_bytes(b"\0\5\26\7Mac OS X")
+    assert len(agendaparse.check(archive).papers) == 2
+    assert not batch(archive).repaired
     assert facts(archive) == facts(intact)
 
 

@@ -21,6 +21,8 @@ from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage import migrations
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import read_manifest
+from agendaparse.archive.storage.recovery import write_record
 from agendaparse.models import AgendaPack
 from tests.archive import small
 from tests.models import example
@@ -139,6 +141,7 @@ def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None
     manifest = tmp_path / "manifests/c1.json"
     about = json.loads(manifest.read_text())
     manifest.write_text(json.dumps(about | {"tables": about["tables"] | {"clouds": len(table)}, "weather": "rain"}))
+    write_record(store, read_manifest(store, "c1"))
     with agendaparse.open_archive(tmp_path) as archive:
         before = archive.tables.rag_rows.to_arrow()
         assert "weather" not in archive.sql("select * from rag_rows").columns

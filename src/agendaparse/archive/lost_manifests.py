@@ -22,12 +22,14 @@ from agendaparse.archive.storage.manifest import (
     read_manifests,
 )
 from agendaparse.archive.storage.migrations import read_part
-from agendaparse.archive.storage.recovery import read_record
+from agendaparse.archive.storage.recovery import altered_chunks, read_record
 
 
 def check_manifests(catalogue: Catalogue, linked: Collection[str]) -> None:
-    """Raise `SourceError` if a manifest is lost. `linked` are the chunks that the last run linked."""
+    """Raise `SourceError` if a manifest is lost or altered. `linked` are the chunks that the last run linked."""
     store = catalogue.store
+    if altered := altered_chunks(catalogue):
+        raise DamagedArchiveError.of(store, manifest_name(min(altered)), REPAIR_MANIFEST)
     if _lost_chunks(catalogue, linked):
         recorded = chunks_with_records(store)
         latest, _ = read_manifests(store)  # a run may have committed the chunk since the snapshot
@@ -43,7 +45,7 @@ def restore_manifests(store: Store, *, may_guess: bool) -> list[str]:
     """
     catalogue, damaged = read_manifests(store)
     linked = last_linked_chunks(store)
-    chunks = sorted(_lost_chunks(catalogue, linked).union(filter(is_chunk_name, damaged)))
+    chunks = sorted(_lost_chunks(catalogue, linked).union(filter(is_chunk_name, damaged), altered_chunks(catalogue)))
     records = _recorded_manifests(store, chunks)
     replaced = _replaced_by({**catalogue.chunks, **records})
     restored = []

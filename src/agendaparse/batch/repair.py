@@ -141,7 +141,7 @@ class Repair:
 
     def _files(self) -> _Files:
         """The rows of `files` that only the broken chunks had."""
-        parts = {chunk: self._files_of(chunk) for chunk, old in self._broken.items() if "files" in old.tables}
+        parts = {chunk: self._files_of(chunk) for chunk in self._broken if self._has_files(chunk)}
         rows = [row for part in parts.values() for row in part]
         lacks_results = False
         if unlisted := [chunk for chunk, part in parts.items() if not part]:
@@ -152,6 +152,10 @@ class Repair:
         # After a sync, two chunks may have one paper.
         distinct = {row["pack"] if row["json"] else row["id"]: row for row in missing}
         return _Files(list(distinct.values()), lacks_results)
+
+    def _has_files(self, chunk: str) -> bool:
+        """Whether a chunk has rows of `files`. Without a recovery record, its manifest may be wrong about that."""
+        return "files" in self._broken[chunk].tables or self._store.exists(part_name("files", chunk))
 
     def _files_of(self, chunk: str) -> list[Row]:
         """The rows of `files` in a chunk; none if both its recovery record and its part are lost."""

@@ -20,6 +20,7 @@ from agendaparse.archive.inputs.found import (
     ZIP,
     FolderVisits,
     FoundFile,
+    is_archive,
     is_hidden,
     unless_working_file,
 )
@@ -48,6 +49,7 @@ T = TypeVar("T")
 Parser = Callable[..., AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
+_ARCHIVE_FILES = ("packs/??/*.json.zst", "recovery/*.json.zst", "tables/files/*.parquet")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
 _VOTE_LINKS_SINCE = 4  # minor versions of the JSON
 _BASIS_SINCE = 5
@@ -294,5 +296,8 @@ def _review_paper(parser: Parser, password: str | None, path: str) -> str:
 
 
 def _is_archive(path: Path) -> bool:
-    """Whether a folder is an archive, even if it has lost its manifests."""
-    return (path / ARCHIVE_DESCRIPTOR).is_file() and any((path / name).is_dir() for name in ("manifests", "recovery"))
+    """Whether a folder is an archive, or what is left of one after an incomplete copy."""
+    descriptor = path / ARCHIVE_DESCRIPTOR
+    if descriptor.is_file() and ((path / "manifests").is_dir() or is_archive(str(descriptor))):
+        return True
+    return any(any(path.glob(pattern)) for pattern in _ARCHIVE_FILES)

@@ -8,7 +8,6 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.checks.comparisons import compare_meetings
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.query.stored_files import has_agenda_applications, has_all_decisions, has_vote_links
 from agendaparse.archive.storage.folder import LOST_SUFFIX, DamagedArchiveError, StaleArchiveError, Store
 from agendaparse.archive.storage.recovery import verify_records
@@ -31,7 +30,7 @@ _CLOUD_POINTER = regex.compile(
 
 def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
     """Check each paper that was parsed or failed. Files that are not papers are left out."""
-    archive.catalogue.verify(TABLES)
+    archive.catalogue.verify(archive.catalogue.table_names)
     verify_records(archive.catalogue)
     findings = compare_meetings(archive)
     deciding, minuted, agendas = (

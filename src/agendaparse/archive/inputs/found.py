@@ -20,6 +20,7 @@ from agendaparse.readers.source import HEAD_SIZE, readable_name
 
 ZIP: Final = ".zip"
 ARCHIVE_DESCRIPTOR: Final = "archive.json"
+FORMAT: Final = "agendaparse-archive"  # in that file
 GLOB_CHARS: Final = frozenset("*?[")
 _NEVER_HIDDEN: Final = (".pdf", ZIP, ".icloud")
 """Files with these extensions are read even if they are hidden. The last stands for a file that is not downloaded."""
@@ -114,8 +115,6 @@ def read_head(source: str, seconds: float = DOWNLOAD_SECONDS) -> bytes:
 
 def is_archive(source: str, seconds: float = DOWNLOAD_SECONDS) -> bool:
     """Whether a file is the `archive.json` of an agendaparse archive."""
-    from agendaparse.archive.storage.folder import FORMAT  # needs the optional libraries, which `check` does not
-
     return FORMAT.encode() in read_head(source, seconds)
 
 

@@ -34,6 +34,7 @@ import pyarrow.parquet as pq
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
+from agendaparse.archive.inputs.found import FORMAT, is_mac_companion
 from agendaparse.archive.storage.compression import decompress, has_valid_checksum, with_checksum
 from agendaparse.errors import MissingExtraError, SourceError, UsageError
 from agendaparse.runtime.interruptions import is_from_signal_handler
@@ -46,7 +47,6 @@ if TYPE_CHECKING:
 
     from agendaparse.models import AgendaPack
 
-FORMAT: Final = "agendaparse-archive"
 ENCLOSED_FOLDER: Final = "enclosed"
 LOST_SUFFIX: Final = ".lost"
 _DESCRIPTOR: Final = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
@@ -292,12 +292,17 @@ class Store:
 
     def drafts(self) -> list[str]:
         """Return the names of the temporary files that killed processes left behind."""
-        return [name for name in self._list_files("") if is_temporary_name(name.rpartition("/")[2])]
+        return [name for name in self.all_names() if is_temporary_name(name.rpartition("/")[2])]
+
+    def all_names(self) -> list[str]:
+        """Return the sorted names of all files in the archive's folder, including the user's."""
+        return self._list_files("")
 
     def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
         with suppress(FileNotFoundError), self._remote_errors():
-            return [path[path.index(root) + len(root) :] for path in sorted(self.filesystem.find(self.path(folder)))]
+            paths = sorted(self.filesystem.find(self.path(folder)))
+            return [path[path.index(root) + len(root) :] for path in paths if not is_mac_companion(path)]
         return []
 
 

@@ -37,6 +37,7 @@ from agendaparse.runtime.interruptions import is_from_signal_handler
 if TYPE_CHECKING:
     from agendaparse.archive.storage.repeats import Repeats
 
+CHUNK_NAME: Final = rf"[a-z]+-?{CHUNK_STAMP}"
 LINK_STATES: Final = "linked"
 REPAIR_MANIFEST: Final = "run batch again with the same --out, which restores it"
 _RUNS: Final = "runs"
@@ -94,6 +95,11 @@ class Catalogue:
         """A cache of the columns that give names for ids, by table and columns. A snapshot's rows never change."""
         return {}
 
+    @property
+    def table_names(self) -> list[str]:
+        """The tables that the manifests list, including any that this version does not know."""
+        return sorted({table for manifest in self.chunks.values() for table in manifest.tables})
+
     def chunks_with(self, table: str) -> list[str]:
         """The chunks that have rows of a table."""
         return [chunk for chunk, manifest in self.chunks.items() if table in manifest.tables]
@@ -146,15 +152,24 @@ def load_catalogue(store: Store) -> Catalogue:
 
 
 def read_manifests(store: Store) -> tuple[Catalogue, list[str]]:
-    """Return a catalogue of the manifests that can be read, and the chunks of those that are damaged."""
+    """Return a catalogue of the manifests that can be read, and the chunks of those that are damaged.
+
+    A renamed copy, such as "CHUNK (conflicted copy).json", is left out, because it may outlive its chunk.
+    """
     names = list(store.names("manifests"))
     manifests = []
     damaged = []
     for name, data in zip(names, store.read_many(names), strict=True):
+        chunk = name.removeprefix("manifests/").removesuffix(".json")
         try:
-            manifests.append(_decode(store, name, data))
+            manifest = _decode(store, name, data)
         except DamagedArchiveError:
-            damaged.append(name.removeprefix("manifests/").removesuffix(".json"))
+            damaged.append(chunk)
+            continue
+        if manifest.chunk == chunk:
+            manifests.append(manifest)
+        elif is_chunk_name(chunk):
+            damaged.append(chunk)
     check_version(store, max((manifest.schema_version for manifest in manifests), default=0))
     written = {manifest.chunk for manifest in manifests}
     replaced = frozenset(chunk for manifest in manifests for chunk in manifest.replaces if chunk in written)
@@ -174,7 +189,7 @@ def chunk_of(name: str) -> str:
 
 def is_chunk_name(name: str) -> bool:
     """Whether `new_chunk` made a name. Any other may be that of a user's file."""
-    return re.fullmatch(rf"[a-z]+-?{CHUNK_STAMP}", name) is not None
+    return re.fullmatch(CHUNK_NAME, name) is not None
 
 
 def begin_run(store: Store) -> None:

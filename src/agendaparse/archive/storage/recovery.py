@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import asdict
 from typing import Any, Final, NamedTuple
 
@@ -47,6 +48,19 @@ def read_record(store: Store, chunk: str) -> RecoveryRecord | None:
             return RecoveryRecord(Manifest.from_dict(stored["manifest"]), _with_dates(stored["files"]))
     except (FileNotFoundError, DamagedArchiveError):
         return None
+
+
+def altered_chunks(catalogue: Catalogue) -> set[str]:
+    """Return the chunks whose manifest can be read, but differs from its record. Only the record has a checksum."""
+    store = catalogue.store
+    chunks = sorted(chunks_with_records(store).intersection(catalogue.chunks))
+    records = store.read_many(list(map(recovery_name, chunks)))
+    altered = set()
+    for chunk, data in zip(chunks, records, strict=True):
+        with suppress(DamagedArchiveError), store.decoding(recovery_name(chunk), _REPAIR):
+            if Manifest.from_dict(json.loads(decompress(data))["manifest"]) != catalogue.chunks[chunk]:
+                altered.add(chunk)
+    return altered
 
 
 def _with_dates(rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
