@@ -14,6 +14,7 @@ from agendaparse import UsageError, remove_papers
 from agendaparse.archive.query.search import index_file
 from agendaparse.archive.storage import lock
 from agendaparse.archive.storage.folder import Store, open_store
+from agendaparse.archive.storage.manifest import chunk_of, is_chunk_name
 from agendaparse.batch import traces
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.progress import Progress
@@ -89,6 +90,61 @@ def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     assert rows_of(archive, "select distinct file from decisions") == ["draft.md", "other.md"]
     assert hits(archive, "frozen")
     assert batch().parsed == 1
+
+
+@pytest.fixture
+def synced(batch, archive, papers, tmp_path):
+    """An archive with a search index, and corrections and a model's requests for the paper with the secret."""
+    batch({"june.md": WITHDRAWN, "other.md": OTHER})
+    sha256 = agendaparse.parse(papers / "june.md").source.sha256
+    change = Change(action="add", path="agenda", value={"title": "Quoxford"})
+    (tmp_path / "saved.json").write_text(Corrections(sha256=sha256, changes=[change]).model_dump_json(), "utf8")
+    batch(corrections=tmp_path / "saved.json", model="manual")
+    assert hits(archive, SECRET)
+    return archive
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "{stem} (conflicted copy 2031-05-01){suffix}",
+        "{stem}.sync-conflict-20310501-101500-ABCDEFG{suffix}",
+        "{stem}-LAPTOP{suffix}",
+        "{stem}{suffix}.conflict1",
+        "Copy of {stem}{suffix}",
+    ],
+)
+def test_the_copies_that_a_sync_made_are_deleted(synced, name):
+    for path in every_file(synced):
+        shutil.copy(path, path.with_name(name.format(stem=path.stem, suffix=path.suffix)))
+    notes = [synced / "cache" / "search terms.sqlite", synced / "tables" / "files" / "mine.parquet"]
+    for path in notes:
+        path.write_text("mine")
+
+    result = run("remove", synced, "june.md", "--yes")
+
+    assert "sync tool's copy: recovery/" in result.output
+    assert "Removed.\n" in result.output
+    assert [path.read_text() for path in notes] == ["mine", "mine"]
+    for path in notes:
+        path.unlink()
+    assert not [path for path in every_file(synced) if SECRET.encode() in path.read_bytes()]
+    assert not folders_with_secret(synced)
+    assert not [path for path in synced.glob("recovery/*") if not is_chunk_name(chunk_of(path.name))]
+    assert rows_of(synced, "select distinct file from decisions") == ["other.md"]
+
+
+def test_copies_in_another_folder_are_named_and_kept(synced):
+    for folder in ("cache", "corrections", "packs", "tables"):
+        shutil.copytree(synced / folder, synced / "backup" / folder)
+    copies = every_file(synced / "backup")
+    other = remove_papers(synced, "other.md", dry_run=True).papers[0].pack
+
+    result = run("remove", synced, "june.md", "--yes")
+
+    assert every_file(synced / "backup") == copies
+    assert [path.name in result.output for path in copies] == [other not in path.name for path in copies]
+    assert "Removed, but the text may still be in" in result.output
 
 
 @pytest.mark.parametrize("source", MEETINGS)

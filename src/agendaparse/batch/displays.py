@@ -59,12 +59,14 @@ def removal_view(removal: Removal) -> DisplayPart:
         "earlier version": [file.source for file in removal.earlier_versions],
         "corrections": list(removal.corrections),
         "model request or answer": list(removal.answers),
+        "sync tool's copy": list(removal.stray_copies),
     }
     kept = {
         "earlier version under another name": [file.source for file in removal.kept],
         "different paper that had this name": [file.source for file in removal.namesakes],
         "still has some or all of the text": [file.source for file in removal.still_in],
         "model answer whose paper is unknown": list(removal.unidentified),
+        "copy that may have the text": list(removal.kept_copies),
     }
     parts = {"The removal deletes": labelled(deleted.items()), "It leaves": labelled(kept.items())}
     title = "" if removal.files else "The removal deletes no paper."

@@ -12,7 +12,7 @@ import re
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
@@ -29,6 +29,9 @@ from agendaparse.errors import SourceError, UsageError
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.pickling import unpickled_with_defaults
+
+if TYPE_CHECKING:
+    from agendaparse.batch.traces import Traces
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
 _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
@@ -51,6 +54,8 @@ class Removal(Displayed):
         namesakes: Different papers that were once at the same location. They stay.
         still_in: Files that stay and have some or all of the text, such as a pack that a report is bound into.
         descriptions: The meeting and title of each of all these files, by its `content`.
+        stray_copies: A sync tool's copies of files that may quote the papers, as paths in the archive.
+        kept_copies: Such copies outside the archive's own subfolders. They stay, since they may be a backup.
     """
 
     papers: tuple[ArchivedFile, ...]
@@ -63,6 +68,8 @@ class Removal(Displayed):
     namesakes: tuple[ArchivedFile, ...] = ()
     still_in: tuple[ArchivedFile, ...] = ()
     descriptions: Mapping[str, str] = field(default_factory=dict, hash=False)
+    stray_copies: tuple[str, ...] = ()
+    kept_copies: tuple[str, ...] = ()
 
     @property
     def files(self) -> tuple[ArchivedFile, ...]:
@@ -80,6 +87,7 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         UsageError: A name fits no paper, or several.
     """
     from agendaparse.batch.stored_papers import StoredPapers
+    from agendaparse.batch.stray_copies import find_stray_copies
     from agendaparse.batch.traces import Traces  # a run without a model does not import the model reader
 
     if not names:
@@ -107,6 +115,8 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     holders = stored.with_text_of(named | earlier) - _contents(kept)
     listed = named | earlier | different | holders | _contents(kept)
     traces = Traces(store, named | earlier, files)
+    removed = [file for file in files if file.content in named | earlier]
+    strays = find_stray_copies(store, _own_files(removed, traces))
     return Removal(
         papers=tuple(papers),
         copies=tuple(file for file in files if file.content in named and file not in papers),
@@ -118,6 +128,8 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         namesakes=tuple(file for file in files if file.content in different),
         still_in=tuple(file for file in files if file.content in holders),
         descriptions={content: stored.describe(content) for content in listed},
+        stray_copies=strays.beside_originals,
+        kept_copies=strays.elsewhere,
     )
 
 
@@ -129,6 +141,7 @@ def carry_out(store: Store, removal: Removal) -> None:
         SourceError: The archive cannot be written.
     """
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import for a run
+    from agendaparse.batch.stray_copies import find_stray_copies
     from agendaparse.batch.traces import Traces
 
     contents = _contents(removal.files)
@@ -142,8 +155,8 @@ def carry_out(store: Store, removal: Removal) -> None:
                 store.remove(staged_name(file.id))
             remove_rows(store, contents, [file.id for file in files], run)
             traces = Traces(store, contents, known)  # a run may have added answers since the plan
-            # The answers are deleted first, because the markers and results list them.
-            for name in (*traces.answers(), *traces.markers(), *traces.results(), *_corrections_of(store, contents)):
+            own_files = _own_files(files, traces)
+            for name in (*find_stray_copies(store, own_files).beside_originals, *own_files):
                 store.remove(name)
             remove_indexes(store)
         except SourceError:  # a missing part is an `OSError` too
@@ -151,6 +164,13 @@ def carry_out(store: Store, removal: Removal) -> None:
         except OSError as error:
             raise SourceError.for_writing(error.filename or store.url, error) from error
         _write_journal(store, unfinished)
+
+
+def _own_files(files: Sequence[ArchivedFile], traces: Traces) -> list[str]:
+    """The paths that are named after some papers. The answers come first, because the markers and results list them."""
+    corrections = map(corrections_name, sorted(_contents(files)))
+    staged = (staged_name(file.id) for file in files)
+    return [*traces.answers(), *traces.markers(), *traces.results(), *corrections, *staged]
 
 
 def unfinished_removals(store: Store) -> list[ArchivedFile]:

@@ -48,7 +48,11 @@ def remove(
             typer.echo("Nothing was removed. To delete without a question, add --yes.", err=True)
             raise typer.Exit(1)
         carry_out(store, removal)
-        typer.echo("Removed. No source file was touched: while one is in its folder, `batch` would add it again.")
+        if removal.still_in or removal.kept or removal.unidentified or removal.kept_copies:
+            typer.echo("Removed, but the text may still be in the files that stay, which are listed above.")
+        else:
+            typer.echo("Removed.")
+        typer.echo("No source file was touched: while one is in its folder, `batch` would add it again.")
 
 
 def _is_confirmed() -> bool:
@@ -69,6 +73,8 @@ def _describe(removal: Removal) -> Iterator[str]:
         yield f"  corrections: {name}"
     if removal.answers:
         yield f"  model requests and answers: {len(removal.answers)}"
+    for name in removal.stray_copies:
+        yield f"  sync tool's copy: {name}"
     for file in removal.kept:
         yield f"A paper that had this name stays, because it is also {file.source}. Name that too to remove it."
     if removal.namesakes or removal.still_in:
@@ -80,6 +86,9 @@ def _describe(removal: Removal) -> Iterator[str]:
     if removal.unidentified:
         yield "These model requests and answers stay, because their paper is unknown. Delete any that quote the e-mail:"
         yield from (f"  {name}" for name in removal.unidentified)
+    if removal.kept_copies:
+        yield "These copies of the archive's files stay, since they may be your backup. Delete them to remove the text:"
+        yield from (f"  {name}" for name in removal.kept_copies)
 
 
 def _describe_file(kind: str, file: ArchivedFile, removal: Removal) -> Iterator[str]:
