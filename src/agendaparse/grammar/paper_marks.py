@@ -6,7 +6,6 @@ Labels and headings are looked up in the report extractor's vocabulary, so a pro
 from __future__ import annotations
 
 from enum import StrEnum, auto
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -215,7 +214,6 @@ def without_prefix(text: str) -> str:
     return text[prefix.end() if prefix else 0 :].rstrip("-=*#_~]: ")
 
 
-@lru_cache(maxsize=4096)
 def subject_words(title: str) -> frozenset[str]:
     """The words that say what a title is about: "Report 2: The Harbour Plan" gives "harbour" and "plan"."""
     words = folded_words(without_prefix(title[:MAX_CHARS]).lower().replace("workplan", "work plan"))

@@ -9,7 +9,6 @@ from __future__ import annotations
 import datetime
 import math
 from collections.abc import Mapping
-from functools import lru_cache
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -29,7 +28,6 @@ def parse_int(text: str | None) -> int | None:
     return int(text or "") if digits.isdecimal() and len(digits) <= MAX_DIGITS else None
 
 
-@lru_cache(maxsize=4096)
 def has_digits(text: str) -> bool:
     """Whether the text has a digit, including a superscript: "Ash²" is not a name."""
     return any(map(str.isdigit, text))

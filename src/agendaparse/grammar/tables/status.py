@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, replace
-from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -275,7 +274,6 @@ def are_other_colours(words: set[str]) -> bool:
     return words <= NAMING_COLOURS or words == {"yellow", "amber"}
 
 
-@cached(maxsize=4096)
 def mentions_grade(text: str) -> bool:
     """Whether a text in lower case has the name of a grade, or a profile's status. Many have only "considered"."""
     for name in GRADE_NAMES:
@@ -475,7 +473,6 @@ def arrow_described(text: str) -> Arrow | None:
     return arrows.pop() if len(arrows) == 1 else None
 
 
-@lru_cache(maxsize=4096)
 def has_words(text: str) -> bool:
     """Whether a text holds a word of more than one letter."""
     return _TWO_LETTERS.search(text) is not None
