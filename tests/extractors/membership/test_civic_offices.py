@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import parse_text
+from agendaparse.grammar.names.person import find_people
 
 FRONT = "Harnwell Borough Council\n{}\n4 June 2030 at 7pm\n\nMembership:\n{}\n\nAgenda\n1. Minutes\n2. Fees"
 MINUTES = (
@@ -66,3 +67,49 @@ def test_a_visiting_mayor_who_speaks_is_not_the_chair(paper):
     pack = parse_text(paper.format("Council", "Cllrs Yew (Mayor), Elm (Deputy Mayor) and Oak\nMayor Ash (Speaker)"))
     roles = {person.name: person.role for person in pack.membership or pack.minutes[0].attendance}
     assert roles["Ash"] in (None, "member")
+
+
+@pytest.mark.parametrize("paper", [FRONT, MINUTES], ids=["front sheet", "minutes"])
+@pytest.mark.parametrize("role", ["", " (Chair)"])
+@pytest.mark.parametrize(
+    "title", ["Elected Mayor", "The Elected Mayor", "Directly-elected Mayor", "Elected City Mayor", "Executive Mayor"]
+)
+def test_the_deputy_of_an_elected_mayor_is_not_the_vice_chair(paper, title, role):
+    pack = parse_text(paper.format("Council", f"{title} Ash{role}\nCllrs Fir, Elm (Deputy Mayor) and Oak"))
+    mayor, *others = pack.membership or pack.minutes[0].attendance
+    assert (mayor.name, mayor.person.office) == ("Ash", title.removeprefix("The "))
+    assert (mayor.role == "chair") is bool(role)
+    assert [person.role or "member" for person in others] == ["member"] * 3
+
+
+@pytest.mark.parametrize(
+    ("text", "office"),
+    [
+        ("Deputy Executive Mayor Ash spoke.", "Deputy Executive Mayor"),
+        ("They elected Mayor Ash to the board.", "Mayor"),
+        ("Newly Elected Mayor Ash spoke.", "Mayor"),
+        ("Re-Elected Mayor Ash spoke.", "Mayor"),
+    ],
+)
+def test_the_title_of_a_mayor_in_a_sentence(text, office):
+    assert [(person.office, person.name) for person in find_people(text)] == [(office, "Ash")]
+
+
+@pytest.mark.parametrize(
+    ("kind", "entry", "role"),
+    [
+        ("Parish", "Borough Cllr Jo Gull (Mayor)", None),
+        ("Parish", "Cllr Jo Gull (Deputy Mayor)", None),
+        ("Community", "Cllr Jo Gull (Provost)", None),
+        ("Town", "District Cllr Jo Gull (Deputy Mayor)", None),
+        ("Town", "Cllr Jo Gull (Mayor of the Borough)", None),
+        ("Town", "Cllr Jo Gull (Mayor)", "chair"),
+        ("Town", "District Cllr Jo Gull (Town Mayor)", "chair"),
+        ("Parish", "Cllr Jo Gull (Deputy Town Mayor)", "vice_chair"),
+        ("Community", "Cllr Jo Gull (Mayor of Harnwell)", "chair"),
+        ("Borough", "Borough Cllr Jo Gull (Mayor)", "chair"),
+    ],
+)
+def test_the_mayor_of_a_principal_council_has_no_role_at_a_local_one(kind, entry, role):
+    text = MINUTES.replace("Borough", kind).format("Council", f"Cllr Bo Elm, Cllr Cy Oak, Cllr Di Yew and {entry}")
+    assert [person.role for person in parse_text(text).minutes[0].attendance] == [None, None, None, role]

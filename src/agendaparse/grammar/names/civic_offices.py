@@ -6,8 +6,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.members import mentions_committee
-from agendaparse.grammar.names.titles import CIVIC_HEAD, CIVIC_STYLE, VICE
+from agendaparse.grammar.names.titles import CIVIC_HEAD, CIVIC_STYLE, EXECUTIVE_RANK, VICE
+from agendaparse.grammar.names.words import PRINCIPAL_COUNCILS
 from agendaparse.grammar.text import folded_words
 
 _OFFICE = regex.compile(
@@ -15,8 +17,7 @@ _OFFICE = regex.compile(
     (?: {CIVIC_HEAD} (?:\s+of\s(?P<place>.*))?    # "The Deputy Lord Mayor", "Mayor of Ambry"
       | (?P<speaker>speaker) | president )"""
 )
-_EXECUTIVE_MAYOR = regex.compile(r"(?i)\b(?:elected|executive)\smayor\b")
-_BEFORE_EXECUTIVE_MAYOR = regex.compile(r"(?i)(?:directly\s)?elected|executive")
+_EXECUTIVE_MAYOR = regex.compile(rf"(?i)\b{EXECUTIVE_RANK}mayor\b")
 
 
 class PostHolder(NamedTuple):
@@ -55,7 +56,7 @@ def with_civic_roles(council: str | None, body: str | None, listed: Sequence[Pos
     roles = [member.role for member in listed]
     if not is_whole_council(body):
         return roles
-    offices = _presiding_offices(council, listed)
+    offices = _presiding_offices(council or body or "", listed)
     heads = [index for index, office in offices.items() if not office["deputy"]]
     deputies = [index for index, office in offices.items() if office["deputy"]]
     if heads and "chair" in roles and roles.index("chair") not in heads:
@@ -66,28 +67,33 @@ def with_civic_roles(council: str | None, body: str | None, listed: Sequence[Pos
     return roles
 
 
-def _presiding_offices(council: str | None, listed: Sequence[PostHolder]) -> dict[int, regex.Match[str]]:
+def _presiding_offices(council: str, listed: Sequence[PostHolder]) -> dict[int, regex.Match[str]]:
     """The council's own offices, by the position of their holders. One with an elected mayor has a speaker instead."""
-    own_words = {"the", "of", "borough", "city", "town", *folded_words(council or "")}
     offices = {
         index: office
         for index, member in enumerate(listed)
         for office in map(_OFFICE.fullmatch, member.posts)
-        if office is not None and own_words.issuperset(folded_words(office["place"] or ""))
+        if office is not None and _is_own_office(council, member, office)
     }
     speakers = {index: office for index, office in offices.items() if office["speaker"]}
     return speakers if speakers or _has_executive_mayor(listed) else offices
 
 
+def _is_own_office(council: str, member: PostHolder, office: regex.Match[str]) -> bool:
+    """Whether an office is of the council that meets, unlike "Mayor of Oxmere" or a parish's "Borough Cllr (Mayor)"."""
+    name = set(folded_words(council))
+    if not name.issuperset(set(folded_words(office["place"] or "")) - {"the", "of", "borough", "city", "town"}):
+        return False
+    words = folded_words(office.group())
+    if not is_local_council(council) or "town" in words:
+        return True
+    if "town" not in name and not office["place"]:  # a parish or a community has a mayor only if it is a town
+        return False
+    return set(PRINCIPAL_COUNCILS).isdisjoint([*words, *folded_words(member.office or "")])
+
+
 def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
     """Whether a list has an "Elected Mayor", or a "Mayor Ash" who is neither first nor the chair."""
-    if any(map(_is_called_executive_mayor, listed)):
+    if any(_EXECUTIVE_MAYOR.search(post) for member in listed for post in member.posts):
         return True
     return any(member.role != "chair" and is_civic_head(member.office or "") for member in listed[1:])
-
-
-def _is_called_executive_mayor(member: PostHolder) -> bool:
-    """Whether a member is "Jo Ash (Elected Mayor)" or "Elected Mayor Ash", whose title is "Mayor" alone."""
-    if any(map(_EXECUTIVE_MAYOR.search, member.posts)):
-        return True
-    return member.office == "Mayor" and any(map(_BEFORE_EXECUTIVE_MAYOR.fullmatch, member.posts))

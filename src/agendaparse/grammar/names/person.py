@@ -12,7 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.meetings.nouns import OWN_BODY
-from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, PRESIDER, VICE
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, EXECUTIVE_RANK, PRESIDER, VICE
 from agendaparse.grammar.names.words import (
     COMMON_HONORIFICS,
     FIRMS,
@@ -113,9 +113,11 @@ HONORARY_POST = regex.compile(
 )
 """A post that a member holds unpaid, although its word is that of a paid one."""
 
-_OFFICE_KIND = (
-    rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/|(?-i:[BDPT](?=Cllr)))(?=counc|cl|coun\.))?"
+_COUNCILLOR_KIND = (
+    rf"(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/|(?-i:[BDPT](?=Cllr)))(?=counc|cl|coun\.)"
 )
+_MAYOR_KIND = rf"(?-i:(?=[DE]))(?:Deputy\s)?{EXECUTIVE_RANK}(?=Mayor)"  # not the verb in "they elected Mayor Ash"
+_OFFICE_KIND = rf"(?:{_COUNCILLOR_KIND}|{_MAYOR_KIND})?"
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
 _JOINED = r"(?-i:(?<=\.)(?=\p{Lu})|(?<=[lM]rs?|llors?)(?=\p{Lu}))"  # no space in "Cllrs.Ann", "MrsAsh", "A.Ash"
 _SPACE = rf"(?:\s+|{_JOINED})"

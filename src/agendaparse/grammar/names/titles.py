@@ -71,6 +71,9 @@ CHAIR_OF: regex.Pattern[str] = regex.compile(  # "Chairman of the Council", "Vic
     (?P<body>\p{{L}}[^,;()\n]*?) (?= \.?$ | [,;()\n] | \sand\s{CLLR} )"""
 )
 CIVIC_HEAD = "(?:Mayor|Provost)"
+EXECUTIVE_RANK = r"(?:(?:Directly[\s-])?(?<!(?:Newly|Re)[\s-])Elected|Executive)\s(?:City\s)?"
+"""The words before "Mayor" in the title of one who leads the executive: "Elected City", but not "Newly Elected"."""
+
 PRESIDER = f"(?:{CHAIR}|{CIVIC_HEAD}|Leader)"  # of a committee, the council or the cabinet
 CABINET_MEMBER = r"(?:(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder))"
 RANK = "(?:Acting|Interim|Locum|Deput[ey]|Assistant|Associate|Corporate|Executive|Strategic|Group|Managing)"
