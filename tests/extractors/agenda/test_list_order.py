@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import parse_text
+from tests.extractors import front_sheets
 
 
 def read(typed, heading="Agenda", indent="   "):
@@ -141,3 +142,33 @@ def test_bare_numbers_under_the_last_item_do_not_take_the_signature():
     items = "\n".join(f"{number}. To consider the state of berth {number}." for number in range(1, 9))
     pack = parse_text(f"Harnwell Parish Council\nAgenda\n{items}\n1.\n2.\n3.\n4.\n\nA N Ash\nClerk to the Council\n\f")
     assert "Ash" not in (pack.agenda[-1].description or "")
+
+
+def printed_titles(above, fourth, *, title="72 {} **{}**"):
+    """The titles of three items, a line, three numbered sentences, and an entry numbered 4."""
+    items = [(title, text) for text in ("1. Apologies", "2. Ferry", "3. Other business")]
+    notes = [("72 {} {}", f"{number}. Letter {number} is about the pier.") for number in (1, 2, 3)]
+    rows = [("72 {} **{}**", "Agenda"), *items, *above, *notes, fourth]
+    paper = front_sheets.printed([form.format(100 + 30 * row, text) for row, (form, text) in enumerate(rows)])
+    return [item.title for item in front_sheets.read_agenda([paper], front_sheets.context()) if item.number]
+
+
+HEADING = [("72 {} **{}**", "Correspondence")]
+
+
+def test_a_list_under_a_heading_may_count_past_the_last_item():
+    assert printed_titles(HEADING, ("72 {} {}", "4. Email on buses")) == ["Apologies", "Ferry", "Other business"]
+
+
+@pytest.mark.parametrize(
+    ("above", "title", "fourth"),
+    [
+        (HEADING, "72 {} **{}**", "72 {} **{}**"),
+        (HEADING, "72 {} {}", "72 {} {}"),
+        (HEADING, "72 {} **{}**", "66 {} **{}**"),
+        ([], "72 {} **{}**", "72 {} {}"),
+        ([("72 {} {}", "These rules apply.")], "72 {} **{}**", "72 {} {}"),
+    ],
+)
+def test_the_next_item_may_seem_to_continue_the_notes(above, title, fourth):
+    assert printed_titles(above, (fourth, "4. Fees"), title=title) == ["Apologies", "Ferry", "Other business", "Fees"]

@@ -223,6 +223,11 @@ def test_a_bold_contact_above_the_next_item_is_no_group():
         ("Notices of Motion", "To consider the following", False),
         ("Petitions", "To receive a report from the Clerk", False),
         ("Questions and Petitions", "To allow the public to speak", False),
+        ("Deputations", "To permit residents to address the Council", False),
+        ("Deputations", "To give time for public statements", False),
+        ("Petitions", "To set aside ten minutes for the public", False),
+        ("Petitions", "To allow dogs on the beach", True),
+        ("Notice of Motion", "To allow the public to speak at committees", True),
         ("Deputations", "A period of ten minutes is allowed", False),
         ("Petition Scheme", "To approve the new rules", False),
         ("Motion on Notice", "To consider a ban on weedkiller", True),
@@ -231,6 +236,11 @@ def test_a_bold_contact_above_the_next_item_is_no_group():
 def test_a_motion_or_a_petition_keeps_its_subject(title, rest, is_subject):
     [_, found] = items(f"{MINUTES}2. {title} - {rest} (Pages 3 - 6)")
     assert found == (f"{title} - {rest} / 3" if is_subject else f"{title} / {rest} / 3")
+
+
+def test_a_title_is_not_cut_inside_brackets():
+    [_, found] = items(f"{MINUTES}2. Minutes (7 May - To approve as correct) (Pages 3 - 6)")
+    assert found == "Minutes (7 May - To approve as correct) / 3"
 
 
 def test_a_sentence_across_the_page_is_not_cut_at_the_column_of_contacts():
@@ -255,7 +265,11 @@ def forecast_item(text):
     ("text", "first"),
     [
         ("2. Forecast (Pages 9 - 12)\nThe second priority (P2) is the safety of the ferry.", 9),
+        ("2. Forecast (Pages 9 - 12)\nTo rank the third priority (P3), which covers the ferry.", 9),
+        ("2. Forecast (Pages 9 - 12)\nThe ferry is the third priority (P3).", 9),
         ("2. Forecast (P9)", 9),
+        ("2. To note the forecast (P9).", 9),
+        ("2. Forecast (P9) To note it.", 9),
         ("2. To note the forecast (p9) for the ferry", 9),
     ],
 )

@@ -17,3 +17,8 @@ def test_a_single_point_is_a_sub_item_if_the_item_has_no_other_text():
 
 def test_short_points_with_full_stops_are_sub_items():
     assert sub_items_of("a. Mooring fees.", "b. New buoys.") == ["a", "b"]
+
+
+def test_points_are_clauses_if_half_of_them_continue_a_sentence():
+    assert sub_items_of("(a) Moorings", "(b) any other matters") == []
+    assert sub_items_of("(a) Moorings", "(b) Buoys", "(c) any other matters") == ["a", "b", "c"]

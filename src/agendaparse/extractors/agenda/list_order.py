@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block
+from agendaparse.extractors.agenda.paragraphs import ALIGNED_PT
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.numbers.references import find_reference
@@ -91,8 +92,8 @@ def _end_of_notes(entries: Sequence[Block], candidates: Sequence[HeadingCandidat
         count = candidates[end].ordinal
         if _is_sentence(entries[candidates[end].index]):
             sentences += 1
-        elif count == item.ordinal + 1:  # the next item, which only seems to continue the list
-            break
+        elif count == item.ordinal + 1 and not _is_in_headed_list(entries, candidates[end], candidates[start], item):
+            break  # the next item, which only seems to continue the list
         end += 1
     if 2 * sentences <= end - start:
         return start
@@ -101,6 +102,21 @@ def _end_of_notes(entries: Sequence[Block], candidates: Sequence[HeadingCandidat
     is_directly_below = candidates[start].index == item.index + 1 and candidates[-1].part == item.part
     may_hold_items = count > item.ordinal
     return end if is_directly_below and not (may_hold_items or _is_sentence(entries[item.index])) else start
+
+
+def _is_in_headed_list(
+    entries: Sequence[Block], entry: HeadingCandidate, first: HeadingCandidate, item: HeadingCandidate
+) -> bool:
+    """Whether a list has a heading ("Correspondence"), and an entry is set like its `first` and unlike `item`."""
+    if _is_sentence(entries[first.index - 1]) or first.index == item.index + 1:
+        return False
+    block = entries[entry.index]
+    return _is_set_alike(block, entries[first.index]) and not _is_set_alike(block, entries[item.index])
+
+
+def _is_set_alike(entry: Block, other: Block) -> bool:
+    offset = (entry.number_left or 0.0) - (other.number_left or 0.0)
+    return abs(offset) <= ALIGNED_PT and (entry.emphasis, entry.capitals) == (other.emphasis, other.capitals)
 
 
 def _is_sentence(entry: Block) -> bool:

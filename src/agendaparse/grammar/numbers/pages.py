@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import has_finite_verb
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -86,10 +87,9 @@ _SPAN = rf"{_NUMBER}(?:\s*(?:-|–|—|to|i)\s*{_NUMBER})?"
 _ONWARDS = rf"(?P<onwards>\s*(?:{'|'.join(ONWARDS_WORDS)}))?"
 _SPANS = rf"(?P<spans>{_SPAN}(?:\s*(?:,|;|&|and|a)\s*{_SPAN})*){_ONWARDS}"
 _FOLLOW = "|".join(word.replace(" ", r"\s+") for word in sorted(TO_FOLLOW_WORDS, key=len, reverse=True))
-_CODE_IN_SENTENCE = r"(?-i:P\d+[)\]]\s\p{Ll})"  # "the second priority (P2) is safety"
-_BRACKETED = regex.compile(
-    rf"[(\[]\s*(?!{_CODE_IN_SENTENCE}){RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE
-)
+_BRACKETED = regex.compile(rf"[(\[]\s*{RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
+_CODE = regex.compile(r".P\d+.")
+_SENTENCE_GOES_ON = regex.compile(r"[,;]|[\s:–—-]*\p{Ll}")
 _UNBRACKETED = regex.compile(rf"(?:^\s*|\n\s*|\s\s){RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
 _ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24", "Budget Pages 5 - 8"
     rf"(?:\s[-–—]\s*|,\s+|(?<!\b(?:at|from|in|of|on|see|to))\s(?=(?-i:P)ages\s*\d+\s*[-–—]))"
@@ -137,6 +137,7 @@ _COUNTED = regex.compile(
 )
 _P_NUMBER = regex.compile(r"\bp\.?\s?\d")
 _MAX_NOTICE_CHARS = 200
+_MAX_SENTENCE_CHARS = 200  # before a code
 _CUES = ("page", "pp", "pg", "tud", "follow", "tabled", "ddilyn", "verbal", "oral")
 _QUOTES = str.maketrans({"’": "'", "‘": "'"})
 
@@ -155,9 +156,17 @@ def find_page_range(text: str) -> PageRangeText | None:
     lower = text.lower()
     if not contains_any(lower, _CUES) and _P_NUMBER.search(lower) is None:
         return None
-    matches = list(_BRACKETED.finditer(text))
+    matches = [match for match in _BRACKETED.finditer(text) if not _is_code(match)]
     match = matches[-1] if matches else _UNBRACKETED.search(text) or _ENDS_TITLE.search(text)
     return _range(match or _TO_FOLLOW.search(text) or _TO_FOLLOW_UNBRACKETED.fullmatch(text))
+
+
+def _is_code(match: regex.Match[str]) -> bool:
+    """Whether "(P3)" is part of a sentence, as a priority or a school year is. After a title, it is a page."""
+    if _CODE.fullmatch(match.group()) is None:
+        return False
+    before = match.string[max(match.start() - _MAX_SENTENCE_CHARS, 0) : match.start()]
+    return _SENTENCE_GOES_ON.match(match.string, match.end()) is not None or has_finite_verb(before)
 
 
 def without_page_range(text: str) -> str:
