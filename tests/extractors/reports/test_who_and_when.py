@@ -301,3 +301,11 @@ def test_readers_are_no_committee(line, committee):
         f"{head}\n\n1. Background\nThey are late.\n\nRecommendation\nThat they be sent."
     ).reports
     assert report.committee == committee
+
+
+@pytest.mark.parametrize(("addressee", "is_flagged"), [("All Parish Clerks", False), ("tbc", True)])
+def test_a_report_to_readers_lacks_no_committee(addressee, is_flagged):
+    head = f"Report to: {addressee}\nFrom: Jo Fir, Clerk\nDate: 4 June 2030\nSubject: Registers"
+    pack = agendaparse.parse_text(f"{head}\n\nRecommendation\n\nThat the forms be returned.")
+    assert pack.reports[0].committee is None
+    assert ("field-missing" in [diagnostic.code for diagnostic in pack.diagnostics]) is is_flagged

@@ -20,6 +20,7 @@ from agendaparse.grammar.names.titles import RANK
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_entry
+from agendaparse.grammar.reports.title_lines import names_readers
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.titles import terms_of
 from agendaparse.models import Diagnostic, Report, SectionBlock
@@ -106,6 +107,7 @@ _COMMITTEE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ADDRESSEE_LABEL = regex.compile(r"(?i)(?:^|\t)report to ?[:\t]\s*")
 _ADDRESSES_MEETING = regex.compile(
     rf"(?i)\b(?:{COMMITTEE_OR_CABINET}|meeting|agenda|report to|key decision|wards?\b.{{0,12}}:|full council)"
 )
@@ -216,7 +218,7 @@ def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
     starts = (line[:MAX_LABEL_CHARS] for line, below in pairwise([*lines, ""]) if below.lower().rstrip(".") != "none")
     fields = [line for line in top if key_of(line) not in key_of(report.title)]
     dated = [line for line in fields if not report.applications or _NAMES_MEETING.search(line)]
-    has_committee = report.committee or first_line_with(_ONE_DECISION_TAKER, top)
+    has_committee = report.committee or first_line_with(_ONE_DECISION_TAKER, top) or any(map(_is_to_readers, top))
     on_key = (" ".join(lines[at : at + FIELD_LINES]) for at, line in enumerate(lines) if "key" in line.lower())
     return {
         "date": None if report.date else next(filter(_is_date_field, dated), None),
@@ -225,6 +227,12 @@ def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
         "key decision": first_line_with(_KEY_DECISION, on_key) if report.key_decision is None else None,
         "contact officer": None if any(officer.name for officer in report.contact_officers) else _contact_line(lines),
     }
+
+
+def _is_to_readers(line: str) -> bool:
+    """Whether a line addresses the report to people who do not meet: "Report to: All Parish Clerks"."""
+    label = _ADDRESSEE_LABEL.search(line)
+    return label is not None and names_readers(line[label.end() :].partition("\t")[0])
 
 
 def _is_date_field(line: str) -> bool:
