@@ -168,7 +168,7 @@ def test_a_block_of_a_text_shows_only_its_own_paper_and_the_reason_for_its_kind(
     explanation = roles.explain(None, "reports[0].recommendations[0].text")
     (paper,) = [line for line in explanation.splitlines() if line.startswith("paper ")]
     assert paper.startswith("paper     report, probability")
-    assert "chosen because its first lines" in " ".join(explanation.split())
+    assert "chosen because its heading repeats a title of the agenda" in " ".join(explanation.split())
     assert "evidence for report" in " ".join(explanation.split())
     assert [line.partition(":")[0] for line in explanation.splitlines() if line.startswith("readings")] == [
         "readings  title block"

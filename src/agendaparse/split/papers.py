@@ -261,7 +261,7 @@ def _paper(
     if not first and is_distribution_list(pages[0], bookmark):
         title = bookmark or main_heading(sample, "other")
         return Paper("other", title, None, pages, bookmarked=bookmark is not None, kind_reason="it lists recipients")
-    stated = _stated_kind(pages, starts, bookmark, paged=paged)
+    stated, stated_reason = _stated_kind(pages, starts, bookmark, paged=paged)
     kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
     likeliest = next(iter(kinds))
     if has_agenda or (heads_items and "front_sheet" not in kinds):
@@ -275,16 +275,14 @@ def _paper(
         pages,
         bookmarked=bookmark is not None,
         kind_probabilities={kind: 1.0} if is_certain_report else kinds,
-        kind_reason=_reason_for(kind, stated, likeliest),
+        kind_reason=stated_reason if kind == stated else _reason_in_context(kind, likeliest),
     )
     if kind == "report" and not paged and {start.source for start in starts} == {"attachment"}:
         paper.set_kind("appendix", "it is attached to a report, and has no title block")
     return paper
 
 
-def _reason_for(kind: SectionKind, stated: SectionKind | None, likeliest: SectionKind) -> str | None:
-    if kind == stated:
-        return "its first lines, its bookmark or the agenda mark it as such"
+def _reason_in_context(kind: SectionKind, likeliest: SectionKind) -> str | None:
     return None if kind == likeliest else _REASONS_IN_CONTEXT.get(kind)
 
 
@@ -294,12 +292,22 @@ def _bookmark_title(starts: Sequence[Start]) -> str | None:
 
 def _stated_kind(
     pages: Sequence[PageLayout], starts: Sequence[Start], bookmark: str | None, *, paged: bool
-) -> SectionKind | None:
-    """The kind that a paper's marks, bookmark or markup state. The classifier is then not needed."""
+) -> tuple[SectionKind | None, str]:
+    """The kind that a paper's marks, bookmark or markup state, and which of them does. It needs no classifier."""
     for start in starts:
         if start.kind:
-            return start.kind
-    return _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
+            return start.kind, _reason_at(start)
+    if paged:
+        return _kind_in_bookmark(pages, bookmark), "its bookmark names minutes, and it lists those present"
+    return _kind_of_web_part(pages), "its markup or its first heading marks it as such"
+
+
+def _reason_at(start: Start) -> str:
+    if start.source == "form":
+        return "it has the form of the other reports on applications"
+    if _is_listed_report([start]):
+        return "its heading repeats a title of the agenda"
+    return "its first lines mark it as such"
 
 
 def _is_listed_report(starts: Sequence[Start]) -> bool:
