@@ -48,6 +48,9 @@ RESTART, NEXT = "# Background | 1. The pier is old.", "# 3. Background | 3.1 The
         ("Recommendations:", "To approve the grants. | Scouts: £400. | Guides: £300.", RESTART),
         ("Recommendations:", "Site A: Approve the lease. | Site B: No further action.", RESTART),
         ("Recommendations:", LET, "Town gains: The rent is £400."),
+        ("Recommendations:", f"{LET} | Tenant: Pier Club", RESTART),
+        ("Recommendations:", f"{LET} | Tenant: Pier Club. | Term: Ten years.", RESTART),
+        ("Recommendations:", f"{LET} | Term: Ten years | Repairs: The club has to make them.", RESTART),
         (PLAIN, TWO, "# Next steps | 3. Agree the date."),
         (PLAIN, f"a) {FEES}", "# The Old Plan | a) Approve the rents."),
         (NUMBERED, "2.1 To let the pier. | 2.2 To paint it.", f"# Reasons | 2.3 To keep it open. | {NEXT}"),
@@ -141,6 +144,22 @@ def test_a_subheading_may_be_above_a_second_lead_in():
         "Cabinet",
         "Council",
     ]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_recommended"),
+    [
+        ("Cabinet is asked to:", "The Council is required to:", False),
+        ("Cabinet is asked to:", "Council resolves to:", False),
+        ("Cabinet is asked to:", "Council is recommended to:", True),
+        ("Cabinet is asked to:", "That Council:", True),
+        ("Cabinet resolves to:", "Council resolves to:", True),
+    ],
+)
+def test_a_duty_or_a_motion_in_the_next_section_is_not_recommended(first, second, is_recommended):
+    text = f"{PLAIN} | {first} | (a) {FEES} | # The Channel | {second} | (a) Remove any wrecks. | {RESTART}"
+    found = build.report(HEAD + text.replace(" | ", "\n")).recommendations
+    assert any("wrecks" in one.text for one in found) is is_recommended
 
 
 @pytest.mark.parametrize(("field", "is_key"), [("Cabinet Key Decision: N", False), ("Key Decision: KD3100412", True)])

@@ -7,6 +7,7 @@ series. So the paragraphs must also ask for something, or the series must be apa
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from enum import IntEnum
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
@@ -37,11 +38,36 @@ from agendaparse.grammar.reports.recommendations import (
     starts_with_lead_in,
 )
 from agendaparse.grammar.sentences import is_finished, is_unfinished, refers_below
+from agendaparse.grammar.text import folded_words
 
 MAX_SERIES_ITEMS = 80  # that are looked at, above and below a block
 _MAX_LINES_ABOVE_CLAUSE = 4
 _WORD = regex.compile(r"\p{L}{2}")
+_ASKS_BODY = regex.compile(r"(?i)^that\b|\b(?:ask|recommend|request|invite)(?:s|e?d)?\b")
 _SUBJECTS = (None, "topic", "implication", "implications")  # the kinds of heading that may also group clauses
+
+
+class _Wording(IntEnum):
+    """What most of the paragraphs under a subheading do. A higher value is better evidence that they are clauses."""
+
+    FACTS = 0
+    """The report has gone on to its next subject.
+
+        The Harbour
+        2.3 The harbour has two basins.
+    """
+    UNDECIDED = 1
+    """They name things, or as many state a fact as ask for something. Their numbers and the lines above decide.
+
+        Sheds
+        2.3 The rents in Appendix A.
+    """
+    REQUESTS = 2
+    """The recommendation goes on.
+
+        Capital
+        2.3 Approve the works to the pier.
+    """
 
 
 def series_of(section: ReportSection) -> ClauseSeries:
@@ -124,20 +150,23 @@ def _is_summary_clause(section: ReportSection, lines: Sequence[Block], clause: B
 def _are_clauses(section: ReportSection, lines: Sequence[Block], below: Sequence[Block]) -> bool:
     """Whether the paragraphs with the next numbers are clauses, and not the text under the report's next heading."""
     own = _own_series(section, below)
-    balance = _balance(section, _first_group(below))
+    wording = _wording_of(section, _first_group(below))
     if own:
-        balance = max(balance, _balance(section, own))
+        wording = max(wording, _wording_of(section, own))
+    if wording is _Wording.FACTS:
+        return False
     is_expected = _awaits_list(section) or _is_like_subheading(section, lines[0]) or is_verb_subheading(lines[-1].text)
     if any(heads_other_actions(line.text) for line in lines if _is_subheading(line)):
-        return bool(own) and balance >= 0 and (is_expected or reads_as_recommendation(below[0].text))
+        return bool(own) and (is_expected or reads_as_recommendation(below[0].text))
     if not (own or is_expected or _opens_as_clauses_do(section, below)):
         return False
+    if wording is _Wording.REQUESTS:
+        return True
     if any(map(known_heading, lines)):  # "Consultation"
-        return balance > 0 or (bool(own) and is_expected and balance == 0)
-    if balance == 0:
-        has_request = any(reads_as_recommendation(clause.text) for clause in own)
-        return is_expected or has_request or (bool(own) and _lists_subjects(section))
-    return balance > 0
+        return bool(own) and is_expected
+    if is_expected or any(reads_as_recommendation(clause.text) for clause in own):
+        return True
+    return bool(own) and _lists_subjects(section)
 
 
 def _opens_as_clauses_do(section: ReportSection, below: Sequence[Block]) -> bool:
@@ -170,16 +199,30 @@ def _starts_group(section: ReportSection, lines: Sequence[Block], below: Sequenc
     if any(is_finished(line.text) for line in lines):
         return False
     group = _first_group(below)
-    balance = _balance(section, group)
-    if _awaits_list(section):
-        return balance > 0 or (balance == 0 and bool(section.items) and not is_finished(section.items[-1].text))
-    if len(lines) > 1 and read_lead_in(lines[-1].text) and not _is_usual_heading(lines[0]):
-        return balance >= 0
-    if balance < 0 or any(map(_is_usual_heading, lines)):
+    wording = _wording_of(section, group)
+    if wording is _Wording.FACTS:
         return False
-    if balance == 0:  # under a numbered heading, only another number starts the report's next section
+    if _awaits_list(section):
+        return wording is _Wording.REQUESTS or (bool(section.items) and not is_finished(section.items[-1].text))
+    if len(lines) > 1 and _is_further_lead_in(section, lines[-1]) and not _is_usual_heading(lines[0]):
+        return True
+    if any(map(_is_usual_heading, lines)):
+        return False
+    if wording is _Wording.UNDECIDED:  # under a numbered heading, only another number starts the report's next section
         return section.number is not None and _is_like_subheading(section, lines[0]) and _lists_subjects(section)
     return _is_like_subheading(section, lines[0]) or has_next_clause(section, group)
+
+
+def _is_further_lead_in(section: ReportSection, line: Block) -> bool:
+    """Whether a line asks a body for a decision, or ends as the section's own lead-in does.
+
+    Other sections have lead-ins too, for a duty or a quoted motion: "The Council is required to:".
+    """
+    if not read_lead_in(line.text):
+        return False
+    if _ASKS_BODY.search(line.text):
+        return True
+    return any(folded_words(lead_in.text)[-2:] == folded_words(line.text)[-2:] for lead_in in _first_lines(section))
 
 
 def _heads_unnumbered_clause(section: ReportSection, line: Block, below: Block) -> bool:
@@ -234,11 +277,14 @@ def _first_group(blocks: Sequence[Block]) -> list[Block]:
     return [blocks[0], *takewhile(lambda block: not _is_subheading(block), blocks[1:])]
 
 
-def _balance(section: ReportSection, blocks: Sequence[Block]) -> int:
-    """How many more of some blocks ask for something than state a fact. "The fees in Appendix A" does neither."""
+def _wording_of(section: ReportSection, blocks: Sequence[Block]) -> _Wording:
+    """Whether more of some blocks ask for something or state a fact. "The fees in Appendix A" does neither."""
     others = [block for block in blocks if not _asks(section, block)]
-    facts = [block for block in others if may_state_fact(block.text) or is_narrative(block.text)]
-    return len(blocks) - len(others) - len(facts)
+    facts = sum(may_state_fact(block.text) or is_narrative(block.text) for block in others)
+    requests = len(blocks) - len(others)
+    if requests == facts:
+        return _Wording.UNDECIDED
+    return _Wording.REQUESTS if requests > facts else _Wording.FACTS
 
 
 def _asks(section: ReportSection, block: Block) -> bool:
@@ -249,8 +295,12 @@ def _completes_that(section: ReportSection, block: Block) -> bool:
     """Whether a block such as "The fee is raised" completes a lead-in that ends with "that"."""
     if not is_present_passive(block.text):
         return False
-    lead_ins = _blocks([*filter(None, [section.heading]), *section.items[:1]])
-    return any(line.text.rstrip(" :-–").casefold().endswith(" that") for line in lead_ins)
+    return any(line.text.rstrip(" :-–").casefold().endswith(" that") for line in _first_lines(section))
+
+
+def _first_lines(section: ReportSection) -> list[Block]:
+    """The heading of a section and its first paragraph, either of which may be its lead-in."""
+    return _blocks([*filter(None, [section.heading]), *section.items[:1]])
 
 
 def _is_parallel(section: ReportSection, block: Block) -> bool:

@@ -41,6 +41,12 @@ class ClauseSeries:
         self._open.append(label)
 
 
+def continues_series(before: str | None, printed: str | None) -> bool:
+    """Return whether a label is the next after one other: "2" after "1.", but not "2)"."""
+    last, label = _read(before), _read(printed)
+    return last is not None and label is not None and _is_successor(last, label)
+
+
 def is_first_label(printed: str | None) -> bool:
     """Return whether a label starts a list: "1.", "(a)", "i)" or "4.1"."""
     label = _read(printed)
