@@ -20,6 +20,7 @@ from agendaparse.models import (
     MotionOutcome,
     SectionKind,
 )
+from agendaparse.models.minutes import InterestKind
 
 MAX_REPLY_CHARS = 1_000_000
 
@@ -95,10 +96,16 @@ class Resolution(BaseModel):
 
 
 class Declaration(BaseModel):
-    """A declared interest."""
+    """An interest that a person or a group declared."""
 
     name: Pointer | None = None
+    group: Pointer | None = None
     interest: Pointer | None = None
+    items: list[Pointer] | None = None
+    kind: Choice[InterestKind] = None
+    kind_words: Pointer | None = None
+    withdrew: Choice[bool] = None
+    withdrew_words: Pointer | None = None
 
 
 class Action(BaseModel):

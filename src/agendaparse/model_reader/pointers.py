@@ -1,6 +1,8 @@
 """Pointers, as a model writes them, and selectors, as they are stored.
 
 A pointer names a block of the request and quotes it: "[7] Allotment rents", or "[9] that the rent ... [10] 1 October."
+"[7#2] rents" is the second occurrence in the block.
+
 Block numbers change when layout does, so `anchor` turns a pointer into a selector, which has the quote with its page
 and context like a W3C text quote selector. `locate` finds selectors in the text that this version lays out.
 """
@@ -23,7 +25,7 @@ MIN_CONTEXT_WORDS = 2  # that identify one of several occurrences on another pag
 MAX_CHANGED_WORDS = 4  # that a later version may take out of a quote, or put in: "Page 2 of 4"
 NEIGHBOURS = 3  # blocks by which a pointer's number may be wrong
 
-_BLOCK_NUMBER = regex.compile(r"\[(\d{1,9})(?: [a-z ]{1,12})?\]")
+_BLOCK_NUMBER = regex.compile(r"\[(\d{1,9})(?: [a-z ]{1,12})?(?:#(\d{1,3}))?\]")  # "[7]", "[7 bold]", "[7#2]"
 _ELLIPSIS = regex.compile(r"\.{3}|…")
 _LEADING_PUNCTUATION = regex.compile(r"[^\p{L}\p{N}\s]{0,4}")
 _TRAILING_PUNCTUATION = regex.compile(r"(?r)[^\p{L}\p{M}\p{N}\s]{0,4}")
@@ -115,20 +117,22 @@ def _span(selector: Selector, text: NumberedText, shift: int) -> Span | None:
     return text.span(start, end)
 
 
-def _quotes(pointer: str) -> list[tuple[int, str]]:
-    """The block numbers of a pointer, each with the words after it. "[3] The rent ... October" gives two."""
+def _quotes(pointer: str) -> list[tuple[int, int, str]]:
+    """The block number, the occurrence (0 for any) and the words of each quote. "[3] The rent ... May" has two."""
     before, *parts = _BLOCK_NUMBER.split(pointer)
     if before.strip():
         return []
     return [
-        (int(number), words.strip(" |\n"))
-        for number, quoted in zip(parts[::2], parts[1::2], strict=True)
+        (int(number), int(occurrence or 0), words.strip(" |\n"))
+        for number, occurrence, quoted in zip(parts[::3], parts[1::3], parts[2::3], strict=True)
         for words in _ELLIPSIS.split(quoted)
         if words_of(words)
     ]
 
 
-def _nearest(number: int, quoted: str, text: NumberedText, *, ending: bool, earliest: int) -> Quote | None:
+def _nearest(
+    number: int, occurrence: int, quoted: str, text: NumberedText, *, ending: bool, earliest: int
+) -> Quote | None:
     """The occurrence of some words in a block or, failing that, in the nearest neighbour."""
     words = words_of(quoted)
 
@@ -139,9 +143,11 @@ def _nearest(number: int, quoted: str, text: NumberedText, *, ending: bool, earl
         printed = text.text[text.bounds[start][0] : text.bounds[last][1]]
         return max(blocks[0] - number, number - blocks[1], 0), ending and not ends_block, printed not in quoted
 
-    start = min(
-        (occurrence for occurrence in text.occurrences(words) if occurrence >= earliest), key=rank, default=None
-    )
+    starts = text.occurrences(words)
+    if occurrence:
+        in_block = [start for start in starts if text.entry_of(start).number == number]
+        starts = in_block[occurrence - 1 : occurrence] or starts
+    start = min((start for start in starts if start >= earliest), key=rank, default=None)
     if start is None or rank(start)[0] > NEIGHBOURS:
         return None
     prefix, suffix = _context(text, start, len(words))

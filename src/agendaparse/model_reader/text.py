@@ -10,12 +10,13 @@ from functools import cached_property
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block, Box, Item, PageLayout, SourceLine, Table
+from agendaparse.document import Block, Box, Item, PageLayout, SourceLine
 from agendaparse.document.blocks import boxes_by_page
 from agendaparse.document.line_search import lines_with
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
+from agendaparse.model_reader.columns import blocks_in_rows
 
 Location = tuple[int | None, Box | None]
 """A page and a box on it."""
@@ -37,7 +38,8 @@ class NumberedEntry:
         hint: How it is printed ("bold"), or what it is if it is not in the body ("logo").
         block: Its block; None for a running head, a logo's alternative text or the file's title.
         box: The box of a running head or logo.
-        same_row: Whether it follows another entry in a table row.
+        same_row: Whether it follows another entry in a row.
+        empty_cells: The number of empty cells directly before it in its row.
         source_lines: The lines of a text file that a running head or logo is from.
     """
 
@@ -48,6 +50,7 @@ class NumberedEntry:
     block: Block | None = None
     box: Box | None = None
     same_row: bool = False
+    empty_cells: int = 0
     source_lines: tuple[SourceLine, ...] = ()
 
 
@@ -165,7 +168,7 @@ class NumberedText:
                 page = int(marker["page"])
             elif marker is not None:
                 text = rendered[marker.end() : following.start() if following else None].partition("\n")[0]
-                entries.append(NumberedEntry(int(marker["number"]), text.removesuffix(" | "), page))
+                entries.append(NumberedEntry(int(marker["number"]), text.rstrip(" |"), page))
         return cls(entries)
 
     def occurrences(self, words: Sequence[str]) -> list[int]:
@@ -223,7 +226,7 @@ class NumberedText:
 
 
 def render(entries: Sequence[NumberedEntry]) -> str:
-    """Write entries for a request: one to a line, the cells of a table row on one line, and a marker for each page."""
+    """Write entries for a request: one to a line, the cells of a row on one line, and a marker for each page."""
     parts: list[str] = []
     page = None
     previous = None
@@ -235,6 +238,7 @@ def render(entries: Sequence[NumberedEntry]) -> str:
             page = entry.page
             parts.append(f"\n=== page {page} ===")
         parts.append(" | " if entry.same_row and not new_page and previous == entry.number - 1 else "\n")
+        parts.append("| " * entry.empty_cells)
         text = _BRACKETED_NUMBER.sub("(", entry.text)  # so that the paper cannot imitate the numbering
         hint = f" {entry.hint}" if entry.hint else ""
         parts.append(f"[{entry.number}{hint}] {text}")
@@ -266,22 +270,14 @@ def entries_of(
             entries.append(
                 NumberedEntry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
             )
-    for block, same_row in _blocks(items):
+    for block, same_row, empty_cells in blocks_in_rows(items):
         if text := " ".join(block.full_text.split()):
             number = block.first_page if paged else None
-            entries.append(NumberedEntry(first + len(entries), text, number, _hint(block), block, same_row=same_row))
+            entry = NumberedEntry(
+                first + len(entries), text, number, _hint(block), block, same_row=same_row, empty_cells=empty_cells
+            )
+            entries.append(entry)
     return entries
-
-
-def _blocks(items: Sequence[Item]) -> Iterator[tuple[Block, bool]]:
-    """Yield each block, and whether it starts a later cell of a table row."""
-    for item in items:
-        if not isinstance(item, Table):
-            yield item, False
-            continue
-        for row in item.rows:
-            for column, cell in enumerate(cell for cell in row if cell.text):
-                yield from ((block, column > 0 and index == 0) for index, block in enumerate(cell.blocks))
 
 
 def _hint(block: Block) -> str:
