@@ -78,7 +78,7 @@ def parse(
     model: str | ModelFunction | ModelReader | None = None,
     model_url: str | None = None,
     answers: str | os.PathLike[str] | None = None,
-    model_for: Literal["all", "flagged"] = "all",
+    model_for: Literal["all", "minutes", "flagged"] = "all",
     send_exempt: bool = False,
     max_requests: int | None = None,
     concurrent_requests: int | None = None,
@@ -117,7 +117,8 @@ def parse(
             `AGENDAPARSE_MODEL_KEY`.
         answers: The folder of stored answers; by default one in the user's cache. Without `model`, its answers are used
             and no model is called.
-        model_for: Which papers the model is asked about: "all", or those that the rules have "flagged" for review.
+        model_for: Which papers the model is asked about: "all", those that the rules have "flagged" for review, or
+            "minutes", which is all minutes and the other flagged papers.
         send_exempt: Whether to send papers that are marked confidential or not for publication.
         max_requests: The most requests to send. The default is no limit.
         concurrent_requests: The most requests to send at once. The default is 4.
@@ -160,7 +161,7 @@ def parse_text(
     model: str | ModelFunction | ModelReader | None = None,
     model_url: str | None = None,
     answers: str | os.PathLike[str] | None = None,
-    model_for: Literal["all", "flagged"] = "all",
+    model_for: Literal["all", "minutes", "flagged"] = "all",
     send_exempt: bool = False,
     max_requests: int | None = None,
     concurrent_requests: int | None = None,

@@ -52,7 +52,7 @@ class ExtractOptions(TypedDict, total=False):
     model: str | ModelFunction | ModelReader | None
     model_url: str | None
     answers: str | os.PathLike[str] | None
-    model_for: Literal["all", "flagged"]
+    model_for: Literal["all", "minutes", "flagged"]
     send_exempt: bool
     max_requests: int | None
     concurrent_requests: int | None

@@ -193,11 +193,16 @@ BARE_ASH, ELM = Person(name="Ash", raw="Ash"), Person(name="Elm", raw="Elm")
 @pytest.mark.parametrize(
     ("answered", "rules", "expected"),
     [
-        (Motion(proposer=BARE_ASH), Motion(proposer=ASH, seconder=ELM, label="A"), Motion(proposer=ASH, label="A")),
+        (Motion(proposer=BARE_ASH), Motion(proposer=ASH, seconder=ELM), Motion(proposer=ASH, seconder=ELM)),
+        (
+            Motion(proposer=BARE_ASH, seconder=None),
+            Motion(proposer=ASH, seconder=ELM, label="A"),
+            Motion(proposer=ASH, label="A"),
+        ),
         (Application(site="Quay"), Application(outcome_raw="Support"), Application(site="Quay", outcome_raw="Support")),
         (Motion(seconder=ELM), Motion(seconder=ASH), Motion(seconder=ELM)),
         (
-            Declaration(person=BARE_ASH, kind="pecuniary", items=["2"], withdrew=True),
+            Declaration.model_construct({"person"}, person=BARE_ASH, kind="pecuniary", items=("2",), withdrew=True),
             Declaration(person=ASH, withdrew=False),
             Declaration(person=ASH, kind="pecuniary", items=["2"], withdrew=False),
         ),

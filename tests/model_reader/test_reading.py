@@ -65,13 +65,13 @@ def test_printed_words_overrule_the_model(tmp_path):
 def test_a_disagreement_gives_both_values(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     answer["attendance"][0]["people"].append(answer["attendance"].pop()["people"][0])
-    answer["items"][1]["motions"][0]["noes"] = None
+    answer["items"][1]["motions"][0]["noes"] = {"count": ""}
     found = [
         (one.severity, one.message) for one in parse(MINUTES, answer, tmp_path).diagnostics if "disagrees" in one.code
     ]
     assert found == [
         ("warning", "The status of Di Oak: the model reads present, and the rules read apologies."),
-        ("info", "A vote in minute 2: the model reads 2-?-?, and the rules read 2-1-?."),
+        ("info", "The votes against in minute 2: the model reads none, and the rules read 1."),
     ]
 
 

@@ -37,6 +37,7 @@ _LABELS = {
     "gone": "Gone from the folder, but kept",
     "partly_removed": "Removal interrupted; repeat it",
     "model": "Language model",
+    "model_rejected": "Papers whose reading by the model was rejected",
 }
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from agendaparse.profiles import Profile
     from agendaparse.readers import Ocr
 
-_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left", "unmatched", "partial"})
+_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left", "unmatched", "partial", "model_rejected"})
 ANSWERS_FOLDER: Final = "answers"
 """The folder of an archive that holds a language model's answers."""
 MODELLED: Final = "+model-"
@@ -131,7 +131,8 @@ class Outcome:
     """The result of a job.
 
     The fields are columns of `files`, except `pictured` (some pages need OCR), `left` (the file is not a paper),
-    `unmatched` (the profile's entries that it does not print) and `partial` (time ran out during OCR).
+    `unmatched` (the profile's entries that it does not print), `partial` (time ran out during OCR) and `model_rejected`
+    (the number of papers in which a model's reading of the items was rejected).
     Their names are stored in the staging folder, so they must stay compatible between versions.
     """
 
@@ -152,6 +153,7 @@ class Outcome:
     needs_review: bool | None = None
     unmatched: Sequence[str] | None = None
     partial: bool = False
+    model_rejected: int = 0
 
     @property
     def retry(self) -> bool:

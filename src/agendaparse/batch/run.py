@@ -105,6 +105,7 @@ class Summary(Displayed):
         replaced: How many of the archive's files have a paper that is left out for another edition, which differs.
         corrections_hidden: Those of `conflicts` that only lack a correction of the edition that they replaced.
         repaired: The missing or damaged table files and manifests that were rebuilt, as paths in the archive.
+        model_rejected: How many of the parsed papers have only the rules' items, because a model's were rejected.
     """
 
     parsed: int = 0
@@ -137,6 +138,7 @@ class Summary(Displayed):
     replaced: int = 0
     corrections_hidden: tuple[str, ...] = ()
     repaired: tuple[str, ...] = ()
+    model_rejected: int = 0
 
     def _view(self) -> DisplayPart:
         return summary_view(self)
@@ -147,6 +149,7 @@ class Summary(Displayed):
             self.parsed += 1
             self.pages += outcome.pages or 0
             self.pictured += outcome.pictured
+            self.model_rejected += outcome.model_rejected
             if outcome.needs_review:
                 self.needs_review += 1
         elif outcome.status == "duplicate":

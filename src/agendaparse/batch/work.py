@@ -219,13 +219,18 @@ def _unread_images(pack: AgendaPack) -> int:
     return sum(diagnostic.counts["unread"] for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME)
 
 
+def _count_rejected_readings(pack: AgendaPack) -> int:
+    qualities = (section.quality for section in pack.sections if section.quality)
+    return sum("model-rejected" in quality.reasons for quality in qualities)
+
+
 def parsed_outcome(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
     """Return the outcome for a file that has a result."""
     form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
     outcome = Outcome(
         job, "parsed", version, pages=pack.source.page_count, form=form,
         needs_review=None if pack.quality is None else pack.quality.needs_review,
-        unmatched=unmatched_in(pack, setup.profile),
+        unmatched=unmatched_in(pack, setup.profile), model_rejected=_count_rejected_readings(pack),
     )  # fmt: skip
     if unread := [diagnostic.message for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME]:
         return replace(outcome, partial=True, message=" ".join(unread), remedy=_REMEDIES["timeout"])

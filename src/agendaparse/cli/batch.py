@@ -130,6 +130,11 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     yield from _lines_on_removals(summary, archive)
     if summary.model:
         yield from usage_lines(summary.model)
+    if summary.model_rejected:
+        yield (
+            f"The model's reading was rejected in {_counted(summary.model_rejected, 'paper')}, where the items are "
+            "the rules' alone; `model-rejected` says why. If that is common, use a larger model."
+        )
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
         yield f"Skipped because they are not papers: {kinds}."

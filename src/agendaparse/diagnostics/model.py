@@ -19,7 +19,7 @@ ENTRIES = (
         "model-rejected",
         "info",
         "Most quotes in a part of the model's answer are not printed, or the part omits most of the paper. That part "
-        "has the rules' result.",
+        "has the rules' result. It is a warning if the part is the items of minutes or of an agenda.",
         "Nothing, if the result is right. Otherwise name a larger model with --model, or correct it in a review page.",
     ),
     CatalogueEntry(
@@ -54,7 +54,8 @@ ENTRIES = (
     CatalogueEntry(
         "model-contradicted",
         "warning",
-        "The model gave a status, role, outcome or decision that its quoted words do not mean.",
+        "The model gave a status, role, outcome or decision that its quoted words do not mean, and that the rules "
+        "do not read.",
         "Check the value on the cited page.",
     ),
 )

@@ -7,12 +7,13 @@ import os
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any, Literal, get_args
 from urllib.parse import urlsplit
 
 from agendaparse.errors import UsageError
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.store import MANUAL
+from agendaparse.models import AgendaPack, Section
 from agendaparse.utils.paths import expand_home
 
 URL_VARIABLE = "AGENDAPARSE_MODEL_URL"
@@ -20,7 +21,7 @@ CONCURRENT_REQUESTS = 4
 
 ModelFunction = Callable[[Request], str | Mapping[str, Any]]
 """A model in Python. It returns the answer as JSON text or as a mapping."""
-ModelFor = Literal["all", "flagged"]
+ModelFor = Literal["all", "minutes", "flagged"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,13 +30,19 @@ class Selection:
 
     Attributes:
         name: The model's name. None uses any stored answer and asks nothing.
-        only_flagged: Whether to ask only about the papers that need review.
+        model_for: All papers, the minutes and those that need review, or only those that need review.
         send_exempt: Whether to ask about papers that are marked confidential.
     """
 
     name: str | None = None
-    only_flagged: bool = False
+    model_for: ModelFor = "all"
     send_exempt: bool = False
+
+    def includes(self, result: AgendaPack | Section) -> bool:
+        """Whether to ask about a paper or, for a pack, about where its papers start."""
+        if self.model_for == "all" or result.quality is None or result.quality.needs_review:
+            return True
+        return self.model_for == "minutes" and isinstance(result, Section) and result.kind == "minutes"
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,8 +61,8 @@ class ModelSettings:
         """Check the options."""
         if not (self.model is None or callable(self.model) or (isinstance(self.model, str) and self.model.strip())):
             raise UsageError(f"{self.model!r} is not a model.", remedy='Give its name, "manual" or a function.')
-        if self.model_for not in ("all", "flagged"):
-            raise UsageError(f"`model_for` is {self.model_for!r}.", remedy='Use "all" or "flagged".')
+        if self.model_for not in get_args(ModelFor):
+            raise UsageError(f"`model_for` is {self.model_for!r}.", remedy='Use "all", "minutes" or "flagged".')
         _check_count("max_requests", self.max_requests, least=0)
         _check_count("concurrent_requests", self.concurrent_requests, least=1)
         if self.model is None and self.model_url is not None:
@@ -80,7 +87,7 @@ class ModelSettings:
         """The options that decide what is asked."""
         model = self.model
         name = getattr(model, "__name__", type(model).__name__) if callable(model) else model
-        return Selection(name, self.model_for == "flagged", bool(self.send_exempt))
+        return Selection(name, self.model_for, bool(self.send_exempt))
 
     @property
     def folder(self) -> Path:

@@ -102,6 +102,10 @@ class Span:
         """The character after its last."""
         return Position(self.fragments[-1].entry.number, self.fragments[-1].end)
 
+    def overlaps(self, other: Span) -> bool:
+        """Whether two spans share some text."""
+        return self.start < other.end and other.start < self.end
+
     @property
     def words_before(self) -> list[str]:
         """The words that precede it in its first entry."""

@@ -19,7 +19,7 @@ from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
 from agendaparse.model_reader.merge import is_other_kind, merge_paper, merge_starts, rejection_of
 from agendaparse.model_reader.merge.disagreements import on_field
-from agendaparse.model_reader.merge.records import same_items
+from agendaparse.model_reader.merge.items import same_items
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import (
@@ -122,7 +122,7 @@ def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int
     layout = rules.split.layout
     first = rules.pack.sections[0]
     question = starts_question(rules.pack.source.sha256, layout.pages, withheld, paged=layout.paged)
-    is_wanted = _needs_starts(rules) and _is_selected(reader, rules.pack)
+    is_wanted = _needs_starts(rules) and reader.selection.includes(rules.pack)
     (outcome,) = reader.answers([question], [question] if is_wanted else [])
     diagnostics = [diagnostic.model_copy(update={"where": first.where[:1]}) for diagnostic in outcome.diagnostics]
     if not outcome.answers:
@@ -205,7 +205,7 @@ def _ask_about_papers(
         section = own.sections[0]
         question = _question(layout, rules.pack.source.sha256, index, paper)
         asked.append((paper.place, section, question))
-        if reader.ask is None or not _is_selected(reader, section):
+        if reader.ask is None or not reader.selection.includes(section):
             continue
         is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(paper.pages, own)
         if is_confidential and not reader.selection.send_exempt:
@@ -272,10 +272,6 @@ def _question(layout: DocumentLayout, sha256: str, index: int, paper: Paper) -> 
     return paper_question(sha256, index, pages, entries, excerpt=paper.kind not in ("minutes", *FRONT_KINDS))
 
 
-def _is_selected(reader: ModelReader, result: AgendaPack | Section) -> bool:
-    return not reader.selection.only_flagged or result.quality is None or result.quality.needs_review
-
-
 def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse]) -> _Starts:
     """Change the kind of each paper that the model's reading shows to be of another."""
     kinds = rules.kinds
@@ -287,7 +283,7 @@ def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mappin
         if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):
             kinds[place] = kind
             uses[place] = _with_parts(uses.get(place), answer.model, ["kind"])
-            diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
+            diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]).diagnostic())
     return _Starts(kinds, uses, diagnostics)
 
 

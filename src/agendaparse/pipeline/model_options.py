@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from agendaparse.model_reader.settings import ModelFunction, ModelSettings
 
 
-ModelFor = Literal["all", "flagged"]
+ModelFor = Literal["all", "minutes", "flagged"]
 
 
 class Flag(NamedTuple):
@@ -48,7 +48,10 @@ class ModelOptions(TypedDict, total=False):
         str | os.PathLike[str] | None,
         Flag(Path | None, "The model's stored answers. Without --model, no model is called.", "DIR"),
     ]
-    model_for: Annotated[ModelFor, Flag(ModelFor, "Ask about all papers, or those that need review.", default="all")]
+    model_for: Annotated[
+        ModelFor,
+        Flag(ModelFor, "Ask about all papers, minutes and flagged papers, or only flagged papers.", default="all"),
+    ]
     send_exempt: Annotated[
         bool, Flag(bool, "Also send papers that are marked confidential or not for publication.", default=False)
     ]

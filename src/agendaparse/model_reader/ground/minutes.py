@@ -6,7 +6,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
-from typing import Any, Generic, Literal, NamedTuple, TypeVar, cast, get_args
+from typing import Any, Literal, cast, get_args
 
 from agendaparse import models
 from agendaparse.grammar.applications.outcomes import read_outcome
@@ -18,37 +18,20 @@ from agendaparse.grammar.debates.decision_sentences import is_remark
 from agendaparse.grammar.debates.decisions import find_cues, opening_cue
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import has_past_form
-from agendaparse.grammar.debates.vote_words import reworded
-from agendaparse.grammar.debates.votes import VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import parse_role
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader import answer
 from agendaparse.model_reader.ground import values
+from agendaparse.model_reader.ground.builder import RecordBuilder
 from agendaparse.model_reader.ground.interests import ground_declarations
-from agendaparse.model_reader.ground.values import Grounder
+from agendaparse.model_reader.ground.motions import ground_motions
+from agendaparse.model_reader.ground.placed import Placed, placed_at
+from agendaparse.model_reader.ground.values import Conflict, Grounder
 from agendaparse.model_reader.text import Position, Span
 
 ItemField = Literal["declarations", "motions", "resolutions", "narrative_decisions", "actions", "applications"]
 ABSENT = ("apologies", "absent")
-
-R = TypeVar("R", bound=models.Record)
-
-
-class Placed(NamedTuple, Generic[R]):
-    """A record, with the first and last position of the text that it was cut from."""
-
-    record: R
-    start: Position
-    end: Position
-
-    def overlaps(self, other: Placed[Any]) -> bool:
-        """Whether two records share some text."""
-        return self.start < other.end and other.start < self.end
-
-    def changed(self, **fields: object) -> Placed[R]:
-        """A copy whose record has other values."""
-        return Placed(self.record.model_copy(update=fields), self.start, self.end)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,22 +59,22 @@ def minute_at(drafts: Sequence[ItemDraft], position: Position) -> int:
 def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) -> Iterator[models.Attendance]:
     """Yield each attendee whose name is printed. A list of those who came may have no label, but absence is stated."""
     for group in lists:
-        status, label = ground.choice(group.status, group.status_words, _status_reader(group.status))
-        status = status or (None if group.status in ABSENT else group.status)
+        status = ground.choice(group.status, group.status_words, _status_reader(group.status))
         for attendee in group.people or ():
-            person, name = ground.person(attendee.name)
-            if person is None:
+            fields = RecordBuilder(ground)
+            if fields.read("person", attendee.name, ground.person) is None:
                 continue
-            if status is None:
+            if status.span is not None:
+                fields.choose("status", status)
+            elif group.status is not None and group.status not in ABSENT:
+                fields.stated["status"] = group.status
+            else:
                 ground.unread += 1
                 continue
-            role, role_words = ground.choice(attendee.role, attendee.role_words, read_chair_role)
-            position, position_words = ground.value(attendee.position, values.title)
-            absent, absent_name = ground.person(attendee.substitute_for)
-            where = ground.where(name, label, role_words, position_words, absent_name)
-            yield models.Attendance(
-                person=person, status=status, role=role, position=position, substituting_for=absent, where=where
-            )
+            fields.choose("role", ground.choice(attendee.role, attendee.role_words, read_chair_role))
+            fields.read("position", attendee.position, values.title)
+            fields.read("substituting_for", attendee.substitute_for, ground.person)
+            yield fields.build(models.Attendance)
 
 
 def _status_reader(chosen: models.AttendanceStatus | None) -> Callable[[str], models.AttendanceStatus | None]:
@@ -117,17 +100,24 @@ def read_chair_role(words: str) -> models.ChairRole | None:
 def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterator[ItemDraft]:
     """Yield the minutes of one window."""
     for item in items:
-        number, number_words = ground.value(item.number, values.number)
-        title, title_words = ground.value(item.title, values.title)
+        fields = heading_fields(item, ground)
         records = _records(item, ground)
-        if spans := [span for span in (number_words, title_words) if span]:
-            where = ground.where(*spans)
-            heading = models.MinuteItem(number=number, title=title, level=1 if item.sub_item else 0, where=where)
-            yield ItemDraft(heading, min(span.start for span in spans), max(span.end for span in spans), records)
+        if fields.spans:
+            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), fields.spans), records)
         elif starts := [placed.start for found in records.values() for placed in found]:
             # If the heading was not found, its records must not go to the minute before.
             heading_lost = models.MinuteItem() if item.number or item.title else None
             yield ItemDraft(heading_lost, min(starts), min(starts), records)
+
+
+def heading_fields(item: answer.MinuteItem | answer.AgendaItem, ground: Grounder) -> RecordBuilder:
+    """Read the number, the title and the level of an item. The title's span is the last."""
+    fields = RecordBuilder(ground)
+    fields.read("number", item.number, values.number)
+    fields.read("title", item.title, values.title)
+    if item.sub_item is not None:
+        fields.stated["level"] = int(item.sub_item)
+    return fields
 
 
 def join_windows(windows: Sequence[Sequence[ItemDraft]]) -> list[ItemDraft]:
@@ -164,7 +154,6 @@ def _is_between(placed: Placed[Any], covered: Position | None, until: int | None
 
 def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[Placed[Any]]]:
     readers: dict[ItemField, Callable[[Any, Grounder], Placed[Any] | None]] = {
-        "motions": _motion,
         "resolutions": _resolution,
         "narrative_decisions": _narrative_decision,
         "actions": _action,
@@ -175,95 +164,53 @@ def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[
         for name, read in readers.items()
         if (given := getattr(item, name)) is not None
     }
+    if item.motions is not None:
+        found["motions"] = list(ground_motions(item.motions, ground))
     if item.declarations is not None:
-        declared = ground_declarations(item.declarations, ground)
-        found["declarations"] = [_placed(record, ground, *spans) for record, spans in declared]
+        found["declarations"] = list(ground_declarations(item.declarations, ground))
     return {name: list(dict.fromkeys(filter(None, placed))) for name, placed in found.items()}
 
 
-def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Placed[Any] | None:
-    """Cite a record. One for which no pointer was found is dropped."""
-    found = [span for span in spans if span is not None]
-    if not found:
-        return None
-    cited = record.model_copy(update={"where": ground.where(*found)})
-    return Placed(cited, min(span.start for span in found), max(span.end for span in found))
-
-
 def _action(action: answer.Action, ground: Grounder) -> Placed[Any] | None:
-    text = ground.span(action.text)
-    owner, owner_words = ground.value(action.owner, values.title)
-    return _placed(models.Action(text=text.text, owner=owner), ground, text, owner_words) if text else None
+    fields = RecordBuilder(ground)
+    text = fields.read("text", action.text, values.text)
+    fields.read("owner", action.owner, values.title)
+    return placed_at(fields.build(models.Action), fields.spans) if text else None
 
 
 def ground_application(application: answer.Application, ground: Grounder) -> Placed[Any] | None:
-    """An application, if its reference or its site is printed."""
-    reference, reference_words = ground.value(application.reference, values.title)
-    site, site_words = ground.value(application.site, values.title)
-    proposal = ground.span(application.proposal)
-    outcome, decision = ground.choice(application.outcome, application.outcome_words, read_outcome)
-    if reference is None and site is None:
-        return None
-    record = models.Application(
-        reference=reference,
-        site=site,
-        proposal=proposal.text if proposal else None,
-        outcome=outcome,
-        outcome_raw=decision.text if decision else None,
-    )
-    return _placed(record, ground, reference_words, site_words, proposal, decision)
-
-
-def _motion(motion: answer.Motion, ground: Grounder) -> Placed[Any] | None:
-    text = ground.span(motion.text)
-    proposer, proposer_name = ground.person(motion.mover)
-    seconder, seconder_name = ground.person(motion.seconder)
-    outcome, declared = ground.choice(
-        motion.outcome, motion.outcome_words, lambda words: outcome_of(reworded(words).text)
-    )
-    vote, counted = _vote(motion, ground)
-    record = models.Motion(
-        kind=motion.kind or "original",
-        text=text.text if text else None,
-        proposer=proposer,
-        seconder=seconder,
-        outcome=outcome,
-        vote=vote,
-    )
-    return _placed(record, ground, text, proposer_name, seconder_name, declared, *counted)
-
-
-def _vote(motion: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, list[Span]]:
-    unanimous = ground.span(motion.unanimous_words)
-    if unanimous is not None and not (parse_vote(f"carried {unanimous.text}") or VoteText()).unanimous:
-        unanimous = None
-    sides = {}
-    spans = [unanimous] if unanimous else []
-    for name, side in (("ayes", motion.ayes), ("noes", motion.noes), ("abstentions", motion.abstentions)):
-        if side is not None:
-            count, figure = ground.value(side.count, values.count)
-            voters = [ground.person(pointer) for pointer in side.names or ()]
-            found = [span for span in (figure, *(span for _, span in voters)) if span is not None]
-            people = tuple(person for person, _ in voters if person is not None)
-            sides[name] = models.VoteSide(count=count, people=people, where=ground.where(*found))
-            spans += found
-    return models.Vote(**sides, unanimous=unanimous is not None, where=ground.where(*spans)) if spans else None, spans
+    """An application for which a pointer is found. The merge keeps it only if it has a reference or a site."""
+    fields = RecordBuilder(ground)
+    fields.read("reference", application.reference, values.title)
+    fields.read("site", application.site, values.title)
+    fields.read("proposal", application.proposal, values.text)
+    outcome = ground.choice(application.outcome, application.outcome_words, read_outcome)
+    fields.choose("outcome", outcome)
+    if outcome.span is not None:
+        fields.inferred["outcome_raw"] = outcome.span.text
+    return placed_at(fields.build(models.Application), fields.spans) if fields.spans else None
 
 
 def _resolution(resolution: answer.Resolution, ground: Grounder) -> Placed[Any] | None:
     cue = ground.span(resolution.cue)
     span = ground.span(resolution.text)
-    if cue is None or span is None or (not _is_set_apart(cue) and _rejects_remark(span, ground, cue)):
+    if cue is None or span is None:
         return None
     record = resolution_of(span.text, "cue", cue.text, clauses_in(span, ground))
     start = cue.start if cue.end.entry + 1 == span.start.entry else span.start  # a column's header is further up
-    return Placed(record, start, span.end).changed(where=ground.where(span, cue))
+    placed = Placed(record, start, span.end).changed(where=ground.where(span, cue))
+    if not _is_set_apart(cue):
+        _report_remark(placed.record, span, ground, cue)
+    return placed
 
 
 def _narrative_decision(pointer: str, ground: Grounder) -> Placed[Any] | None:
-    if (span := ground.span(pointer)) is None or _rejects_remark(span, ground):
+    if (span := ground.span(pointer)) is None:
         return None
-    return _placed(resolution_of(span.text, "narrative", clauses=clauses_in(span, ground)), ground, span)
+    record = resolution_of(span.text, "narrative", clauses=clauses_in(span, ground))
+    placed = placed_at(record, [span]).changed(where=ground.where(span))
+    _report_remark(placed.record, span, ground)
+    return placed
 
 
 def _is_set_apart(cue: Span) -> bool:
@@ -272,13 +219,11 @@ def _is_set_apart(cue: Span) -> bool:
     return cue.text.isupper() or cue.text.endswith(":") or entry.text[end:].lstrip()[:1] in ("", ":", "-", "–")
 
 
-def _rejects_remark(span: Span, ground: Grounder, cue: Span | None = None) -> bool:
+def _report_remark(record: models.Resolution, span: Span, ground: Grounder, cue: Span | None = None) -> None:
     """Report a decision whose sentences only say what somebody said, asked or thought.
 
     Discussion is also what follows a supposed `cue` in running text without any verb of deciding.
-
-    Returns:
-        Whether to leave it out. One with such a verb is kept, because the grammar may have misjudged it.
+    A remark with such a verb is kept, because the grammar may have misjudged it.
     """
     text = " ".join(
         sentence
@@ -289,11 +234,11 @@ def _rejects_remark(span: Span, ground: Grounder, cue: Span | None = None) -> bo
     may_decide = has_past_form(text) or is_operative(span.text)
     has_false_cue = cue is not None and not (may_decide or has_past_form(cue.text))
     if find_cues(text) or not (has_false_cue or is_remark(text)):
-        return False
+        return
     is_kept = has_past_form(text)
     message = f"The model's decision “{text[:80]}” reads as a remark, and was {'kept' if is_kept else 'left out'}."
-    ground.report_conflict(message, span)
-    return not is_kept
+    diagnostic = models.Diagnostic(code="model-contradicted", message=message, where=ground.where(span))
+    ground.conflicts.append(Conflict(diagnostic, span.start, record, "text", record.text, drops_record=not is_kept))
 
 
 def resolution_of(

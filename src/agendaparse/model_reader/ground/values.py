@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Callable, Iterable
-from typing import TypeVar
+from typing import Generic, NamedTuple, TypeVar
 
 from agendaparse.document import SourceLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.debates.movers import person_at
 from agendaparse.grammar.debates.votes import parse_number
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.parse import PersonText, find_people, parse_person
@@ -18,7 +19,7 @@ from agendaparse.model_reader.pointers import locate
 from agendaparse.model_reader.requests import Question
 from agendaparse.model_reader.store import StoredAnswer
 from agendaparse.model_reader.text import Location, Position, Span, lines_of, locations_of, words_of
-from agendaparse.models import Diagnostic, Person, Where
+from agendaparse.models import Diagnostic, Person, Record, Where
 
 T = TypeVar("T")
 Cite = Callable[[Iterable[Location], Iterable[SourceLine]], tuple[Where, ...]]
@@ -32,6 +33,50 @@ _BRACKETS = regex.compile(r"[()\[\]]")
 _NEGATIONS = ("not", "no", "non", "nid", "heb")
 
 
+class Choice(NamedTuple, Generic[T]):
+    """A word from a closed list, which needs printed words that state it.
+
+    Attributes:
+        chosen: The model's word; None if its printed words were not found.
+        span: Those words.
+        printed: The grammar's reading of them.
+        contradiction: The diagnostic, if that is another word.
+        is_denied: Whether the answer states that there are no such words.
+    """
+
+    chosen: T | None = None
+    span: Span | None = None
+    printed: T | None = None
+    contradiction: Diagnostic | None = None
+    is_denied: bool = False
+
+    def conflict(self, record: Record | None, field: str) -> Conflict | None:
+        """The conflict in a field that has this value, if the printed words contradict it."""
+        if self.contradiction is None or self.span is None:
+            return None
+        return Conflict(self.contradiction, self.span.start, record, field, self.chosen)
+
+
+class Conflict(NamedTuple):
+    """A value that its printed words contradict. It still stands if the rules read the same.
+
+    Attributes:
+        diagnostic: What is reported otherwise.
+        start: Where the words are.
+        record: Its record; None for a field of the heading.
+        field: The name of its field.
+        chosen: The model's value.
+        drops_record: Whether the whole record is otherwise left out.
+    """
+
+    diagnostic: Diagnostic
+    start: Position
+    record: Record | None
+    field: str
+    chosen: object
+    drops_record: bool = False
+
+
 class Grounder:
     """Cuts the values of one answer from the text of its paper, and counts the pointers that fail.
 
@@ -40,13 +85,13 @@ class Grounder:
         missing: How many of them quote words that are not in the text.
         unread: How many gave no value of the right type, or none without another pointer.
         furthest: The number of the last entry in which one was found.
-        conflicts: A diagnostic for each word from a closed list that the printed words contradict, and its place.
+        conflicts: The values that the printed words contradict.
     """
 
     def __init__(self, question: Question, answer: StoredAnswer, cite: Cite) -> None:
         """Take an answer and the function that makes citations."""
         self.pointers = self.missing = self.unread = self.furthest = 0
-        self.conflicts: list[tuple[Diagnostic, Position]] = []
+        self.conflicts: list[Conflict] = []
         self._spans = locate(answer.selectors, question.text, question.pages)
         self._cite = cite
 
@@ -75,37 +120,40 @@ class Grounder:
         """The text that a pointer selects."""
         return self.value(pointer, lambda span: span)[1]
 
-    def person(self, pointer: str | None) -> tuple[Person, Span] | tuple[None, None]:
-        """The person that a pointer names."""
-        return self.value(pointer, self._person)
-
-    def choice(
-        self, chosen: T | None, pointer: str | None, read: Callable[[str], T | None]
-    ) -> tuple[T, Span] | tuple[None, None]:
-        """A word from a closed list, which needs printed words that state it.
+    def choice(self, chosen: T | None, pointer: str | None, read: Callable[[str], T | None]) -> Choice[T]:
+        """Check a word from a closed list against the printed words.
 
         Args:
             chosen: The model's word.
             pointer: The pointer at the words that state it.
-            read: The grammar's reading of such words. If it gives another value, that is kept, with a diagnostic.
+            read: The grammar's reading of such words.
         """
-        span = None if chosen is None else self.span(pointer)
-        if chosen is None or span is None:
-            return None, None
+        if chosen is None:
+            return Choice(is_denied=pointer == "")
+        span = self.span(pointer)
+        if span is None:
+            return Choice()
         words = " ".join([*(word for word in span.words_before[-1:] if word.lower() in _NEGATIONS), span.text])
         printed = read(words)
         if printed is None or printed == chosen:
-            return chosen, span
-        message = f"The model read “{words[:80]}” as {chosen!r}, but the words mean {printed!r}, which is kept."
-        self.report_conflict(message, span)
-        return printed, span
+            return Choice(chosen, span, printed)
+        message = f"The model's {chosen!r} was not taken, because it quotes “{words[:80]}”, which means {printed!r}."
+        return Choice(
+            chosen, span, printed, Diagnostic(code="model-contradicted", message=message, where=self.where(span))
+        )
 
-    def report_conflict(self, message: str, span: Span) -> None:
-        """Note that the printed words contradict the answer."""
-        diagnostic = Diagnostic(code="model-contradicted", message=message, where=self.where(span))
-        self.conflicts.append((diagnostic, span.start))
+    def person_or_office(self, span: Span) -> Person | None:
+        """The person that some words name, perhaps by an office that is too long for a name."""
+        if (person := self.person(span)) is not None:
+            return person
+        text = span.text.strip(" ,;:")
+        office = person_at(text, 0, ())
+        if office is None or office.raw != text:
+            return None
+        return Person(name=office.name, office=office.office, raw=text, where=self.where(span))
 
-    def _person(self, span: Span) -> Person | None:
+    def person(self, span: Span) -> Person | None:
+        """The person that some words name."""
         text = span.text.strip(" ,;:")
         if has_digits(text) or len(text.split()) > MAX_NAME_WORDS or not any(map(str.isupper, text)):
             return None
@@ -130,6 +178,11 @@ def _is_titled(person: PersonText, chosen: PersonText | str) -> bool:
     """Whether a person's name is the chosen one, after no more than honorifics."""
     name = chosen if isinstance(chosen, str) else chosen.name
     return person.name.endswith(name) and set(words_of(person.name.removesuffix(name))) <= HONORIFICS
+
+
+def text(span: Span) -> str:
+    """The words as they are printed."""
+    return span.text
 
 
 def title(span: Span) -> str | None:

@@ -13,8 +13,9 @@ from agendaparse.utils.grouping import group_pairs
 
 def file_narrative_actions(rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]) -> dict[int, list[Action]]:
     """File each of those tasks under the index of the model's minute in which it is printed."""
-    tasks = (placed for minute in rules for name, placed in minute.records if name == "actions")
-    return group_pairs((minute_at(drafts, task.start), task.record) for task in tasks)
+    tasks = (placed for minute in rules for placed in minute.placed("actions"))
+    narrative = (task for task in tasks if task.record.basis == "narrative")
+    return group_pairs((minute_at(drafts, task.start), task.record) for task in narrative)
 
 
 def with_narrative_actions(

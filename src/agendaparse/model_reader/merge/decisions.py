@@ -19,7 +19,8 @@ from agendaparse.grammar.debates.pairing import (
     repeats,
 )
 from agendaparse.grammar.sentences import sentences
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, minute_at, resolution_of
+from agendaparse.model_reader.ground import Placed
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at, resolution_of
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import NumberedText, words_of
 from agendaparse.models import MinuteItem, Motion, Resolution, ResolutionBasis

@@ -1,48 +1,38 @@
 """Merge the two readings of one record, field by field.
 
-The model decides only the fields that it is asked about. If it agrees with the rules on those, the rules' record is
-kept whole, with its citations. A field that is added to a record is therefore safe without any change here.
+There is one rule for every field: it keeps the rules' value, unless the answer denies it, gives another value, or gives
+its words another role. If nothing changes, the rules' record is kept whole, with its citations. A field that is added
+to a record is therefore safe without any change here.
 """
 
 from __future__ import annotations
 
-from typing import Any, Final, NamedTuple, TypeVar
+from collections.abc import Sequence
+from typing import Any, Final, TypeVar
 
 from agendaparse import models
+from agendaparse.model_reader.merge.evidence import by_page
+from agendaparse.model_reader.merge.reassigned import Fact, is_printed_alike, without_reassigned
 from agendaparse.model_reader.text import words_of
 
 R = TypeVar("R", bound=models.Record)
 
-
-class _Asked(NamedTuple):
-    """The fields of a record that an answer gives.
-
-    Attributes:
-        decided: Those that the model decides even by leaving them empty: a motion may have no seconder.
-        optional: Those that the rules fill if the model does not.
-        derived: Those that are read from the sentences that the model points at, and fill only what the rules lack.
-    """
-
-    decided: tuple[str, ...]
-    optional: tuple[str, ...] = ()
-    derived: tuple[str, ...] = ()
-
-
-_ASKED: Final[dict[type[models.Record], _Asked]] = {
-    models.Action: _Asked(("text", "owner")),
-    models.AgendaItem: _Asked(("number", "title", "level"), ("pages",)),
-    models.Application: _Asked(("outcome",), ("reference", "site", "proposal")),
-    models.Attendance: _Asked(("person", "status", "role"), ("position", "substituting_for")),
-    models.Contact: _Asked(("name",), ("role", "telephone", "email")),
-    models.Declaration: _Asked(("person",), ("interest",), derived=("kind", "items", "withdrew")),
-    models.Member: _Asked(("person", "role")),
-    models.MinuteItem: _Asked(("number", "title", "level")),
-    models.Motion: _Asked(("kind", "text", "proposer", "seconder", "outcome", "vote")),
-    models.Person: _Asked(("name",)),
-    models.Recommendation: _Asked(("text",)),
-    models.Vote: _Asked(("ayes", "noes", "abstentions", "unanimous")),
-    models.VoteSide: _Asked(("count", "people")),
+_ASKED: Final[dict[type[models.Record], tuple[str, ...]]] = {
+    models.Action: ("text", "owner"),
+    models.AgendaItem: ("number", "title", "level", "pages"),
+    models.Application: ("reference", "site", "proposal", "outcome"),
+    models.Attendance: ("person", "status", "role", "position", "substituting_for"),
+    models.Contact: ("name", "role", "telephone", "email"),
+    models.Declaration: ("person", "who", "interest", "kind", "items", "withdrew"),
+    models.Member: ("person", "role"),
+    models.MinuteItem: ("number", "title", "level"),
+    models.Motion: ("kind", "text", "proposer", "seconder", "outcome", "vote"),
+    models.Person: ("name",),
+    models.Recommendation: ("text",),
+    models.Vote: ("ayes", "noes", "abstentions", "unanimous"),
+    models.VoteSide: ("count", "people"),
 }
+"""The fields that an answer can state. Those that it did state are in the `model_fields_set` of its record."""
 
 _DEPENDS_ON: Final = {
     "clauses": "text",
@@ -50,23 +40,37 @@ _DEPENDS_ON: Final = {
     "outcome_raw": "outcome",
     "post_nominals": "name",
     "raw": "name",
+    "who": "person",
 }
 """Fields in which the rules' value is false if the model changes another field."""
 
+_EMPTY: Final = (None, ())
 
-def merged_record(answered: R, rules: R) -> R:
-    """Return the rules' record, with the values on which the model differs."""
-    asked = _ASKED[type(answered)]
-    given = [*asked.decided, *(name for name in asked.optional if getattr(answered, name))]
-    given += [name for name in asked.derived if getattr(rules, name) in (None, ())]
-    values = {name: _merged_value(getattr(answered, name), getattr(rules, name)) for name in given}
-    changed = {name for name in given if values[name] != getattr(rules, name)}
-    if not changed:
+
+def merged_record(answered: R, rules: R, elsewhere: Sequence[Fact] = ()) -> R:
+    """Return the rules' record, with the values on which the model differs.
+
+    `elsewhere` has the values that the answer gives to other records, and that this one cannot share.
+    """
+    return _merged(answered, without_reassigned(rules, answered, elsewhere))
+
+
+def _merged(answered: R, rules: R) -> R:
+    asked = set(_ASKED[type(answered)])
+    stated = asked & answered.model_fields_set
+    values = {name: _merged_value(getattr(answered, name), getattr(rules, name)) for name in stated}
+    changed = {name for name in stated if values[name] != getattr(rules, name)}
+    kept = {
+        name: value
+        for name, value in rules
+        if name not in (*stated, "where") and value not in _EMPTY and _DEPENDS_ON.get(name) not in changed
+    }
+    inferred = [name for name in asked - stated - kept.keys() if getattr(answered, name) not in _EMPTY]
+    if not changed and not inferred:
         return rules
-    for name, value in rules:
-        if name not in (*given, "where") and value not in (None, ()) and _DEPENDS_ON.get(name) not in changed:
-            values[name] = value
-    return answered.model_copy(update=values)
+    merged = answered.model_copy(update=values | kept)
+    has_rules_value = any(getattr(merged, name) != getattr(answered, name) for name in asked & kept.keys())
+    return merged.model_copy(update={"where": by_page(answered.where, rules.where)}) if has_rules_value else merged
 
 
 def _merged_value(answered: Any, rules: Any) -> Any:
@@ -75,7 +79,14 @@ def _merged_value(answered: Any, rules: Any) -> Any:
         return answered
     if isinstance(answered, str):
         return rules if words_of(answered) == words_of(rules) else answered
-    if isinstance(answered, tuple):  # of voters
-        by_name = {tuple(words_of(person.name)): person for person in rules}
-        return tuple(by_name.get(tuple(words_of(person.name)), person) for person in answered)
-    return merged_record(answered, rules) if type(answered) in _ASKED else answered
+    if isinstance(answered, models.Person) and is_printed_alike(answered, rules):
+        return rules
+    if isinstance(answered, tuple) and isinstance(answered[0], models.Person):
+        return tuple(rules_voter(voter, rules) for voter in answered)
+    return _merged(answered, rules) if type(answered) in _ASKED else answered
+
+
+def rules_voter(voter: models.Person, rules: Sequence[models.Person]) -> models.Person:
+    """The rules' record of a voter, if they have the same name or read the same words."""
+    name = words_of(voter.name)
+    return next((other for other in rules if words_of(other.name) == name or is_printed_alike(voter, other)), voter)

@@ -7,11 +7,16 @@ from dataclasses import replace
 from typing import Any
 
 from agendaparse import models
-from agendaparse.grammar.names.person import same_person
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, minute_at
+from agendaparse.model_reader.ground import Placed
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
+from agendaparse.model_reader.ground.motions import SIDES
+from agendaparse.model_reader.merge.fields import rules_voter
+from agendaparse.model_reader.merge.interests import has_same_declarer
+from agendaparse.model_reader.merge.items import file_records, same_items
+from agendaparse.model_reader.merge.motions import same_motions
 from agendaparse.model_reader.merge.omissions import supported_items, with_omitted
 from agendaparse.model_reader.merge.placement import PlacedMinute
-from agendaparse.model_reader.merge.records import same_items
+from agendaparse.model_reader.merge.reassigned import is_same_person
 
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
@@ -21,13 +26,15 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
     if not merged:
         return []
     formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
-    answered = {name: _records_in_role(drafts, name) for name in dict(formal)}
     unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
+    paired = _complete_motions(merged, rules)
+    answered = {name: _records_in_role(merged, name) for name in dict(formal)}
     for name, record in formal:
         index = minute_at(merged, record.start)
         if name not in merged[index].records and index in unchanged:  # it keeps all the rules' records of that kind
             continue
-        _restore(merged[index], name, record, answered[name], formal)
+        if record not in paired:
+            _restore(merged[index], name, record, answered[name], formal)
     return merged
 
 
@@ -42,12 +49,11 @@ def _restore(
     answered: Sequence[Placed[Any]],
     formal: Sequence[tuple[ItemField, Placed[Any]]],
 ) -> None:
-    """Add a record that the rules found to a minute. If the model has it too, only a motion is completed from it."""
+    """Add a record that the rules found to a minute, unless the model has it too."""
     own = draft.records.get(name, [])
-    if same := [record for record in answered if _is_same(record, found)]:
-        if name == "motions" and len(same) == len(_matches(same[0], formal)) == 1:
-            own[:] = [_completed_motion(motion, found.record) if motion in same else motion for motion in own]
-    elif not any(_is_repeated(record, found, formal) for record in own if record in answered):
+    if any(_is_same(record, found) for record in answered):
+        return
+    if not any(_is_repeated(record, found, formal) for record in own if record in answered):
         draft.records[name] = sorted([*own, found], key=lambda record: record.start)
 
 
@@ -68,13 +74,15 @@ def _omitted_headings(drafts: Sequence[ItemDraft], rules: Sequence[Placed[models
 
 
 def _is_formal(found: Placed[Any]) -> bool:
-    """Whether a record was found in the text, and rests on a cue."""
+    """Whether a record was found, and rests on a cue. An application needs a reference and an outcome."""
+    if isinstance(found.record, models.Application) and not (found.record.reference and found.record.outcome):
+        return False
     return found.start < found.end and getattr(found.record, "basis", "cue") == "cue"
 
 
 def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
     """Whether two records of one kind are read from the same block or box, and are not of different people."""
-    if isinstance(rules.record, models.Declaration) and not _is_same_person(ours.record.person, rules.record.person):
+    if isinstance(rules.record, models.Declaration) and not has_same_declarer(ours.record, rules.record):
         return False
     shares_block = ours.start.entry <= rules.end.entry and rules.start.entry <= ours.end.entry
     return shares_block or any(
@@ -91,7 +99,7 @@ def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
 def _is_repeated(ours: Placed[Any], rules: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> bool:
     """Whether the model's record may be this one, quoted from another place in its minute: it matches no other."""
     if isinstance(ours.record, models.Declaration):
-        return _is_same_person(ours.record.person, rules.record.person)
+        return has_same_declarer(ours.record, rules.record)
     return not _matches(ours, formal)
 
 
@@ -99,26 +107,35 @@ def _matches(ours: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]])
     return [placed for _, placed in formal if type(placed.record) is type(ours.record) and _is_same(ours, placed)]
 
 
-def _is_same_person(person: models.Person | None, other: models.Person | None) -> bool:
-    return person is not None and other is not None and same_person(person.name, other.name) is not None
+def _complete_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[Placed[models.Motion]]:
+    """Complete each motion that both readers have, in place. Return the rules' records of them."""
+    paired = []
+    for index, theirs in file_records("motions", rules, drafts).items():
+        ours = drafts[index].records.get("motions", [])
+        partners = same_motions([placed.record for placed in ours], [placed.record for placed in theirs])
+        for at, partner in partners.items():
+            ours[at] = _completed_motion(ours[at], theirs[partner].record)
+            paired.append(theirs[partner])
+    return paired
 
 
 def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:
     """Give a motion the voters that the answer omits, and its movers in the roles that the printed cues give them."""
     motion = ours.record
-    if _is_same_person(motion.proposer, rules.seconder) and not _is_same_person(motion.proposer, rules.proposer):
+    if is_same_person(motion.proposer, rules.seconder) and not is_same_person(motion.proposer, rules.proposer):
         ours = ours.changed(proposer=rules.proposer, seconder=rules.seconder)
     if motion.vote is None or rules.vote is None:
         return ours
-    sides = {name: getattr(motion.vote, name) for name in ("ayes", "noes", "abstentions")}
+    sides = {name: getattr(motion.vote, name) for name in SIDES}
     voters = [(name, voter) for name, side in sides.items() for voter in side.people]
+    completed = {}
     for name, side in sides.items():
+        if not side.people or side.count == len(side.people):
+            continue
         others = [voter for key, voter in voters if key != name]
-        free = [
-            voter
-            for voter in getattr(rules.vote, name).people
-            if not any(_is_same_person(voter, other) for other in others)
-        ]
-        people = with_omitted(side.people, free, lambda voter: voter.name)
-        sides[name] = side if side.count == len(side.people) else side.model_copy(update={"people": people})
-    return ours.changed(vote=motion.vote.model_copy(update=sides))
+        theirs = getattr(rules.vote, name).people
+        free = [voter for voter in theirs if not any(is_same_person(voter, other) for other in others)]
+        named = [rules_voter(voter, free) for voter in side.people]  # "the Mayor" may have a name there
+        people = with_omitted(named, free, lambda voter: voter.name)
+        completed[name] = side.model_copy(update={"people": people})
+    return ours.changed(vote=motion.vote.model_copy(update=completed))

@@ -9,8 +9,10 @@ from typing import Any, NamedTuple
 
 from agendaparse import models
 from agendaparse.document import Box
-from agendaparse.model_reader.ground.minutes import ItemField, Placed
-from agendaparse.model_reader.text import NumberedText, Position, words_of
+from agendaparse.document.source_lines import source_lines_of
+from agendaparse.model_reader.ground import Placed
+from agendaparse.model_reader.ground.minutes import ItemField
+from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
 
 LOCATING_WORDS = 8  # by which a record is found if its whole text is not
 
@@ -20,6 +22,10 @@ class PlacedMinute(NamedTuple):
 
     heading: Placed[models.MinuteItem]
     records: list[tuple[ItemField, Placed[Any]]]
+
+    def placed(self, name: ItemField) -> list[Placed[Any]]:
+        """The records of one field."""
+        return [placed for field, placed in self.records if field == name]
 
 
 def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> list[PlacedMinute]:
@@ -33,12 +39,15 @@ def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> lis
         start = heading.end
     end = None
     for heading, records in reversed(minutes):
-        latest: dict[ItemField, Position] = {}
+        latest: dict[tuple[ItemField, bool], Position] = {}
         for name, record, quotes in _quoted_records(heading.record):
-            found = finder.place(record, quotes, latest.get(name, heading.start), end)
+            series = name, name == "actions" and record.basis == "cue"  # these are listed before the other actions
+            found = finder.place(record, quotes, latest.get(series, heading.start), end)
             if found.start == found.end and name == "resolutions":  # a motion's wording may be above an earlier one
                 found = finder.place(record, quotes, heading.start, end)
-            latest[name] = max(found.end, latest.get(name, heading.start))
+            if found.start == found.end and name == "motions":  # it may have only a result, in any words
+                found = finder.place_by_citation(record) or found
+            latest[series] = max(found.end, latest.get(series, heading.start))
             records.append((name, found))
         end = heading.start if heading.start < heading.end else end
     return minutes
@@ -46,21 +55,13 @@ def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> lis
 
 def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, Sequence[str | None]]]:
     yield from (("resolutions", resolution, [resolution.text]) for resolution in item.resolutions)
-    yield from (
-        ("declarations", declaration, [declaration.who, declaration.person.name])
-        for declaration in item.declarations
-        if declaration.person
-    )
-    yield from (
-        ("applications", application, [application.reference])
-        for application in item.applications
-        if application.outcome
-    )
-    yield from (("actions", action, [action.text]) for action in item.actions if action.basis == "narrative")
+    for declaration in item.declarations:
+        yield "declarations", declaration, [declaration.who, declaration.person and declaration.person.name]
+    yield from (("applications", case, [case.reference, case.site]) for case in item.applications)
+    yield from (("actions", action, [action.text]) for action in item.actions)
     for motion in item.motions:
         movers = [person.raw for person in (motion.proposer, motion.seconder) if person]
-        if movers or motion.vote:
-            yield "motions", motion, [motion.text, *movers, motion.outcome]
+        yield "motions", motion, [motion.text, *movers, motion.outcome]
 
 
 class _Finder:
@@ -86,3 +87,19 @@ class _Finder:
                         last = min(first + len(words), len(text.words)) - 1
                         return Placed(record, text.start_of(first), text.end_of(last))
         return Placed(record, start, start)
+
+    def place_by_citation(self, record: models.Record) -> Placed[Any] | None:
+        """Place a record at the first entry that it cites."""
+        for entry in self.text.entries if record.where else ():
+            if _is_cited(entry, record.where[0]):
+                return Placed(record, Position(entry.number, 0), Position(entry.number, len(entry.text)))
+        return None
+
+
+def _is_cited(entry: NumberedEntry, where: models.Where) -> bool:
+    if entry.block is None:
+        return False
+    if where.lines:
+        return any(line.number == where.lines[0] for line in source_lines_of([entry.block]))
+    boxes = (box for page, box in entry.block.where if box and page == where.page)
+    return where.bbox is not None and any(box.bottom > where.bbox[1] and box.top < where.bbox[3] for box in boxes)

@@ -1,0 +1,32 @@
+"""A record with its place in the numbered text."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Generic, NamedTuple, TypeVar
+
+from agendaparse.model_reader.text import Position, Span
+from agendaparse.models import Record
+
+R = TypeVar("R", bound=Record)
+
+
+class Placed(NamedTuple, Generic[R]):
+    """A record, with the first and last position of the text that it was cut from."""
+
+    record: R
+    start: Position
+    end: Position
+
+    def overlaps(self, other: Placed[Any]) -> bool:
+        """Whether two records share some text."""
+        return self.start < other.end and other.start < self.end
+
+    def changed(self, **fields: object) -> Placed[R]:
+        """A copy whose record has other values."""
+        return Placed(self.record.model_copy(update=fields), self.start, self.end)
+
+
+def placed_at(record: R, spans: Sequence[Span]) -> Placed[R]:
+    """Place a record from the start of its first span to the end of its last."""
+    return Placed(record, min(span.start for span in spans), max(span.end for span in spans))

@@ -1,0 +1,203 @@
+"""Build the minutes from the model's headings, with what only the rules read: paragraphs, tables and so on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from agendaparse import models
+from agendaparse.grammar.listed import IGNORED_DECISIONS
+from agendaparse.model_reader.ground import Cite, ItemDraft, Placed, minute_at
+from agendaparse.model_reader.ground.minutes import ItemField
+from agendaparse.model_reader.merge.actions import file_narrative_actions, with_narrative_actions
+from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
+from agendaparse.model_reader.merge.evidence import by_page
+from agendaparse.model_reader.merge.fields import merged_record
+from agendaparse.model_reader.merge.interests import merged_declarations
+from agendaparse.model_reader.merge.motions import merged_motions
+from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
+from agendaparse.model_reader.merge.records import (
+    aligned,
+    completed,
+    completed_applications,
+    letters_of,
+    matched,
+    text_key,
+    title_key,
+    with_rules_lead_ins,
+)
+from agendaparse.model_reader.text import (
+    Fragment,
+    NumberedEntry,
+    NumberedText,
+    Position,
+    Span,
+    lines_of,
+    locations_of,
+    words_of,
+)
+from agendaparse.utils.grouping import group_pairs
+
+_HEADING_FIELDS = ("number", "title", "level")
+
+
+def with_rules_titles(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
+    """Give the rules' title to each minute of which the answer has only the number. Minutes are matched by title."""
+    headings = {minute.heading.start: minute.heading for minute in rules if minute.heading.start < minute.heading.end}
+    titled = []
+    for draft in drafts:
+        same = headings.get(draft.start)
+        if same is None or draft.heading is None or "title" in draft.heading.model_fields_set:
+            titled.append(draft)
+        else:
+            titled.append(
+                replace(draft, heading=draft.heading.model_copy(update={"title": same.record.title}), end=same.end)
+            )
+    return titled
+
+
+def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[models.MinuteItem]) -> dict[int, int]:
+    """Match the minutes that start and end at the same headings in both readings."""
+    partners = aligned(drafts, rules, title_key)
+    following = {**partners, len(drafts): len(rules)}
+    return {ours: theirs for ours, theirs in partners.items() if following.get(ours + 1) == theirs + 1}
+
+
+def file_records(
+    name: ItemField, rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]
+) -> dict[int, list[Placed[Any]]]:
+    """File the rules' records of one field under the index of the model's minute in which each is printed."""
+    same = same_items([draft.heading for draft in drafts], [minute.heading.record for minute in rules])
+    owners = {partner: index for index, partner in same.items()}
+    return group_pairs(
+        (owners.get(partner, minute_at(drafts, placed.start)), placed)
+        for partner, minute in enumerate(rules)
+        for placed in minute.placed(name)
+    )
+
+
+def _with_merged_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Iterator[ItemDraft]:
+    """Complete the motions first, because a carried one may be a decision."""
+    motions = file_records("motions", rules, drafts)
+    decisions = {
+        item.motions[decision.motion_index]: decision
+        for item in (minute.heading.record for minute in rules)
+        for decision in item.resolutions
+        if decision.motion_index is not None
+    }
+    for index, draft in enumerate(drafts):
+        if "motions" in draft.records:
+            merged = merged_motions(draft.records["motions"], motions.get(index, ()), decisions)
+            yield replace(draft, records=draft.records | {"motions": merged})
+        else:
+            yield draft
+
+
+def completed_items(
+    drafts: Sequence[ItemDraft], placed: Sequence[PlacedMinute], text: NumberedText, cite: Cite
+) -> tuple[models.MinuteItem, ...]:
+    """Build the model's minutes.
+
+    A minute that the rules read with the same extent keeps everything of theirs that the answer does not speak of. Any
+    other gets the blocks under its heading as paragraphs, and the rules' tables, uncued decisions and tasks there.
+    """
+    rules = [minute.heading.record for minute in placed]
+    partners = same_items([draft.heading for draft in drafts], rules)
+    unmatched = [item for index, item in enumerate(rules) if index not in partners.values()]
+    tables = _filed([table for item in unmatched for table in item.tables], drafts, text)
+    partly = aligned([draft.heading for draft in drafts], rules, title_key)
+    decisions = file_decisions(placed, drafts)
+    tasks = file_narrative_actions(placed, drafts)
+    declarations = file_records("declarations", placed, drafts)
+    items = []
+    for index, draft in enumerate(_with_merged_motions(drafts, placed)):
+        like = rules[partly[index]] if index in partly else models.MinuteItem()
+        if index in partners:
+            base = like
+        else:
+            end = drafts[index + 1].start if index + 1 < len(drafts) else None
+            spans = _spans_between(text.entries, draft.end, end)
+            base = models.MinuteItem(
+                number=like.number,
+                level=like.level,
+                agenda_item=like.agenda_item,
+                group=like.group,
+                exempt=like.exempt,
+                paragraphs=tuple(_paragraph(span, cite) for span in spans),
+                tables=tuple(tables.get(index, ())),
+                where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans), lines_of(spans))),
+            )
+        resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
+        kept = [resolution for resolution in resolutions if not IGNORED_DECISIONS.starts(resolution.text)]
+        cases = [case for item in ([like] if index in partners else unmatched) for case in item.applications]
+        declared = [declaration.record for declaration in declarations.get(index, ())]
+        items.append(_with_draft(base, draft, kept, declared, cases, tasks.get(index, ())))
+    return tuple(items)
+
+
+def _with_draft(
+    base: models.MinuteItem,
+    draft: ItemDraft,
+    resolutions: Sequence[models.Resolution],
+    rules_declarations: Sequence[models.Declaration],
+    rules_applications: Sequence[models.Application],
+    narrative_actions: Sequence[models.Action],
+) -> models.MinuteItem:
+    heading = merged_record(draft.heading or models.MinuteItem(), base)
+    given = dict(base) | {name: tuple(placed.record for placed in found) for name, found in draft.records.items()}
+    cued = [action for action in base.actions if action.basis == "cue"]
+    answered = given["actions"] if "actions" in draft.records else cued
+    actions = completed(answered, cued, lambda action: text_key(action.text))
+    values = {name: getattr(heading, name) for name in _HEADING_FIELDS} | {
+        "declarations": tuple(merged_declarations(given["declarations"], rules_declarations)),
+        "resolutions": tuple(_with_rules_decisions(resolutions, base.resolutions)),
+        "motions": given["motions"],
+        "actions": with_narrative_actions(actions, cued, narrative_actions),
+        "applications": completed_applications(given["applications"], rules_applications),
+    }
+    return base.model_copy(update=values)
+
+
+def _with_rules_decisions(
+    resolutions: Sequence[models.Resolution], rules: Sequence[models.Resolution]
+) -> Iterator[models.Resolution]:
+    """Keep the rules' record of a decision that they read alike, or under a cue. It is linked to the model's motion."""
+    same = matched(resolutions, rules, lambda resolution: (resolution.basis, letters_of(resolution.text)))
+    kept = with_rules_lead_ins(resolutions, [resolution for resolution in rules if resolution.basis == "cue"])
+    for index, ours in enumerate(resolutions):
+        record = rules[same[index]] if index in same else kept[index]
+        yield record.model_copy(update={"motion_index": ours.motion_index})
+
+
+def _spans_between(entries: Sequence[NumberedEntry], start: Position, end: Position | None) -> list[Span]:
+    """A span for each entry, or part of one, between two positions."""
+    spans = []
+    for entry in entries[start.entry - entries[0].number : end and end.entry - entries[0].number + 1]:
+        first = start.offset if entry.number == start.entry else 0
+        last = end.offset if end is not None and entry.number == end.entry else len(entry.text)
+        fragment = Fragment(entry, first, last)
+        if entry.block is not None and words_of(fragment.text):
+            spans.append(Span((fragment,)))
+    return spans
+
+
+def _paragraph(span: Span, cite: Cite) -> models.MinuteParagraph:
+    block = span.fragments[0].entry.block
+    text = span.text.lstrip(" .:–-").rstrip()
+    label = block.numeral if block and block.label and not block.bullet and text.startswith(block.label) else None
+    body = text.removeprefix(block.label or "").lstrip() if block and label else text
+    return models.MinuteParagraph(label=label, text=body, where=cite(locations_of([span]), lines_of([span])))
+
+
+def _filed(
+    tables: Sequence[models.Table], drafts: Sequence[ItemDraft], text: NumberedText
+) -> dict[int, list[models.Table]]:
+    """File each table under the minute in which its first cell is printed."""
+    filed: dict[int, list[models.Table]] = {}
+    word = 0
+    for table in tables:
+        words = words_of(" ".join(table.rows[0] if table.rows else table.columns))[:LOCATING_WORDS]
+        word = next((start for start in text.occurrences(words) if start > word), word)
+        filed.setdefault(minute_at(drafts, text.start_of(word)), []).append(table)
+    return filed
