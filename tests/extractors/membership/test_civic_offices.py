@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import parse_text
+from agendaparse.grammar.names.civic_offices import PostHolder, with_civic_roles
 from agendaparse.grammar.names.person import find_people
 
 FRONT = "Harnwell Borough Council\n{}\n4 June 2030 at 7pm\n\nMembership:\n{}\n\nAgenda\n1. Minutes\n2. Fees"
@@ -113,3 +114,8 @@ def test_the_title_of_a_mayor_in_a_sentence(text, office):
 def test_the_mayor_of_a_principal_council_has_no_role_at_a_local_one(kind, entry, role):
     text = MINUTES.replace("Borough", kind).format("Council", f"Cllr Bo Elm, Cllr Cy Oak, Cllr Di Yew and {entry}")
     assert [person.role for person in parse_text(text).minutes[0].attendance] == [None, None, None, role]
+
+
+def test_a_welsh_town_has_its_own_mayor():
+    listed = [PostHolder((), "Cllr", None), PostHolder(("Mayor",), "Cllr", None)]
+    assert with_civic_roles("Cyngor Tref Harnwell", "Full Council", listed) == [None, "chair"]

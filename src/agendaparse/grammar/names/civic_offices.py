@@ -87,7 +87,7 @@ def _is_own_office(council: str, member: PostHolder, office: regex.Match[str]) -
     words = folded_words(office.group())
     if not is_local_council(council) or "town" in words:
         return True
-    if "town" not in name and not office["place"]:  # a parish or a community has a mayor only if it is a town
+    if name.isdisjoint(("town", "tref")) and not office["place"]:  # a parish has a mayor only if it is a town
         return False
     return set(PRINCIPAL_COUNCILS).isdisjoint([*words, *folded_words(member.office or "")])
 
