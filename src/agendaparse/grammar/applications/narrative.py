@@ -7,6 +7,7 @@ starts. The caller chooses among the candidates with `rank_as_works`.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import islice
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import is_form_wording
@@ -23,6 +24,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 
 MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
+MAX_CANDIDATES = 4  # in one sentence
 
 _CASE = r"\b(?:application|proposal|scheme|applicants?)\b(?!\ site\b|['’])"
 _IS_SOUGHT = r"\b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested)"
@@ -107,7 +109,7 @@ def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subjec
     """
     for offset, sentence in sentences(text):
         other_case = _OTHER_CASE.search(sentence)
-        for lead_in in _BEFORE_DESCRIPTION.finditer(sentence, overlapped=True):
+        for lead_in in islice(_BEFORE_DESCRIPTION.finditer(sentence, overlapped=True), MAX_CANDIDATES):
             if other_case and other_case.start() < lead_in.end():
                 break
             words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
