@@ -10,7 +10,7 @@ HEADER = "Councillor|Minute Number|Nature of Interest"
 
 
 def read(interests):
-    text = f"{TOP}|32. Declarations of Interest|{interests}|33. Fees|RESOLVED that they rise."
+    text = f"{TOP}|32. Declarations of Interest|{interests}|33. Mooring Fees|RESOLVED that they rise."
     [minutes] = extract_minutes(text=text.replace("|", "\n\n"))
     declared = [(each.who, each.items) for item in minutes.items for each in item.declarations]
     return [item.number for item in minutes.items], declared
@@ -43,11 +43,21 @@ def test_minutes_that_are_all_headed_as_items():
         pytest.param(f"{HEADER}|B. Elm|33 - Fees|He owns a boat.", [("B. Elm", ("33",))], id="one row"),
         pytest.param(f"{HEADER}|B. Elm|33 - Fees|A boat.|No more were made.", [("B. Elm", ("33",))], id="text below"),
         pytest.param(f"{HEADER}|B. Elm|A boat", [], id="next minute"),
+        pytest.param("Member|Interest|B. Elm|A boat", [("B. Elm", ())], id="next title is no member"),
         pytest.param("Name|Ward|Party|B. Elm|Quay|Green", [], id="another table"),
     ],
 )
 def test_a_table_whose_cells_are_paragraphs(cells, declared):
     assert read(cells) == (["31", "32", "33"], declared)
+
+
+def test_a_table_in_aligned_text():
+    rows = [
+        "Item    Member            Declaration",
+        "5       Councillor Elm    A boat",
+        "6       Councillor Oak    A hut",
+    ]
+    assert read("\n".join(rows))[1] == [("Councillor Elm", ("5",)), ("Councillor Oak", ("6",))]
 
 
 def test_a_header_above_other_text():

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.headers import may_be_header
 
 MAX_COLUMNS = 6
 MAX_HEADER_CHARS = 40
+MAX_TITLE_CHARS = 80
 MAX_LEAD_IN_BLOCKS = 2  # between the heading and the table
 
 
@@ -39,7 +40,7 @@ def loose_rows(blocks: Sequence[Block], start: int) -> list[Sequence[Block]]:
         if not _names_members(row[member].full_text) or any(block.table for block in row):
             break
         others = [block for at, block in enumerate(row) if at != member]
-        if any(map(_heads_minute, others)):
+        if any(map(_heads_minute, others)) or _is_numbered(row[member]):
             break
         if any(starts_with_person(block.text) for block in others):
             return []  # a cell is empty, so the next member has moved up
@@ -50,7 +51,7 @@ def loose_rows(blocks: Sequence[Block], start: int) -> list[Sequence[Block]]:
 def loose_cells(blocks: Sequence[Block]) -> Iterator[int]:
     """The positions of the cells of each such table that is close below a heading about interests."""
     for index, block in enumerate(blocks):
-        if block.number is not None and DECLARATIONS_TITLE.search(block.text[:MAX_HEADER_CHARS]):
+        if block.number is not None and DECLARATIONS_TITLE.search(block.text[:MAX_TITLE_CHARS]):
             for start in range(index + 1, index + 2 + MAX_LEAD_IN_BLOCKS):
                 yield from range(start, start + sum(map(len, loose_rows(blocks, start))))
 
@@ -66,7 +67,12 @@ def _is_header(text: str) -> bool:
 
 def _heads_minute(block: Block) -> bool:
     """Whether a block is like "33. Fees". A cell has "33 - Fees"."""
-    return block.emphasised or (block.label or "").endswith(".")
+    return _is_numbered(block) and (block.bold or (block.label or "").endswith("."))
+
+
+def _is_numbered(block: Block) -> bool:
+    """Whether a block has a number. Layout may take a member's initial for a label."""
+    return any(map(str.isdecimal, block.label or ""))
 
 
 def _names_members(text: str) -> bool:
