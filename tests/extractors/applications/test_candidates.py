@@ -50,7 +50,16 @@ def test_a_proposal_in_a_sentence(sentence):
 
 
 @pytest.mark.parametrize(
-    "works", ["a slipway", "up to 40 moorings", "the keeping of alpacas", "a barn (which is listed)"]
+    "works",
+    [
+        "a slipway",
+        "up to 40 moorings",
+        "mineral extraction",
+        "an information kiosk",
+        "a hut that is to replace a caravan",
+        "the keeping of alpacas",
+        "a barn (which is listed)",
+    ],
 )
 def test_works_in_unusual_words(works):
     assert subject(f"The application was for {works}.") == (SITE, works)
@@ -74,6 +83,11 @@ def test_a_proposal_below_several_notes():
         "The application site comprised a two storey dwelling.",
         "Speakers: Tom Ash (objector), Jo Elm (Quay Homes)",
         "Members had an application for Quay Caravan Park.",
+        "The application had been advertised for 21 days.",
+        "The application was called in by Councillor Oak for a number of reasons.",
+        "The applicant thanked members for the provision of advice.",
+        "Councillors felt the scheme proposed a danger to traffic.",
+        "Members had an application for planning permission under the usual terms.",
         "Site visit held on Monday",
         "Further papers handed out at the meeting",
         "Proposal: To approve the application as advised",
@@ -93,7 +107,12 @@ def test_a_note_is_no_site():
 
 
 @pytest.mark.parametrize(
-    "works", ["Erection of a room for public speaking", "Hide and viewing platform for a site of scientific interest"]
+    "works",
+    [
+        "Erection of a room for public speaking",
+        "New recording studio in garden",
+        "Hide and viewing platform for a site of scientific interest",
+    ],
 )
 def test_works_may_have_a_word_of_the_proceedings(works):
     assert subject(works) == (SITE, works)

@@ -20,7 +20,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_site,
 )
 from agendaparse.grammar.applications.works import names_building_works
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import first_sentence, sentences, without_brackets
 from agendaparse.grammar.tables.payments import has_money
 
@@ -55,14 +55,14 @@ _NOT_A_DESCRIPTION = regex.compile(
 _PROCEEDINGS = regex.compile(
     r"""  ^(?:\w+\ ){0,2} (?: speakers? | speaking | objectors? | site\ (?:visit|inspection)s? | recording | webcast
                             | interests? | debate | discussion | presentation | questions | updates? | representations
-                          )\b                                  # "Late representations"
+                          ) (?=\W*$|:|\ [-–(]|\ (?:\w+ed|held|by|from)\b)   # "Late representations received"
         | \b(?:the|this)\ meeting\b(?!\ (?:house|room|hall))   # "Papers handed out at the meeting"
     """,
     regex.IX,
 )
 _MOTION = regex.compile(
     rf"""  (?:it\ was\ )?(?:moved|proposed|seconded)(?:\ by|\ that|:?\ {ANY_TITLE})\b  # "Moved by the Chair"
-         | {ANY_TITLE}\b[^.;:]{{1,60}}\ (?:moved|proposed|seconded)\b                  # "Councillor Ash moved"
+         | {ANY_CLLR}\b[^.;:]{{1,60}}\ (?:moved|proposed|seconded)\b                   # "Councillor Ash moved"
          | (?:\w+\ ){{0,3}} (?:moved|proposed|proposal|motion):?\ that\b            # "Ann Ash moved that"
          | \W?(?:that|to\ (?:approve|grant|refuse|defer|accept))\ (?:the\ |this\ |planning\ )?
            (?:application|permission|officer|recommendation)                       # "To approve the application"

@@ -25,32 +25,44 @@ from agendaparse.grammar.sentences import sentences
 
 MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
 MAX_CANDIDATES = 4  # in one sentence
+NO_PROPOSAL, OTHER_WORDS, NAMES_WORKS = range(3)  # the ranks of a candidate
 
-_CASE = r"\b(?:application|proposal|scheme|applicants?)\b(?!\ site\b|['’])"
-_IS_SOUGHT = r"\b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested)"
-# The words between the case and its description, such as "by Quay Ltd, which". None starts another subject.
-_LINK = r"""(?:,?\ (?!(?: not | no | if | as | because | but | although | for | since | object\w* | concern(?:s|ed)?
+_CASE = r"""(?: \b(?:application|proposal|scheme)\b(?!\ site\b|['’])
+             | \b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested) )"""
+# Words that only identify the case. Whatever follows them and "for" is the proposal.
+_IDENTITY = r"""
+    (?: \ before\ \w+ | (?:\ (?:ref\w*|no|number)\.?)?\ \w+/[^\s,]++ )?
+    (?: ,?\ (?:which|that) )?
+    (?: (?:\ (?:was|ha[sd]\ been))? \ (?:submitted|received|made|lodged) )?
+    (?: \ (?:by|from)(?:\ (?!for\b)[\w&'’.]+){1,6}? )?
+"""
+# Any other words between the case and its description. Only works may follow them.
+_LINK = r"""(?:,?\ (?!(?: not | no | if | as | because | but | although | since | object\w* | concern(?:s|ed)?
                       | condition\w* | recommend\w* | refused | approved | granted | deferred | agreed | amended
-                      | would | could | should | also | includ\w* | that(?!\ (?:had|has|was|sought|proposed)\b)
+                      | would | could | should | also | includ\w* | that
                      )\b)[^\s,;:]++){0,14}?"""
 _ACTION = r"""(?:
       (?:the\ |an?\ )?(?:proposed\ |partial\ )?
       (?: (?:erection|construction|demolition|conversion|installation|(?:re)?development|siting|retention)
           \ (?:and\ \w+\ )?of
-        | change\ of\ use | (?:residential|mixed[\ -]use)\ development | variation\ of\ conditions? )
+        | change\ of\ use | (?:residential|mixed[\ -]use)\ development | variation\ of\ conditions?
+        | (?:single|two|three)[\ -]storey(?=\ (?:\w+\ ){0,3}extension) )
+    | an?\ proposed
     | to\ (?:erect|construct|demolish|convert|install|redevelop|build|change\ the\ use|renew|vary|review|transfer)
 )\b"""
 _STARTS_ACTION = regex.compile(_ACTION, regex.IX)
 _BEFORE_DESCRIPTION = regex.compile(
-    rf"""(?:{_CASE}|{_IS_SOUGHT}) {_LINK}
-         (?: ,?\ for\b:?\ ?                                       # "application by Quay Ltd for| a porch"
-           | \ (?:sought|seek(?:s|ing)|(?:propos|involv|compris)(?:ed|es|ing))\ (?=(?:the|an?|to|\d+)\ )
-           | \ (?=an?\ proposed\ )                                # "application regarding| a proposed porch"
-           | (?::\ |,?\ \(?)(?={_ACTION})                         # "application to convert a barn"
-           | (?P<dash>(?<=/\w+)\ [-–—]\ )                         # "application 31/0412/F - Porch - 4 Mill Lane"
-         )
-       | \b(?:report\b{_LINK}\ (?:on|regarding|concerning|(?:respect|relation|relating|related)\ \w\w)|considered)
-         \ (?={_ACTION})                                          # "a report on| the erection of a porch"
+    rf"""{_CASE} (?: {_IDENTITY}
+                   (?: (?:\ was|\ is|,)? \ for\b:?\ ?                  # "application by Quay Ltd for| a porch"
+                     | \ (?:sought|seek(?:s|ing))\ (?:(?:\w+\ ){{0,3}}for\ )?
+                     | (?P<works>\ (?:propos|involv|compris)(?:ed|es|ing)\ (?=(?:the|an?|\d+)\ ))
+                     | (?P<dash>(?<=/\w+)\ [-–—]\ )                    # "application 31/0412/F - Porch - 4 Mill Lane"
+                   )
+                 | {_LINK} (?::\ |,?\ \(?)(?={_ACTION})                # "application to convert a barn"
+                 )
+       | \b(?: applicants?\ (?:sought|seeks|propose[ds]) | considered
+             | report\b{_LINK}\ (?:on|regarding|concerning|(?:respect|relation|relating|related)\ \w\w) )
+         \ (?={_ACTION})                                               # "a report on| the erection of a porch"
     """,
     regex.IX,
 )
@@ -62,6 +74,7 @@ _TYPE_OF_CONSENT = regex.compile(  # "outline planning permission for| a porch"
 _FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|would|will|(?<!\bto\ )be)\b"
 _AFTER_DESCRIPTION = regex.compile(
     rf"""  \([^()]{{1,200}}+\)(*SKIP)(*FAIL)
+         | (?<!,)\ (?:that|which)\ (?:is|are|would|will)\ (?!recommended)(*SKIP)(*FAIL)  # "a wall that is unsafe"
          | \)                                                                 # the end of a bracket around it
          | [,;]?\ (?:(?:and|but|which|that)\ )?(?:(?:it|this|the\ \w+)\ (?<=(?:and|but|that|[,;])\ .{{1,20}}))?
            {_FINITE_VERB}                                                     # "and was recommended for refusal"
@@ -81,14 +94,16 @@ _OTHER_CASE = regex.compile(
 _WAS_DECIDED = regex.compile(
     r" (?:had been|was) (?:previously )?(?:refused|approved|granted|withdrawn|dismissed) (?:in|on|at appeal|last)\b"
 )
-_THING = regex.compile(  # works in unusual words: "a slipway", "up to 40 moorings", "the keeping of horses"
-    r"""(?!(?:\S+\ ){0,2}(?:reasons?|visit|inspection|decision|deferral|determination|consideration|time|period)\b)
-        (?: an?\  | up\ to\  | \d | (?:one|two|three|four|five|six)\  | (?:the\ )?\w+(?:ing|ion|ment)\ of\  )""",
+_PROCEDURE = regex.compile(  # what a case may be "for" in a meeting: "for determination", "for the reasons given"
+    r"""(?:\S+\ ){0,2}
+        (?: reasons? | visit | inspection | decision | deferral | determination | consideration | approval | refusal
+          | debate | discussion | information | members | committee | views | comments? | permission )
+        (?: \W*$ | , | \ (?:of|by|at|to|in|on|as|under|and|set|given|because|subject)\b )""",
     regex.IX,
 )
 _SENTENCE = regex.compile(  # a subject, and then a verb in the past with its object
     rf"""(?:The|This|It|Members|Officers|{ANY_TITLE})\b(?:\.?\ [^\s:–-]\S*+){{0,6}}?
-         \ (?:\p{{Ll}}+ed|heard|sought|took|left)\ (?:an?|the|that|to|from|of|by|refusal|approval)\b""",
+         \ (?:\p{{Ll}}+ed|heard|sought|took|left|made)\ (?:an?|the|that|from|of|by|refusal|approval)\b""",
     regex.VERBOSE,
 )
 
@@ -114,21 +129,20 @@ def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subjec
                 break
             words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
             subject = split_subject(words, named=True) if lead_in["dash"] else _split_at_site(words, site)
-            if rank_as_works(subject.proposal) or (lead_in["dash"] and all(subject)):
+            least = NAMES_WORKS if lead_in["works"] else OTHER_WORDS
+            if rank_as_works(subject.proposal) >= least and (subject.site or not lead_in["dash"]):
                 yield offset + lead_in.start(), subject
 
 
 def rank_as_works(proposal: str | None) -> int:
-    """2 for words that name works or a licence, 1 for another thing that may be applied for, and otherwise 0."""
+    """How well some words describe a proposal. A type of consent, a step of the meeting or a place does not."""
     if not proposal or is_form_wording(proposal):
-        return 0
+        return NO_PROPOSAL
     if starts_proposal(proposal) or _STARTS_ACTION.match(proposal):
-        return 2
-    if proposal.istitle() and address_score(proposal):  # "an application for Quay Caravan Park"
-        return 0
-    if mentions_works(proposal):
-        return 2
-    return 1 if _THING.match(proposal) else 0
+        return NAMES_WORKS
+    if _PROCEDURE.match(proposal) or (proposal.istitle() and address_score(proposal)):
+        return NO_PROPOSAL
+    return NAMES_WORKS if mentions_works(proposal) else OTHER_WORDS
 
 
 def _description(rest: str) -> str:

@@ -4,22 +4,20 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Sequence
-from itertools import islice, pairwise
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, continuity
-from agendaparse.extractors.minutes.headings.business import Business
+from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.series import find_decision_series
 from agendaparse.grammar.applications.labels import mentions_permission
-from agendaparse.grammar.applications.outcomes import is_about_application, read_decision
+from agendaparse.grammar.applications.outcomes import is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.minutes_words import OTHER_BUSINESS_TITLE, has_standing_words
 from agendaparse.grammar.text import folded_words
-
-DECISION_BLOCKS = 2  # a cue, and the wording below it
 
 
 def without_clauses(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
@@ -52,37 +50,44 @@ def without_parts_of_titles(headings: Sequence[HeadingCandidate]) -> list[Headin
     return [heading for heading in headings if heading.index not in parts]
 
 
-def without_parts_of_hearings(
-    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
-) -> list[HeadingCandidate]:
+def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Drop the unnumbered subheadings, such as "Updates", between an application and the decision on it."""
-    kept: list[HeadingCandidate] = []
-    minute: HeadingCandidate | None = None
-    for at, heading in enumerate(headings):
-        if heading.number is not None:
-            minute = heading
-        elif minute is not None and _is_in_hearing(blocks, kept[-1], heading, business):
-            decision = business.first_after(heading.index)
-            following = (later for later in islice(headings, at + 1, None) if later.number is not None)
-            after = next(following, None)
-            if after is None or (decision < after.index and _is_next(minute, after)):
-                continue
-        kept.append(heading)
-    return kept
+    numbered = [at for at, heading in enumerate(headings) if heading.number is not None]
+    parts: set[int] = set()
+    for start, end in pairwise([*numbered, len(headings)]):
+        is_last = end == len(headings)
+        if end == start + 1 or not (
+            is_last or _is_next(headings[start], headings[end])
+        ):  # one may have lost its number
+            continue
+        heard = _in_hearings(blocks, headings[start].index, len(blocks) if is_last else headings[end].index)
+        for heading in headings[start + 1 : end]:
+            if OTHER_BUSINESS_TITLE.match(heading.title) or is_address(heading.title):
+                break
+            if heading.index in heard:
+                parts.add(heading.index)
+    return [heading for heading in headings if heading.index not in parts]
 
 
-def _is_in_hearing(blocks: Sequence[Block], item: HeadingCandidate, line: HeadingCandidate, business: Business) -> bool:
-    """Whether an application above a line is undecided, and the next decision is on an application."""
-    if is_address(line.title) or OTHER_BUSINESS_TITLE.match(line.title):
+def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
+    """The positions in a minute that are below the heading of an application and above its outcome."""
+    heard: set[int] = set()
+    opened: int | None = None
+    for index in range(start, end):
+        if opened is not None and _decides_application(blocks[index], blocks[index - 1]):
+            heard.update(range(opened + 1, index))
+            opened = None
+        elif _heads_application(blocks[index].full_text):
+            opened = index
+    return heard
+
+
+def _decides_application(block: Block, above: Block) -> bool:
+    """Whether a block gives the outcome of an application, with a cue or in a sentence."""
+    if not is_about_application(block.text):
         return False
-    decision = business.first_after(line.index)
-    wording = " ".join(block.text for block in blocks[decision : decision + DECISION_BLOCKS])
-    if not is_about_application(wording) or read_decision(wording) is None:
-        return False
-    if any(_heads_application(block.full_text) for block in blocks[line.index : decision]):
-        return False
-    start = max(item.index, business.last_before(line.index) + 1)
-    return any(_heads_application(block.full_text) for block in blocks[start : line.index])
+    has_cue = bool(cues_in(block) or cues_in(above))
+    return (read_decision(block.text) if has_cue else read_narrative(block.text)) is not None
 
 
 def _heads_application(text: str) -> bool:
