@@ -9,10 +9,12 @@ from agendaparse.grammar.text import contains_any
 
 MAX_COUNT_CHARS = 30  # of a count with its unit
 
+VOTING_STEMS = ("vot", "against", "abst", "favo")
+"""Without one of these, a single count may be of anything: "for 3 years"."""
+
 _UNIT = rf"(?:votes?|members?|{ANY_CLLR})"
 _SIDE = rf"\b(?:{'|'.join(SIDES.values())})"
 _COUNT_ALONE = regex.compile(rf"[-–—:=\s]* [(\[]? (?!a\b|no$) (?P<count>{NUMBER}) (?:\s{_UNIT})? [)\]]?", regex.IX)
-_VOTE_WORDS = ("vot", "against", "abst", "favo")
 _NO_BRACKETS = str.maketrans("", "", "()[]")
 _MARK = regex.compile(r"""[(\[“"‘'] | [.…]{2} | ,\s\d""", regex.VERBOSE)  # a cheap test: each variant has one
 _VARIANT = regex.compile(
@@ -47,7 +49,7 @@ def with_plain_counts(text: str) -> str:
 
 
 def _is_about_votes(lower: str) -> bool:
-    return lower.startswith("for") or contains_any(lower, _VOTE_WORDS)
+    return lower.startswith("for") or contains_any(lower, VOTING_STEMS)
 
 
 def _plain_form(match: regex.Match[str]) -> str:

@@ -27,6 +27,7 @@ from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, gro
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.vocabulary import cached
 
@@ -100,20 +101,24 @@ _DECIDED = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|{NO_SECONDER_NE
 _ANNOUNCES = regex.compile(
     rf"""(?r)
     (?: \b(?:as\s+follows?|following|that|to|namely) \s* [:;–-]* | : \s* [-–—]*
-      | \bthat\s(?:the\s|this\s)?{OWN_BODY} [.;,]?  # a subject whose verbs are in the clauses below
+      | \bthat\s(?:the\s|this\s)?(?:{OWN_BODY}|{BODY_NOUN}) [.;,]?  # a subject whose verbs are in the clauses below
     ) \s* $""",
     regex.IX,
 )
 _LEADS_INTO_LIST = regex.compile(  # "to grant it with the following conditions:"
     r"(?!.*\b(?:motion|amendment|recommendations?|resolution)\b)(?:that|to)(?:\s\S+){5}"
 )
+_NOUN_PHRASE = rf"""
+    (?: the | an? | this | that | these | its | his | her | their | (?:full\s)?{BODY_NOUN} | {ANY_TITLE}
+      | (?:recommendation|resolution|motion|paragraph|part|point|item|minute)s? )\b"""
 _WORDING = regex.compile(
     rf"""
     (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal|resolution)s?\b[^:“"]{{0,120}}?)?
-    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|[“"]|\b[fb]od\b|\by\s+dyl)
+    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=[“"]|\b[fb]od\b|\by\s+dyl)
+      | (?=\bthat\b)(?!(?<=\w\s)that\s(?:was|were|had)\s)                # not "the motion that was circulated"
       | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s)            # not "put to the vote", "by 4 to 2"
-        (?!to\s(?:the|(?:full\s)?{BODY_NOUN})\b[^:“"]{{0,120}}:) )       # not "the recommendation to Council:"
+        (?!to\s{_NOUN_PHRASE}) )                                         # not "an amendment to the recommendation"
     (?P<wording>.+)""",
     regex.IX | regex.DOTALL,
 )
@@ -147,7 +152,12 @@ _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carrie
     r"|(?:;|\s[-–—]|,(?=\sthere\sbeing))\s.{0,120}?\bwas\s(?:\w+\s){0,2}(?:elected|appointed)(?:\sunopposed)?\.?$"
     r"|[,;]\s(?i:all\s(?:in\sfavour|agreed)|carried(?:\sunanimously|\sby\s[^.]{3,40})?)\.?$"
 )
-_TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
+_ONLY_NAMES_QUESTION = regex.compile(  # "an additional recommendation", "the Cabinet's proposals in the report"
+    rf"""\s* (?:an?|the|his|her|their) \s (?:(?!to\b|for\b)[\w'’-]+\s){{0,3}}?
+        (?:amendment|motion|recommendation|proposal|report)s?
+        (?: \W*$ | ,?\s(?:as|in|set\sout|contained|from|to(?=\s{_NOUN_PHRASE}))\b )""",
+    regex.IX,
+)
 _CHANGES_WORDING = regex.compile(
     r"""
       \bthat\s+the\s+(?:words?|figures?|following\s+words?|sum)\b.{1,200}
@@ -299,7 +309,7 @@ def _move(text: str, pair: Movers) -> Move | None:
     subject = _QUESTION_BEFORE.search(before)
     if mover is None:
         return _seconding(text, acts[0], subject["question"] if subject else "")
-    formal = _is_formal(text, mover, before, subject) if seconder is None else any((proposer, seconded_by))
+    formal = _is_formal(text, mover, before, subject) if seconder is None else any((proposer, seconded_by, subject))
     if formal is None:
         return None
     recalled = _refers_back(text, mover) or _RECALLED.search(before) is not None
@@ -487,7 +497,8 @@ def _object_moved(between: str, rest: str, *, is_alone: bool, announced: bool) -
     if is_alone and (announced or _is_agreed_next(rest, 0)):
         return None
     words = _OUTCOME_AS_CLAUSE.sub("", rest) if is_alone else between
-    says_nothing = _QUESTION_NEXT.match(words) or _ANNOUNCES.match(words) or _NO_WORDING.fullmatch(words)
+    names_question = _QUESTION_NEXT.match(words) or _ONLY_NAMES_QUESTION.match(words)
+    says_nothing = names_question or _ANNOUNCES.match(words) or _NO_WORDING.fullmatch(words)
     return None if says_nothing else words.strip(" ,;")
 
 
@@ -495,7 +506,7 @@ def _wording_after_movers(rest: str, *, is_subject: bool = False) -> str | None:
     if (decided := _WORDING_AFTER_OUTCOME.match(rest)) is not None:
         return decided["wording"]
     match = _WORDING.match(rest)
-    if match is None or _TO_THE_MOTION.fullmatch(match["wording"]):
+    if match is None:
         return None
     wording = (_OUTCOME_AS_PREDICATE if is_subject else _OUTCOME_AS_CLAUSE).sub("", match["wording"].strip())
     return strip_quotes(_THAT_BEFORE_QUOTE.sub("", wording)) or None

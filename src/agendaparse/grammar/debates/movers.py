@@ -83,7 +83,9 @@ _LINK_TO_SUBJECT = regex.compile(r"(?r)(?:[,)&]|\b(?:and|but|s?he|who|was))$", r
 _OTHER_SUBJECT = regex.compile(  # "... and the Clerk replied and"
     r"(?:;|\b(?:and|but))\s(?:the\s\p{Lu}\w{1,20}|it|they|[Mm]embers)\s(?:\w{2,20}ed|was|were|had|said)\b"
 )
-_APPOSITION = regex.compile(r"\)|\s?\([^()]{2,80}\),?|,[^,.;]{2,90}(?:,|\swho)|,(?:\swho)?")
+_APPOSITION = regex.compile(  # a post may have commas: ", Member for Parks, Piers and Tolls,"
+    r"\)|\s?\([^()]{2,80}\),?|,(?:[^,.;]|,(?=\s\p{Lu})){2,120}(?:,|\swho)|,(?:\swho)?"
+)
 _BEFORE_OBJECT = regex.compile(r"(?r)\b(?:by|of|to|from|with|for|as|\p{Ll}{2,20}ed)\s$")
 _POSSESSIVE = regex.compile(r"(?r)['’]s?\s(?:\w{1,12}\s)?$")
 _AFTER_QUESTION = regex.compile(r"(?:(?:\s[\w'’]{1,20}){1,4},?|,)\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", regex.IX)

@@ -47,7 +47,8 @@ _SURVEY_HELD = regex.compile(
 )
 _LEADS_TO_REPLIES = regex.compile(
     r"""(?:the\ )? (?:results?\ of\ (?:the\ )?)? (?:(?<=the\ )\w+\ )?
-        (?: survey | consultation | questionnaire | responses | replies | letters | representations )\b [^.]* :-?$""",
+        (?: survey | consultation | questionnaire | referendum | responses | replies | letters | representations )\b
+        [^.]* :-?$""",
     regex.IX,
 )
 _NAME = rf"""

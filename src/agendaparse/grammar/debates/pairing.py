@@ -15,10 +15,15 @@ MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution re
 MIN_RELATED_SHARE = 0.25  # the same, if it is printed next to the motion and rephrases it
 MAX_GAP_PARAGRAPHS = 3  # from a motion to a resolution that does not repeat it
 MAX_PROCEDURAL_CHARS = 300
+MIN_SUBJECT_WORDS = 2  # of a text that says what it is about, unlike "to approve"
 NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
+_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
+_REFERS_TO_PROPOSAL = regex.compile(
+    r"\b(?:recommend|report|motion|propos|resolution|amend|accordingly|above|this\b|so\b)", regex.IGNORECASE
+)
 # "that the question be now put", "to suspend standing orders", "that the motion be debated", "to adjourn". But not
 # putting business off: "that the motion be debated at Cabinet", "to adjourn the application".
 _CONDUCT_OF_DEBATE = regex.compile(
@@ -155,9 +160,23 @@ def is_related(text: str, other: str) -> bool:
     return len(words & others) >= MIN_RELATED_SHARE * min(len(words), len(others))
 
 
+def are_unrelated(motion: str, decision: str) -> bool:
+    """Return whether two texts have no word in common, although neither is brief or only refers to a proposal."""
+    words, others = _stems(motion), _stems(decision)
+    if min(len(words), len(others)) < MIN_SUBJECT_WORDS or not words.isdisjoint(others):
+        return False
+    return not (refers_to_proposal(motion) or refers_to_proposal(decision))
+
+
+def refers_to_proposal(text: str) -> bool:
+    """Return whether a text may adopt words that are printed elsewhere: "that the recommendations be agreed"."""
+    return _REFERS_TO_PROPOSAL.search(text) is not None
+
+
 def has_word(text: str, word: str) -> bool:
-    """Return whether a text has a word in some form: "painted" for "paint"."""
-    return not _stems(text).isdisjoint(_stems(word))
+    """Return whether a text has a word in some form: "painted" for "paint", or "let" for "letting"."""
+    root = _ENDING.sub("", fold(word))[:STEM_LETTERS]
+    return any(own.startswith(root) for own in words_in(fold(text)))
 
 
 def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:

@@ -116,7 +116,7 @@ _AIMS: dict[str | None, Aim] = {"granted": "grant", "refused": "refuse", "deferr
 _INACTION = regex.compile(
     r"""  \W*(?:not\sto|to\snot)\b                                      # not to sell
     | [^,;.]{0,80}?\b(?:not\sbe|be\snot|no\s(?:further\s)?action)\b     # that the pier not be sold; to take no action
-    | (?:(?!\b(?:which|who|as|if|and|be|to)\b)[^,;.]){0,80}?            # that the Council does not sell
+    | (?: (?!\b(?:which|who|as|if|and|be|to)\b)[^,;.] | ,(?=\s\d) ){0,80}?  # that the Council does not sell
       \b(?:is|are|was|were|do|does|did|will|\w+ould)\snot\b
     | that\sthe\s(?:proposal\sbe\srejected|motion\s(?:be|stands?)\sreferred)\b""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -167,6 +167,11 @@ class QuestionReference:
     nominee: str | None = None
     every: bool = False
     is_movers_amendment: bool = False
+
+    @property
+    def is_specific(self) -> bool:
+        """Whether it identifies one question by a name or a number."""
+        return any((self.paragraph, self.mover, self.ordinal, self.group, self.nominee))
 
 
 @lru_cache(maxsize=2048)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.counts import with_plain_counts
+from agendaparse.grammar.debates.counts import VOTING_STEMS, with_plain_counts
 from agendaparse.grammar.debates.move_cues import NO_SECONDER, find_move_cues
 from agendaparse.grammar.debates.outcome_words import (
     CARRIED,
@@ -61,7 +61,6 @@ _STEMS = (
     "finding", "referred", "show of hands", "division", "incorporat", "aif", "not pass", "motion status",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
-_VOTE_WORDS = ("vot", "favour", "abst", "against")  # without one, a single count may be anything: "for 3 years"
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
 _QUESTION_STEMS = ("motion", "amendment", "recommendation", "propos", "resolution")
 _NOT_ASSERTED = regex.compile(
@@ -394,7 +393,7 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         is_between_moves = bool(cues) and cues[0].start < unseconded.start() < cues[-1].start
         end = start + unseconded.end() if is_between_moves else end
         return VoteResult(start, end, reference_in(clause), unseconded=True)
-    vote = parse_vote(clause, min_sides=1 if contains_any(lower, _VOTE_WORDS) else 2)
+    vote = parse_vote(clause, min_sides=1 if contains_any(lower, VOTING_STEMS) else 2)
     may_be_of_body = vote is None and contains_any(lower, ("voted", "agree", "favo", "against"))
     if may_be_of_body and (body := _BODY_VOTED.match(clause)):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
@@ -456,7 +455,8 @@ def _as_analysed(result: VoteResult, text: str) -> VoteResult | None:
     if all(_is_earlier(verb, clause, result) for verb in verbs):
         return None
     if is_conduct_of_debate(verbs[0].rest) and not _PLAIN_OUTCOME.search(clause) and not result.put:
-        return replace(result, reference=QuestionReference("procedural"))
+        is_only_requested = verbs[0].verb == "request" and not (result.outcome or result.vote)  # a recorded vote
+        return result if is_only_requested else replace(result, reference=QuestionReference("procedural"))
     return replace(result, body=verbs[0].body if len({verb.body for verb in verbs}) == 1 else None)
 
 

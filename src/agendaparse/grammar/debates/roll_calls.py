@@ -123,7 +123,7 @@ _DIVISION_COUNTS = tuple(
         (?!a\b) (?P<count>{NUMBER}) (?!\s+amendments) [^.;:\d]{{0,40}}?
         \b(?:for|in\s+favou?r\s+of|supported) \s+the\s+ {_DIVIDED_QUESTION}""",
         rf"""  # the motion received 32 votes | and the amendment 20; Motion - 5 votes
-        \b{_DIVIDED_QUESTION} \s* (?: received | (?:was\s+supported\s+)?by | [-–:(] )? \s*
+        \b{_DIVIDED_QUESTION} \s* (?: receiv(?:ed|ing) | (?:was\s+supported\s+)?by | [-–:(] )? \s*
         (?!a\b) (?P<count>{NUMBER})""",
     )
 )

@@ -14,7 +14,7 @@ from agendaparse.grammar.sentences import last_sentence
 # "A motion to defer was lost", and it has none in "An amendment to the motion was lost".
 _QUESTION = regex.compile(
     rf"""
-    (?: ^\W* | ,\s | \b(?:vote|declared|against|for|favou?r\sof|{OUTCOME})\s )
+    (?: ^\W* | ,\s | \b(?:vote|put|declared|against|for|favou?r\sof|{OUTCOME})\s )
     (?: (?: (?P<new>an?|another) | the | this ) \s (?:\w+\s)? )?
     (?: (?P<motion>motion) | amendment | proposal | proposition )\b
     (?: \s (?P<wording> (?:that|(?:not\s)?to)\s(?!the\s(?:motion|vote)) .{{3,400}}? )
@@ -23,7 +23,10 @@ _QUESTION = regex.compile(
 )
 _TERM_OF_VOTING = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell|voted?)\b", regex.IGNORECASE)
 _VOTE = regex.compile(  # makes a motion of a recommendation, unlike the news that it "was carried on a split vote"
-    rf"\b(?:a|the)\s(?:\w+\s)?vote\b.{{0,200}}\b(?:{OUTCOME}|fell|unanimous\w*)\b", regex.IGNORECASE
+    rf"\b(?:a|the|to)\s(?:\w+\s)?vote\b.{{0,200}}\b(?:{OUTCOME}|fell|unanimous\w*)\b", regex.IGNORECASE
+)
+_PUT_AND_DECLARED = regex.compile(  # makes a motion of anything: "The scheme was put to the vote and carried"
+    rf"\bput\s(?:to\s(?:a|the)\svote|and)\b.{{0,40}}\b{PLAIN_OUTCOME}\b", regex.IGNORECASE
 )
 _ELSEWHERE = regex.compile(  # "was carried by the County Council"
     rf"\b{OUTCOME}\s(?:\w+ly\s)?(?:at|by|in)\s(?:the\s)?(?!(?i:{OWN_BODY}|members|all)\b)\p{{Lu}}\p{{Ll}}"
@@ -58,10 +61,16 @@ def motion_in_result(clause: str, before: str) -> UnmovedMotion | None:
     if _ELSEWHERE.search(clause) or _RECALLED.search(clause):
         return None
     named = _QUESTION.search(clause)
-    if not (named and named["motion"]) and _TERM_OF_VOTING.search(clause) is None:
+    if not (named and named["motion"]) and not has_term_of_voting(clause):
         return None
     if named is not None and (named["wording"] or named["new"]):
         return UnmovedMotion(named["wording"], is_new=named["new"] is not None)
     if (moved := _MOVED.search(last_sentence(before.rstrip()))) is not None:
         return UnmovedMotion(moved["wording"], is_new=True)
-    return UnmovedMotion(None, is_new=False) if named or (question_named(clause) and _VOTE.search(clause)) else None
+    is_voted_on = (question_named(clause) and _VOTE.search(clause)) or _PUT_AND_DECLARED.search(clause)
+    return UnmovedMotion(None, is_new=False) if named or is_voted_on else None
+
+
+def has_term_of_voting(clause: str) -> bool:
+    """Return whether a result has a word that is said only of a motion: "carried", unlike "agreed"."""
+    return _TERM_OF_VOTING.search(clause) is not None

@@ -3,7 +3,8 @@
     blocks -> `reader` -> events -> `ballots` -> events with complete votes -> `machine` -> motions
 
 `events` and `tally` define the values that are passed along. `wording`, `roll_calls`, `vote_tables` and
-`election_counts` help the reader with the parts that take several blocks. `agreement` and `elections` help the machine.
+`election_counts` help the reader with the parts that take several blocks. `agreement`, `announced` and
+`elections` help the machine.
 """
 
 from __future__ import annotations

@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.nominations import (
     is_another_person,
     nominee_in,
 )
-from agendaparse.grammar.debates.pairing import has_word, is_related
+from agendaparse.grammar.debates.pairing import are_unrelated, has_word, is_related, refers_to_proposal, repeats
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines, question_named, rejects_aim
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
@@ -31,7 +31,6 @@ _POLAR_WORDS = ("not", "approv", "grant", "refus", "reject")  # in which a motio
 _NEGATIONS = frozenset({"no", "not"})
 _LINK_WORDS = frozenset({"a", "an", "the", "of", "being"})
 _OWNER = regex.compile(r"(?:the\s)?(?:\p{Lu}\w*\s)?\p{Lu}\w*['’]s\s")  # "the Leader's plan"
-_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
 _CHANGES_TEXT = regex.compile(r"\b(?:amend|add|alter|chang|correct|delet|insert|remov|replac)(?:e|ed)?\b")
 _DECIDES_APPLICATION = regex.compile(  # the one under debate, and not one with a number or an address of its own
     r"that\s(?:the\s)?(?:planning\s)?(?:application|permission)\sbe\s(?P<verb>\w+)", regex.IGNORECASE
@@ -96,8 +95,7 @@ def is_described_by(question: Question, description: str) -> bool:
     if question_named(description) or aim_of(description) or _OWNER.match(description):
         return True
     own, words = words_of(question), set(folded_words(description))
-    roots = (_ENDING.sub("", word) for word in words - _NEGATIONS - _LINK_WORDS)
-    has_words = all(any(word.startswith(root) for word in own) for root in roots)
+    has_words = all(has_word(question.text, word) for word in words - _NEGATIONS - _LINK_WORDS)
     return has_words and own.isdisjoint(_NEGATIONS) == words.isdisjoint(_NEGATIONS)
 
 
@@ -142,14 +140,32 @@ def rejects_by_aim(resolution: str, question: Question) -> bool:
 
 
 def _opposes(question: Question, aim: Aim | None) -> bool:
-    return _aims_differ(question.aim, aim) and not question.adopts_advice
+    return aim is not None and _aims_differ(question.aim, aim) and not question.adopts_advice
 
 
 def shows_motion(ballot: Ballot, question: Question) -> bool:
-    """Return whether a ballot makes a motion of a suggestion. An outcome alone does so only after "proposed that"."""
+    """Return whether a ballot makes a motion of a suggestion. "Agreed" does so only after "proposed that"."""
     if ballot.put or ballot.tally or ballot.reference.kind is not None:
         return True
-    return ballot.outcome in ("carried", "lost") and (question.text or "").startswith("that ")
+    is_formally_worded = ballot.has_term_of_voting or (question.text or "").startswith("that ")
+    return ballot.outcome in ("carried", "lost") and is_formally_worded
+
+
+def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
+    """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
+
+    "The amendment" may be what was moved without that word, and "the motion" may be an amendment.
+    """
+    if not question.formal or question.proposer is None or not is_consistent(question, ballot):
+        return False
+    if question.kind == "amendment":
+        is_not_final = ballot.result == "lost" or (ballot.result is not None and ballot.precedes_main_vote)
+        return ballot.reference.kind == "motion" and is_not_final and not _opposes(question, ballot.reference.aim)
+    if not ballot.is_first_mention or question.text is None:
+        return False
+    if ballot.result == "lost" and ballot.resolution and repeats(question.text, ballot.resolution):
+        return False
+    return _CHANGES_TEXT.search(question.text) is not None or not question.adopts_advice
 
 
 def restates(question: Question, ballot: Ballot) -> bool:
@@ -158,7 +174,13 @@ def restates(question: Question, ballot: Ballot) -> bool:
         return False
     if ballot.outcome is None or question.outcome in (None, ballot.outcome) or question.inferred:
         return not (ballot.put and ballot.tally.contradicts(question.outcome))
-    return not ballot.tally and ballot.reference.kind is not None
+    return not ballot.tally and ballot.reference.kind is not None and not follows_defeat(ballot, question)
+
+
+def follows_defeat(ballot: Ballot, question: Question) -> bool:
+    """Return whether a result is on the business that is left after a lost motion: "the original recommendation"."""
+    is_new_vote = ballot.put or ballot.reference.kind == "original"
+    return question.outcome == "lost" and ballot.outcome == "carried" and is_new_vote
 
 
 def recalls_another(ballot: Ballot, last: Question, questions: Sequence[Question]) -> bool:
@@ -193,7 +215,16 @@ def decides_otherwise(decision: str, question: Question) -> bool:
         return True
     if question.text is None or question.text in decision:
         return False
+    if aim == "grant" and declines(question.text, decision) and not refers_to_proposal(decision):
+        return is_related(question.text, decision)  # "that the plan is not sound" and "that the plan be approved"
     return declines(decision, question.text) or (aim == "defer" and question.aim is None)
+
+
+def is_on_another_subject(decision: str, question: Question) -> bool:
+    """Return whether a decision and a motion both say what they are about, and have no word or aim in common."""
+    if question.text is None or (question.aim is not None and question.aim == aim_of(decision)):
+        return False
+    return are_unrelated(question.text, decision)
 
 
 def contradicts_outcome(resolution: Resolved, question: Question) -> bool:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.extractors.minutes.debate.events import Ballot, Division, Elected, Event, Resolved
+from agendaparse.extractors.minutes.debate.events import Announced, Ballot, Division, Elected, Event, Resolved
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.names.attendees import surname
 
@@ -17,9 +17,11 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
     for event in events:
         if joined and (vote := _as_one_vote(joined[-1], event)) is not None:
             joined[-1] = vote
+        elif _repeats_division(joined[-2:], event):
+            joined[-2] = _as_one_vote(joined[-2], event) or joined[-2]
         else:
             joined.append(event)
-    for event, following in pairwise(joined):
+    for event, following in pairwise(event for event in joined if not isinstance(event, Announced)):
         if isinstance(event, Ballot):
             _note_what_follows(event, following)
         elif isinstance(event, Division) and isinstance(following, Ballot):
@@ -43,6 +45,14 @@ def _as_one_vote(first: Event, second: Event) -> Event | None:
         case Division(), Division() if _is_same_division(first, second):
             return _with_counts(second, first) if _has_names(second) else _with_counts(first, second)
     return None
+
+
+def _repeats_division(last_two: Sequence[Event], event: Event) -> bool:
+    """Return whether the words of a decision give the counts of the division above it."""
+    match last_two, event:
+        case [Division() as division, Resolved()], Division() as counted:
+            return _is_same_division(division, counted)
+    return False
 
 
 def _note_what_follows(ballot: Ballot, following: Event) -> None:
@@ -154,6 +164,8 @@ def _candidate(reference: QuestionReference) -> str | None:
 def _merge_into(first: Ballot, second: Ballot) -> None:
     first.reference = _most_specific(first.reference, second.reference)
     first.put = first.put or second.put
+    first.has_term_of_voting = first.has_term_of_voting or second.has_term_of_voting
+    first.is_first_mention = first.is_first_mention or second.is_first_mention
     first.tally.update(second.tally)
     first.rejects_request = first.rejects_request or (second.rejects_request and first.outcome is None)
     first.outcome = first.outcome or second.outcome

@@ -24,8 +24,6 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
 
-MAX_VOTES = 130  # the members of the largest councils; more votes are those of a public election
-
 _PUBLIC_ELECTION = ("the by-election", "turnout", "polling")
 
 
@@ -40,8 +38,6 @@ def read_election(
         return None
     if isinstance(roll.event, Division):
         names = [reference.nominee for reference, _ in roll.event.supporters]
-        if sum(side.size for _, side in roll.event.supporters) > MAX_VOTES:
-            return None
     else:
         names = [roll.event.reference.nominee]
     is_nominated = any(name and is_same_candidate(name, nominee) for name in names for nominee in nominees)

@@ -29,6 +29,7 @@ class Question:
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
         unplaced: The blocks with a result that follows it, but names a candidate or an amendment that nobody moved.
+        unrelated: The blocks with a decision that follows it, but is on another subject.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
         called: What its result calls it, if nobody is reported to have moved it.
@@ -54,6 +55,7 @@ class Question:
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
     unplaced: list[Block] = field(default_factory=list)
+    unrelated: list[Block] = field(default_factory=list)
     contradicted: Outcome | None = None
     statement: str | None = None
     called: QuestionReference | None = None
@@ -98,6 +100,21 @@ class Seconded:
 
 
 @dataclass(slots=True)
+class Announced:
+    """The wording of a question is printed apart from its movers, or without any.
+
+    Attributes:
+        question: Its kind and wording, with the blocks of the wording.
+        refers_back: Whether the words refer to a question that is already before the meeting.
+        sources: The block that announces it.
+    """
+
+    question: Question
+    refers_back: bool
+    sources: list[Block]
+
+
+@dataclass(slots=True)
 class Unseconded:
     """Nobody seconded the question that was moved last."""
 
@@ -129,8 +146,9 @@ class Ballot:
         resolution: The decision that it leads to: "Resolved (by 4 votes to 1) to ...".
         elected: The declaration of a winner that it leads to.
         next_question: What the next event calls its question, if that is another result.
+        has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
+        is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
-        announced: The motion that is printed further above it without a mover, for the same use.
     """
 
     reference: QuestionReference = field(default_factory=QuestionReference)
@@ -149,8 +167,9 @@ class Ballot:
     resolution: str = ""
     elected: Elected | None = None
     next_question: QuestionReference | None = None
+    has_term_of_voting: bool = False
+    is_first_mention: bool = False
     unmoved: UnmovedMotion | None = None
-    announced: Question | None = None
 
     @property
     def result(self) -> Outcome | None:
@@ -209,4 +228,4 @@ class Dissent:
     tally: Tally
 
 
-Event = Moved | Seconded | Unseconded | Accepted | Ballot | Division | Elected | Resolved | Dissent
+Event = Moved | Seconded | Announced | Unseconded | Accepted | Ballot | Division | Elected | Resolved | Dissent

@@ -10,17 +10,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import reduce
-from operator import add
+from operator import add, attrgetter
 
-from agendaparse.document import Block
 from agendaparse.extractors.minutes.debate.agreement import (
     carried_in_summary,
     contradicts_outcome,
     decides_otherwise,
+    follows_defeat,
+    is_called_by_another_name,
     is_closure_motion,
     is_consistent,
     is_described_by,
     is_moved_by,
+    is_on_another_subject,
     is_same_person,
     is_vote_on_resolution,
     lists_votes_on,
@@ -36,6 +38,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     summed_up_by,
     words_of,
 )
+from agendaparse.extractors.minutes.debate.announced import AnnouncedWordings
 from agendaparse.extractors.minutes.debate.elections import (
     count_round,
     declare_winner,
@@ -48,6 +51,7 @@ from agendaparse.extractors.minutes.debate.elections import (
 )
 from agendaparse.extractors.minutes.debate.events import (
     Accepted,
+    Announced,
     Ballot,
     Dissent,
     Division,
@@ -85,6 +89,7 @@ class Debate:
         self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
         self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
         self._round: list[Question] = []  # the nominations in the latest counted round of an election
+        self._wordings = AnnouncedWordings()
 
     def finish(self) -> list[Question]:
         """Return the questions, without suggestions that nobody took up and outcomes that the minutes contradict."""
@@ -103,6 +108,9 @@ class Debate:
                 self._on_moved(event)
             case Seconded():
                 self._on_seconded(event)
+            case Announced():
+                latest = filter(None, (self._last_put, self._last_named))
+                self._wordings.add(event, latest, self._pending[-1] if self._pending else None)
             case Unseconded():
                 self._on_unseconded(event)
             case Accepted():
@@ -147,6 +155,8 @@ class Debate:
         if question.kind == "substantive":
             self._pending.clear()
         self._push(question)
+        if question.formal:
+            self._wordings.give_to(question)
         self._last_moved = None if event.recalled else question
         self._last_put = self._last_resolved = None
         self._round = []
@@ -189,6 +199,7 @@ class Debate:
     def _record_ballot(self, ballot: Ballot, question: Question) -> None:
         self._last_put = question
         self._end_debate_on(question)
+        self._wordings.give_to(question)
         question.sources += ballot.sources
         if not is_described_by(question, ballot.description):  # the votes may be for the opposite
             ballot = replace(ballot, tally=Tally())
@@ -235,6 +246,7 @@ class Debate:
             )
             if event.abstentions is not None:
                 question.tally.sides["abstentions"] = event.abstentions
+            self._wordings.give_to(question)
             question.sources += event.sources
             question.formal = question.in_division = True
             if question not in leaders:
@@ -297,12 +309,16 @@ class Debate:
         self._last_resolved = None
         if question is None:
             return
+        self._wordings.give_to(question)
         named, outcome = outcome_in_decision(event.text) or (None, None)
         if outcome is not None and named == question.kind == "amendment":
             self._decide(question, outcome)
         if question.kind == "amendment" or question.amended or (named, outcome) == ("amendment", "lost"):
             return
         if self._only_governs_debate(event.text, question):
+            return
+        if not event.with_movers and is_on_another_subject(event.text, question):
+            question.unrelated += event.sources
             return
         self._end_debate_on(question)
         if named != "amendment" and outcome in ("lost", "withdrawn"):
@@ -364,7 +380,8 @@ class Debate:
 
     def _end_debate_on(self, question: Question) -> None:
         """A vote on a question shows that a closure motion still pending above it was carried."""
-        for closure in [pending for pending in self._pending if pending is not question and is_closure_motion(pending)]:
+        procedural = [pending for pending in self._pending if pending.kind == "procedural" and pending is not question]
+        for closure in filter(is_closure_motion, procedural):
             self._decide(closure, "carried")
 
     def _substantive(self, ballot: Ballot) -> Question:
@@ -429,7 +446,8 @@ class Debate:
         1. a part of a motion that is voted on separately, which becomes a question of its own;
         2. a question that the ballot names or that is pending, or the substantive motion if that was amended;
         3. the question just resolved or put, if the ballot only adds its counts or outcome;
-        4. a new question without a mover, if a motion is declared carried or lost, or the votes are counted. A vote is
+        4. the one moved question that is waiting, if the ballot only calls it by another name;
+        5. a new question without a mover, if a motion is declared carried or lost, or the votes are counted. A vote is
            stored on its motion, so "RESOLVED that ... 10 for, 2 against" gives one although no moving is reported.
         """
         reference = ballot.reference
@@ -445,7 +463,14 @@ class Debate:
         if question is not None:
             amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
             return self._substantive(ballot) if amended else question
-        return self._question_restated(ballot) or self._question_without_mover(ballot)
+        return self._question_restated(ballot) or self._question_waiting(ballot) or self._question_without_mover(ballot)
+
+    def _question_waiting(self, ballot: Ballot) -> Question | None:
+        """Return the only pending question, if a result calls it by another name than its movers did."""
+        if len(self._pending) != 1 or not is_called_by_another_name(question := self._pending[0], ballot):
+            return None
+        question.kind = "amendment"
+        return question
 
     def _introduces_question(self, ballot: Ballot) -> bool:
         """Return whether "A motion to defer was lost" is about none of the pending questions."""
@@ -467,30 +492,22 @@ class Debate:
     def _question_without_mover(self, ballot: Ballot) -> Question | None:
         """Add a question for a result on something that nobody is reported to have moved."""
         reference = ballot.reference
-        is_counted = (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not ballot.may_be_survey
+        may_be_poll = ballot.may_be_survey or ballot.tally.is_too_large
+        is_counted = (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not may_be_poll
         if not (is_counted or self._shows_unlisted_motion(ballot)):
             return None
         wording = ballot.unmoved.wording if ballot.unmoved else None
         kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
-        sources: list[Block] = []
-        if kind == "original" and wording is None and ballot.announced is not None:
-            wording = ballot.announced.text
-            sources += ballot.announced.sources
         if kind == "original" and is_procedural(wording or ""):
             kind = "procedural"
-        return self._push(
-            Question(
-                kind, text=wording, label=ballot.label, sources=sources, stated_aim=reference.aim, called=reference
-            )
-        )
+        return self._push(Question(kind, text=wording, label=ballot.label, stated_aim=reference.aim, called=reference))
 
     def _shows_unlisted_motion(self, ballot: Ballot) -> bool:
         """Return whether a result is that of a further motion. "The motion was carried" may repeat an earlier one."""
         if ballot.unmoved is None:
             return False
-        return ballot.unmoved.is_new or not any(
-            matches_reference(question, ballot.reference) for question in self._questions
-        )
+        repeated = (question for question in self._questions if not follows_defeat(ballot, question))
+        return ballot.unmoved.is_new or not any(matches_reference(question, ballot.reference) for question in repeated)
 
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
         """Yield the questions that a ballot can be about, the most likely first."""
@@ -509,10 +526,10 @@ class Debate:
             yield self._pending[-1]
         if not ballot.put:  # "was put to the vote" starts a new vote
             yield from self._just_decided(ballot)
-        pending = list(self._pending_that_fit(ballot.reference))
         voted_on_next = self._voted_on_next(ballot)
-        yield from (question for question in pending if question is not voted_on_next)
-        yield from (question for question in pending if question is voted_on_next)
+        yield from (question for question in self._pending_that_fit(ballot.reference) if question is not voted_on_next)
+        if voted_on_next in self._pending and matches_reference(voted_on_next, ballot.reference):
+            yield voted_on_next
 
     def _voted_on_next(self, ballot: Ballot) -> Question | None:
         """Return the amendment that the next result names, and that "the amendment" therefore does not mean."""
@@ -544,16 +561,19 @@ class Debate:
 
     def _pending_that_fit(self, reference: QuestionReference) -> Iterator[Question]:
         """Yield the pending questions of a reference's kind: by its aim, then the formally moved, then the latest."""
-        stack = sorted(self._pending, key=lambda question: question.formal)[::-1]
-        fitting = [question for question in stack if matches_reference(question, reference)]
-        yield from sorted(fitting, key=lambda question: reference.aim not in (None, question.aim))
+        stack = sorted(self._pending, key=attrgetter("formal"))[::-1]
+        by_aim = stack if reference.aim is None else sorted(stack, key=lambda question: question.aim != reference.aim)
+        yield from (question for question in by_aim if matches_reference(question, reference))
         rivals = [question for question in stack if question.kind == "original"]
-        if reference.kind == "amendment" and not fitting and len(rivals) > 1:
+        is_unmatched = reference.kind == "amendment" and not any(matches_reference(other, reference) for other in stack)
+        if is_unmatched and len(rivals) > 1:
             rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
             yield rivals[0]
 
     def _named(self, reference: QuestionReference) -> list[Question]:
         """Return the questions that a reference identifies by a name or a number, the latest first."""
+        if not reference.is_specific:
+            return []
         of_its_kind = [question for question in self._questions if matches_reference(question, reference)]
         # "Councillor Ash's motion" may be an amendment.
         questions = (self._questions if reference.kind == "motion" else of_its_kind)[::-1]
@@ -623,8 +643,9 @@ class Debate:
         """Return whether an event is the same member's moving of an earlier question."""
         new = event.question
         if new.proposer is None and new.seconder is None:  # "The motion, having been moved and seconded, was put"
-            adds_words = not words_of(old).issuperset(folded_words(new.text or ""))
-            return event.recalled and old in self._pending and old.kind == new.kind and not adds_words
+            adds_words = old.text is not None and not words_of(old).issuperset(folded_words(new.text or ""))
+            refers_back = event.recalled or (new.text is None and old.formal and old.proposer is not None)
+            return refers_back and old in self._pending and old.kind == new.kind and not adds_words
         if not is_same_person(old.proposer, new.proposer):
             return False
         same_wording = not old.text or (new.text or new.statement) in (None, old.text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from itertools import takewhile, zip_longest
+from itertools import zip_longest
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
@@ -18,6 +18,7 @@ from agendaparse.extractors.minutes.debate.agreement import is_moved_by
 from agendaparse.extractors.minutes.debate.election_counts import read_election
 from agendaparse.extractors.minutes.debate.events import (
     Accepted,
+    Announced,
     Ballot,
     Dissent,
     Division,
@@ -29,18 +30,25 @@ from agendaparse.extractors.minutes.debate.events import (
     Seconded,
     Unseconded,
 )
-from agendaparse.extractors.minutes.debate.roll_calls import RollCall, add_voters, mentions_vote, read_roll_call
+from agendaparse.extractors.minutes.debate.roll_calls import (
+    MAX_SIDES,
+    RollCall,
+    add_voters,
+    mentions_vote,
+    read_roll_call,
+)
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
 from agendaparse.extractors.minutes.debate.wording import (
+    announced_wording,
     approved_before,
     listed_above,
     statement_before,
     states_resolution,
-    unmoved_wording,
     wording_below,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.announcements import find_announcement
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
@@ -51,7 +59,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
 from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after, rejects_request
 from agendaparse.grammar.debates.roll_calls import parse_division
-from agendaparse.grammar.debates.unmoved import UnmovedMotion, motion_in_result
+from agendaparse.grammar.debates.unmoved import UnmovedMotion, has_term_of_voting, motion_in_result
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.attendees import surname
@@ -76,6 +84,9 @@ _ANSWERS_SUGGESTION = regex.compile(  # only a motion is "carried" or "lost"
     r"(?:This|That|\w+ suggestion) was (?:\w+ ){0,2}(?:supported|agreed|accepted|rejected)\b"
 )
 _AMENDMENT_TO_MOTION = regex.compile(r"(?i)the amendment to the (?:\w+ )?motion (?:moved|proposed) by\b")
+_THE_AMENDMENT = regex.compile(  # but not "the amendment by the Green Group"
+    r"(?i)\bthe amendment\b(?!,? (?:by|from|of|in|\w+ed by|to(?! (?:the|a) vote))\b)"
+)
 _SUGGESTS = regex.compile(r"(?<!\b(?:the|as) )\b(?:suggested|proposed|requested|asked (?:that|for))\b")
 _NEGATIVE_WORDS = frozenset({"no", "not", "decline", "declined", "object", "objects", "oppose", "opposed"})
 
@@ -112,6 +123,7 @@ class EventReader:
         self._nominees: list[str] = []  # who were nominated or voted for so far
         self._events: list[Event] = []
         self._last_event = -1  # the index of the last block with a move or a vote
+        self._announced_end = 0  # the index after the last wording that was announced
         self._last_move: int | None = None
         self._moved_in_heading = False
         self._heading: Block | None = None
@@ -128,19 +140,7 @@ class EventReader:
                 or self._read_recorded_vote(index)
                 or self._read_block(index)
             )
-        self._add_unmoved_wording()
         return self._events
-
-    def _add_unmoved_wording(self) -> None:
-        """If a debate starts with a vote on the motion, take the wording from above, where no mover is named."""
-        first = self._events[0] if self._events else None
-        if not isinstance(first, Ballot) or first.reference.kind not in (None, "motion", "original"):
-            return
-        voted = set(map(id, first.sources))
-        above = list(takewhile(lambda block: voted.isdisjoint(map(id, block.sources)), self._body))
-        if wording := unmoved_wording(above, self._starts):
-            first.announced = Question("original")
-            _add_wording(first.announced, wording)
 
     def _read_amendment_result(self, index: int) -> int | None:
         """Read "The amendment to the motion moved by Cllr Ash was lost", if Cllr Ash did move the main motion."""
@@ -243,7 +243,7 @@ class EventReader:
             self._read_text(roll.after, last)
 
     def _note_nominee(self, name: str | None) -> None:
-        if name is not None and not any(is_same_candidate(name, nominee) for nominee in self._nominees):
+        if name is not None and not any(is_same_candidate(name, other) for other in self._nominees[-MAX_SIDES:]):
             self._nominees.append(name)
 
     def _read_block(self, index: int) -> int:
@@ -258,11 +258,30 @@ class EventReader:
         if len(self._events) > count:
             self._last_event = end - 1
         self._last_move = end - 1 if moved else self._last_move
+        if end == index + 1:
+            self._read_announcement(index)
         self._read_decision(index, with_movers=moved)
         for names, side, reference in find_dissent(block.text):
             if is_name_list(names) and add_voters(named := TallySide(), names, block.sources, self._attending):
                 self._events.append(Dissent(reference, Tally({side: named})))
         return end
+
+    def _read_announcement(self, index: int) -> None:
+        """Read the wording that a block announces. Its blocks are still read in turn, as they may be a decision."""
+        block = self._body[index]
+        announcement = find_announcement(block.text) if index >= self._announced_end else None
+        if announcement is None:
+            return
+        question = Question(announcement.kind, text=announcement.wording)
+        if announcement.wording is None:
+            wording = announced_wording(self._until_set_out(index), index, self._starts, announcement)
+        else:
+            question.sources += block.sources
+            wording = list(self._body[index + 1 : quotation_end(self._body, index) + 1])
+        _add_wording(question, wording)
+        if question.text is not None:
+            self._events.append(Announced(question, announcement.refers_back, list(block.sources)))
+            self._announced_end = index + 1 + len(wording)
 
     def _read_decision(self, index: int, *, with_movers: bool) -> None:
         if unread := self._unread[index]:
@@ -453,9 +472,18 @@ class EventReader:
                     on_division=result.on_division,
                     label=self._labels.get(id(block)),
                     sources=list(sources),
+                    has_term_of_voting=has_term_of_voting(sentence),
+                    is_first_mention=self._is_first_mention(result, text, index),
                     unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )
+
+    def _is_first_mention(self, result: VoteResult, text: str, index: int) -> bool:
+        """Return whether a result says only "the amendment", and is the first to do so since a motion was moved."""
+        if not _THE_AMENDMENT.search(text, result.start, result.end) or "amendment" in text[: result.start].lower():
+            return False
+        since_move = range(index if self._last_move is None else self._last_move, index)
+        return not any("amendment" in self._body[at].text.lower() for at in reversed(since_move))
 
     def _reference(self, result: VoteResult, sentence: str) -> QuestionReference:
         """Return what a result calls its question, with the candidate whom it names in a contest."""

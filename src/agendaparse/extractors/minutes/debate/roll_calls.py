@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.debate.events import Ballot, Division
-from agendaparse.extractors.minutes.debate.tally import Tally, TallySide, VoteSource
+from agendaparse.extractors.minutes.debate.tally import MAX_VOTES, Tally, TallySide, VoteSource
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.counts import parse_count
@@ -39,6 +39,7 @@ from agendaparse.grammar.values import parse_int
 
 LEAD_IN_BLOCKS = 3  # above the counts, which may be the only ones to mention the vote
 MIN_VOTERS_CALLED = 3  # one by one, for the roll to be complete without any vote against
+MAX_SIDES = 30  # of one vote, in which each candidate has a side
 MAX_ENTRY_CHARS = 80  # of one voter with a remark
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
@@ -90,6 +91,12 @@ class Roll:
         if heading.side == "ayes" and not any(side.heading.side == "noes" for side in self.sides):
             same = (side for side in same if not _are_rivals(side.heading.reference, heading.reference))
         return next(same, None)
+
+    @property
+    def is_public_election(self) -> bool:
+        """Whether it has more candidates, or more votes for them, than a vote of a council can have."""
+        votes = [side.votes.size for side in self.sides if side.heading.reference.nominee is not None]
+        return len(votes) > MAX_SIDES or (len(votes) > 1 and sum(votes) > MAX_VOTES)
 
     def to_event(self, blocks: Sequence[Block]) -> Ballot | Division | None:
         """Return the roll as an event; None if it has too little to be a vote."""
@@ -236,6 +243,8 @@ def read_sides(
             if not _is_within_list(roll, side, body[index - 1 : index + 2], attending):
                 break
             add_voters(side.votes, block.text, block.sources, attending)
+        if roll.is_public_election:
+            return None
         end = index + 1
         if after:
             break

@@ -9,6 +9,8 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.debates.votes import Outcome, Side, VoteText, outcome_by_majority
 from agendaparse.grammar.names.parse import PersonText
 
+MAX_VOTES = 130  # the members of the largest councils; more votes are those of the public
+
 VoteSource = Block | Cell | Table
 
 
@@ -60,6 +62,11 @@ class Tally:
     def is_counted(self) -> bool:
         """Whether it gives the votes in favour and at least one other side."""
         return "ayes" in self.sides and len(self.sides) > 1
+
+    @property
+    def is_too_large(self) -> bool:
+        """Whether it has more votes than any council has members."""
+        return sum(side.size for side in self.sides.values()) > MAX_VOTES
 
     @property
     def majority(self) -> Outcome | None:

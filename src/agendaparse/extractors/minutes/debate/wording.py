@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
-from dataclasses import replace
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.announcements import Announcement, is_caption_with_owner, is_edit
 from agendaparse.grammar.debates.motion_lines import may_be_caption
-from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.motions import find_moves, has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import find_predicates, is_dated
 from agendaparse.grammar.debates.questions import mentions_members_motion
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.debates.roll_calls import parse_division, parse_side
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.label_ends import LABEL_END
@@ -53,10 +53,6 @@ _BUSINESS = regex.compile(
     | ^no\s (?:comments?\sor\s)? objections? \.?$
     """,
     regex.IX,
-)
-_MOVED_BY_NOBODY = regex.compile(r"It was (?:\w+ )?(?i:moved) (?P<wording>that .+)")
-_INTRODUCES_MOTION = regex.compile(  # "The Council debated the following motion:", "It was moved:"
-    r"(?r)\b(?:following\s(?:notice\sof\s)?motion\b[^.:]{0,120}|it\swas\smoved(?:\sthat)?)\s?:[\s–-]*", regex.IGNORECASE
 )
 _SEAT = regex.any_of((*BODY_NOUNS, *ORGANISATIONS, "group", "rep", "representative", "trustee", "warden"))
 _NOMINATION = regex.compile(  # to a post or a body: "Treasurer: Mrs Ash", but not "Applicant: Mrs Ash"
@@ -152,15 +148,24 @@ def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announ
     return Continuation(intro, "", starts, _interrupts, _reports_debate).read(body[index + 1 :])
 
 
-def unmoved_wording(blocks: Sequence[Block], starts: Set[int]) -> list[Block]:
-    """Return the wording of a motion that some blocks print without a mover; [] unless there is exactly one."""
-    found = []
-    for index, block in enumerate(blocks):
-        if (moved := _MOVED_BY_NOBODY.match(last_sentence(block.text))) and is_finished(block.text):
-            found.append([replace(block, text=moved["wording"], label=None)])
-        elif _INTRODUCES_MOTION.match(block.text):
-            found.append(wording_below(blocks, index, starts, announced=True))
-    return found[0] if len(found) == 1 else []
+def announced_wording(body: Sequence[Block], index: int, starts: Set[int], announcement: Announcement) -> list[Block]:
+    """Return the blocks with the wording that the block at an index announces. The movers may come between."""
+    if index + 2 < len(body) and _only_names_movers(body[index + 1].text):
+        index += 1
+    blocks = wording_below(body, index, starts, announced=True)
+    if announcement.is_explicit or not blocks:
+        return blocks
+    return blocks if _reads_as_motion(blocks[0]) else []
+
+
+def _only_names_movers(text: str) -> bool:
+    """Return whether a paragraph is like "Cllr Elm seconded it.", and has no wording of its own."""
+    moves = find_moves(text) if last_sentence(text) == text else []
+    return len(moves) == 1 and moves[0].text is None and not moves[0].follows and not find_results(text)
+
+
+def _reads_as_motion(block: Block) -> bool:
+    return starts_quotation(block) or is_operative(block.text) or is_edit(block.text)
 
 
 def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:
@@ -170,7 +175,7 @@ def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:
         return not intro.bullet
     if first.label is not None and not (starts_list(first) and not is_finished(intro.text)):
         return first.text.startswith("That ")
-    return is_operative(first.text)
+    return is_operative(first.text) or (is_edit(first.text) and "amendment" in intro.text.lower())
 
 
 def _reports_debate(text: str) -> bool:
@@ -188,4 +193,5 @@ def _interrupts(block: Block) -> bool:
         return True
     if block.bullet or is_operative(block.text):
         return False
-    return bool(find_results(block.text) or parse_side(block.full_text) or may_be_caption(block.text))
+    is_caption = may_be_caption(block.text) or is_caption_with_owner(block.text)
+    return is_caption or bool(find_results(block.text) or parse_side(block.full_text) or parse_division(block.text))

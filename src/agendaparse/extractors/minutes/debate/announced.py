@@ -1,0 +1,50 @@
+"""Give each wording that is printed apart from its movers to the question that it belongs to."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+
+from agendaparse.extractors.minutes.debate.events import Announced, Question
+from agendaparse.grammar.debates.motions import MotionKind, is_procedural
+
+
+class AnnouncedWordings:
+    """The wordings of one debate that wait for a question: "the following motion:" may be far above its movers."""
+
+    def __init__(self) -> None:
+        """Start with no wording."""
+        self._waiting: dict[MotionKind, list[Question]] = defaultdict(list)
+
+    def add(self, event: Announced, latest: Iterable[Question], under_debate: Question | None) -> None:
+        """Give a wording to the question that announces it or is under debate, or else keep it for the next one.
+
+        Args:
+            event: The wording.
+            latest: The questions that were last put and last moved, one of which may be in the announcing block.
+            under_debate: The topmost pending question.
+        """
+        wording = event.question
+        owners = [question for question in latest if any(own is event.sources[0] for own in question.sources)]
+        if event.refers_back and under_debate is not None:
+            owners.append(under_debate)
+        owner = next((question for question in owners if question.kind == wording.kind), None)
+        if owner is None:
+            self._waiting[wording.kind].append(wording)
+        elif owner.text is None:
+            _copy_wording(wording, owner)
+
+    def give_to(self, question: Question) -> None:
+        """Give a question that is moved or decided the wording that waits for its kind, unless there are several."""
+        waiting = self._waiting.pop(question.kind, [])
+        has_own_words = question.text or question.statement or question.stated_aim
+        if len(waiting) == 1 and not has_own_words:
+            _copy_wording(waiting[0], question)
+
+
+def _copy_wording(wording: Question, question: Question) -> None:
+    question.text = wording.text
+    question.struck += wording.struck
+    question.sources += wording.sources
+    if question.kind == "original" and is_procedural(wording.text or ""):
+        question.kind = "procedural"

@@ -1,0 +1,117 @@
+"""Words that say where the wording of a motion is: "the following amendment", "The motion read:", or a caption."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import kind_of_caption
+from agendaparse.grammar.debates.motions import MotionKind, mentions_move, strip_quotes
+from agendaparse.grammar.debates.predicates import SPEECH_VERB, is_dated
+from agendaparse.grammar.debates.questions import reference_in
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.label_ends import ends_with_colon
+from agendaparse.grammar.sentences import has_finite_verb, is_finished, last_sentence
+from agendaparse.grammar.text import contains_any
+
+MAX_CAPTION_CHARS = 100
+
+_STEMS = ("motion", "amendment", "moved", "propos")
+_PREPOSITION = r"(?:of|on|to|in|by|for|from|about|against|at|with|regarding)"
+_QUALIFIER = rf"(?:(?!{_PREPOSITION}\b)[\w'’-]{{1,20}}\s)"  # "further", "Labour Group's"; not "points on"
+_QUESTION = rf"(?: {_QUALIFIER}{{0,3}}? (?:notice\sof\s)? (?:motion|amendment) \b )"
+_FOLLOWING = regex.compile(  # "the following Notice of Motion"
+    rf"\b the\sfollowing\s (?:(?:wording|text)\s(?:of|for)\s)? (?P<question>{_QUESTION})", regex.IX
+)
+_AS_SUBJECT = regex.compile(
+    rf"""
+    (?: the \s (?:\w+\s)? (?:wording|text|terms) \s of \s )?
+    (?P<question> (?: (?P<definite>the|this|his|her) | an? ) \s {_QUESTION} (?:,?\sas\samended)? )
+    (?: (?!\b(?:was|is|and|following)\b) [^:“"] ){{0,100}}?               # "by Councillor Ash"
+    \s (?: was | is | reads? | stated ) \b
+    (?: \s (?: as\sfollows | (?:as\s)?set\sout\sbelow ) [\s.:;–-]*+ (?P<wording>.*)   # was as follows
+      | \s? : [\s–-]*+ (?P<wording>.*)                                    # read: "That it be let."
+      | ,?\s (?P<wording> (?: that\s | [“"] ) .+ ) )                      # was that it be let
+    """,
+    regex.IX,
+)
+_CAPTION = regex.compile(  # "Amendment on behalf of the Green Group", "Notice of Motion 2 - Tolls"
+    rf"""(?P<question>{_QUESTION}) (?:\s(?:no\.?\s?)?\w\w?\b)?
+    (?: (?P<owner> \s (?: (?:\w+ed\s)?by | from | on\sbehalf\sof | in\sthe\sname\sof ) \s .+ )
+      | \s(?:of|on)\s.+ | \s?[(:–-].* )?""",
+    regex.IX,
+)
+_MOVED_BY_NOBODY = regex.compile(r"It was (?:\w+ )?(?i:moved)(?:(?: that)? ?:[\s–-]*| (?P<wording>that .+\.))")
+_SPEECH = regex.compile(rf"\b{SPEECH_VERB}\b", regex.IX)
+_OTHER_LIST = regex.compile(r"\b(?:following\s(?!(?:a|the|debate|wording|terms)\b)\w|reasons?\b)", regex.IGNORECASE)
+_EDIT = regex.compile(  # "Delete all after ...", "In paragraph 2, replace ..."
+    r"""(?: (?:in|at|after|before) \s [^.]{3,60}? \s )?
+        (?: add | amend | change | delete | insert | omit | remove | replace | substitute ) \b""",
+    regex.IX,
+)
+
+
+class Announcement(NamedTuple):
+    """A statement that the wording of a question follows.
+
+    Attributes:
+        kind: The kind of the question.
+        refers_back: Whether the question is already before the meeting: "The amendment was as follows:".
+        wording: The wording, if it is in the same paragraph.
+        is_explicit: Whether the words leave no doubt. Otherwise the text below must read as a motion.
+    """
+
+    kind: MotionKind
+    refers_back: bool = False
+    wording: str | None = None
+    is_explicit: bool = True
+
+
+def find_announcement(text: str) -> Announcement | None:
+    """Return what a paragraph says about a wording that follows, if anything."""
+    if not contains_any(text.lower(), _STEMS):
+        return None
+    sentence = last_sentence(text)
+    if (subject := _AS_SUBJECT.match(sentence)) is not None and not is_dated(sentence[: subject.start("wording")]):
+        wording = strip_quotes(subject["wording"]) or None
+        return Announcement(kind_of_caption(subject["question"]), subject["definite"] is not None, wording)
+    if (moved := _MOVED_BY_NOBODY.fullmatch(sentence)) is not None:
+        return Announcement("original", wording=moved["wording"])
+    if (following := _FOLLOWING.search(text)) is not None:
+        return _with_following(text, following)
+    if _reports_question(sentence):
+        return Announcement(kind_of_caption(sentence), refers_back=True, is_explicit=False)
+    return Announcement(kind_of_caption(text), is_explicit=False) if _caption(text) else None
+
+
+def is_caption_with_owner(text: str) -> bool:
+    """Return whether a line says whose question follows: "Amendment on behalf of the Green Group"."""
+    caption = _caption(text)
+    return caption is not None and caption["owner"] is not None
+
+
+def _caption(text: str) -> regex.Match[str] | None:
+    if len(text) > MAX_CAPTION_CHARS or is_finished(text) or has_finite_verb(text) or find_results(text):
+        return None
+    return _CAPTION.fullmatch(text)
+
+
+def _with_following(text: str, following: regex.Match[str]) -> Announcement | None:
+    """Read "the following motion", unless it is of another meeting or its wording is in the same paragraph."""
+    if is_dated(last_sentence(text[: following.end()])):
+        return None
+    if ":" in text[following.end() :].rstrip(" :–-"):
+        return None
+    return Announcement(kind_of_caption(following["question"]), refers_back=False, is_explicit=ends_with_colon(text))
+
+
+def _reports_question(sentence: str) -> bool:
+    """Return whether a moving or a result ends in a colon: "... seconded a motion, which was carried:"."""
+    if not ends_with_colon(sentence) or _SPEECH.search(sentence) or _OTHER_LIST.search(sentence):
+        return False
+    return reference_in(sentence).kind is not None and (mentions_move(sentence) or bool(find_results(sentence)))
+
+
+def is_edit(text: str) -> bool:
+    """Return whether a paragraph is an instruction to change a motion: "Delete paragraph 2"."""
+    return _EDIT.match(text) is not None

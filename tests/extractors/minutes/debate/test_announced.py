@@ -1,0 +1,96 @@
+"""The wording of a motion that is printed apart from its movers, and words that are no wording."""
+
+import pytest
+
+from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of
+
+LET = "That the pier be let."
+SOLD = "That the pier be sold."
+MOVERS = "The motion was moved by Councillor Ash and seconded by Councillor Elm.\n"
+BARE_AMENDMENT = "Councillor Fir moved an amendment, seconded by Councillor Oak.\n"
+SPEECH = "Councillor Yew spoke about the rust.\n"
+CARRIED = "The motion was carried.\n"
+LOST = "The amendment was lost.\n"
+
+
+def wordings(text):
+    return [motion.text for motion in motions_of(text)]
+
+
+# fmt: off
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        # Above the movers
+        (f"The Council considered the following Notice of Motion:\n{LET}\n{SPEECH}{MOVERS}{CARRIED}", [LET]),
+        (f"The following motion had been sent in by Councillor Ash.\n“{LET}”\n{MOVERS}{CARRIED}", [LET]),
+        (f"Motion from Councillor Ash\n{LET}\n{SPEECH}{MOVERS}RESOLVED that the pier be let.", [LET]),
+        (f"{MOTION}Notice had been given of the following amendment:\n{SOLD}\n{BARE_AMENDMENT}{LOST}", ["that the pier be let.", SOLD]),
+        # Below them
+        (f"{MOVERS}{SPEECH}The motion read:\n{LET}\n{CARRIED}", [LET]),
+        (f"{MOVERS}The text of the motion is set out below.\n{LET}\nRESOLVED accordingly.", [LET]),
+        (f"{BARE_AMENDMENT}The amendment was that the pier be sold.\n{LOST}", ["that the pier be sold."]),
+        (f"{BARE_AMENDMENT}The amendment was as follows:\n{SOLD}\nCouncillor Yew moved a further amendment, seconded by Councillor Elm.", [SOLD, None]),
+        (f"Councillor Fir proposed the following amendment. Councillor Oak seconded it.\n{SOLD}\n{LOST}", [SOLD]),
+        ("Councillor Fir proposed the following amendment.\nCouncillor Oak seconded it.\n“The pier is too dear to keep.”", ["The pier is too dear to keep."]),
+        (f"{BARE_AMENDMENT}Replace “let” with “sold”.\n{LOST}", ["Replace “let” with “sold”."]),
+        # Below the result
+        (f"Councillor Ash moved and Councillor Elm seconded a motion, which was carried as set out below:\n{LET}", [LET]),
+        (f"The following amendment was moved by Councillor Fir, seconded by Councillor Oak and lost:\n{SOLD}", [SOLD]),
+        (f"{MOTION}{AMENDMENT}The amendment was carried.\nThe substantive motion was as follows:\n{SOLD}\nOn being put to the vote it was carried.", ["that the pier be let.", "that the pier be sold.", SOLD]),
+        # Without movers
+        (f"Motion on behalf of the Quay Group\n{LET}\nAmendment on behalf of the Harbour Group\n{SOLD}\nOn being put the amendment was lost.\n{CARRIED}", [SOLD, LET]),
+        (f"Motion by Councillor Ash\n{LET}\nAmendment by Councillor Fir\n{SOLD}\nThe motion received 3 votes and the amendment 2.", [LET, SOLD]),
+    ],
+)
+def test_an_announced_wording_goes_to_its_question(text, expected):
+    assert wordings(text) == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{MOVERS}The following points on the motion were made:\n• That the pier was old.\n{CARRIED}",
+        f"{MOVERS}The motion was debated and the views were as follows:\n• That the pier was old.\n{CARRIED}",
+        f"{MOVERS}The motion was carried for these reasons:\n• That the pier was old.",
+        f"{MOVERS}The motion was carried, and the Chair said:\n“We shall miss the pier.”",
+        f"{MOVERS}Motion on piers\nThe piers of the county are old.\n{CARRIED}",
+        f"At its last meeting the Council passed the following motion:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"Motion by Councillor Ash\n{LET}\nMotion by Councillor Fir\n{SOLD}\n{CARRIED}",
+        f"Notice had been given of the following amendment:\n{SOLD}\n{MOVERS}{CARRIED}",
+    ],
+)
+def test_other_text_is_not_the_wording(text):
+    assert wordings(text) == [None]
+
+
+def test_a_motion_keeps_its_own_wording():
+    assert wordings(f"Members saw the following motion:\n{SOLD}\n{MOTION}{CARRIED}") == ["that the pier be let."]
+
+
+@pytest.mark.parametrize(
+    ("moved", "expected"),
+    [
+        ("an amendment to the recommendations in the report", None),
+        ("an amendment to recommendation 2", None),
+        ("a small amendment to its second half", None),
+        ("the recommendations, subject to a later date", None),
+        ("the motion that was on the table", None),
+        ("an extra recommendation", None),
+        ("the Cabinet’s proposals as printed", None),
+        ("an amendment to the motion to leave out the tolls", "to leave out the tolls"),
+        ("a motion to let the pier", "to let the pier"),
+        ("a new report on the tolls", "a new report on the tolls"),
+    ],
+)
+def test_words_that_only_name_a_question_are_no_wording(moved, expected):
+    assert wordings(f"Councillor Ash proposed {moved}, seconded by Councillor Elm.") == [expected]
+# fmt: on
+
+
+def test_a_subject_that_ends_in_a_full_stop_leads_into_its_clauses():
+    (motion,) = motions_of(
+        "The Chair proposed and Councillor Elm, Deputy Chair and Member for Parks, Piers and Tolls, seconded"
+        " the motion that Cabinet.\n(a) Agree to let the pier\n(b) Note the rent\nThe motion was carried."
+    )
+    assert (motion.seconder.name, motion.text) == ("Elm", "(a) Agree to let the pier (b) Note the rent")

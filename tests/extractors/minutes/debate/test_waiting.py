@@ -1,0 +1,99 @@
+"""A result or a decision goes to the moved question that is waiting for it, and to no other."""
+
+import pytest
+
+from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, summaries, typed_minute
+
+SWAP = "Cllr Fir moved, seconded by Cllr Oak, that the scheme be amended by swapping two seats.\n"
+ADVICE = "Cllr Ash moved the recommendations, seconded by Cllr Elm.\n"
+LOST = "The amendment was put to the vote and lost.\n"
+DEFEAT = "The motion was lost by 4 votes to 2.\n"
+
+
+# fmt: off
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        # "The amendment" is what was moved
+        (f"{SWAP}{LOST}The scheme was put to the vote and carried.", "amendment Fir lost; original carried"),
+        (f"{MOTION}{LOST}RESOLVED that the rents rise.", "amendment Ash lost"),
+        (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\n{LOST}", "amendment Fir lost"),
+        # It is another question
+        (f"{MOTION}Cllr Fir suggested an amendment.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
+        (f"{MOTION}Cllr Fir suggested an amendment. {LOST}The motion was carried.", "original Ash carried; amendment lost"),
+        (f"{MOTION}{LOST}RESOLVED that the pier be let.", "original Ash carried; amendment lost"),
+        (f"{ADVICE}{LOST}The recommendations were carried.", "original Ash carried; amendment lost"),
+        (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}", "original Ash; amendment lost"),
+        # "The motion" is the only amendment
+        (f"{AMENDMENT}{DEFEAT}", "amendment Fir lost 2-4"),
+        (f"{AMENDMENT}The recommendation was carried by 4 votes to 2.", "amendment Fir; original carried 4-2"),
+        # The business that is left after a defeat
+        (f"{MOTION}{DEFEAT}Members were asked to vote on the original recommendation, which was agreed.", "original Ash lost 2-4; original carried"),
+        (f"{MOTION}{DEFEAT}The recommendation was then put and carried.", "original Ash lost 2-4; original carried"),
+        # A request for a recorded vote is no motion
+        (f"{MOTION}Before a vote was taken, three Members requested that a recorded vote be taken.\nFor: Cllrs Ash, Elm and Fir\nAgainst: Cllr Oak", "original Ash carried"),
+        # Movers who are not named
+        (f"{ADVICE}Having been duly proposed and seconded, the Council RESOLVED to let the pier.", "original Ash carried"),
+        (f"{MOTION}The motion was moved and seconded, and was carried.", "original Ash carried"),
+        ("The motion was moved, seconded and, after a debate, it was RESOLVED that the pier be let.", "original carried"),
+        # "Carried" makes a motion of a suggestion
+        ("Cllr Elm proposed painting it. Carried.", "original Elm carried"),
+        ("Cllr Elm proposed painting it. This was agreed.", ""),
+    ],
+)
+def test_a_result_goes_to_its_own_question(text, expected):
+    item, _ = typed_minute(text)
+    assert summaries(item) == expected
+
+
+@pytest.mark.parametrize(
+    ("wording", "decision", "outcome"),
+    [
+        ("the pier be let", "It was AGREED that the Clerk write to the police.", None),
+        ("the pier be let", "RESOLVED that the pier be leased.", "carried"),
+        ("the pier be let", "RESOLVED that the proposal go ahead at once.", "carried"),
+        ("the pier be let", "RESOLVED to proceed.", "carried"),
+        ("the recommendation be followed", "RESOLVED that the pier be let.", "carried"),
+        ("the application be refused", "RESOLVED to object to the new flats.", "carried"),
+    ],
+)
+def test_a_decision_on_another_subject_carries_no_motion(wording, decision, outcome):
+    item, warnings = typed_minute(f"Cllr Ash moved, seconded by Cllr Elm, that {wording}.\nThe Solicitor gave advice.\n{decision}")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+    assert warnings == (set() if outcome else {"motion-unclaimed"})
+
+
+@pytest.mark.parametrize(
+    ("wording", "decision", "outcome"),
+    [
+        ("the accounts of 4 May, 2030 are not complete", "the accounts be approved", None),
+        ("the accounts are not complete", "the motion on the accounts be approved", "carried"),
+        ("the fees are not raised", "a grant be made to the choir from the fees, which stay the same", "carried"),
+    ],
+)
+def test_an_approval_does_not_carry_a_denial(wording, decision, outcome):
+    item, _ = typed_minute(f"Cllr Ash moved, seconded by Cllr Elm, that {wording}.\nRESOLVED that {decision}.")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+# fmt: on
+
+
+def test_a_decision_gives_the_counts_of_the_division_above_it():
+    item, _ = typed_minute(
+        f"{MOTION}{AMENDMENT}Members voted as follows:\nMotion|Amendment\nCllr Ash|Cllr Fir\nCllr Elm|Cllr Oak\nCllr Yew"
+        "\nDecision\nWith the Motion receiving 3 votes and the Amendment 2 votes, the Committee resolved accordingly."
+    )
+    assert summaries(item) == "original Ash carried 3-2; amendment Fir lost 2-3"
+    assert [len(motion.vote.ayes.people) for motion in item.motions] == [3, 2]
+
+
+@pytest.mark.parametrize(
+    ("lead_in", "ayes", "expected"),
+    [
+        ("The referendum had been held, with this result:", 41, ""),
+        ("The village had its say:", 412, ""),
+        ("Members voted as follows:", 41, "original carried 41-9"),
+    ],
+)
+def test_a_poll_of_the_public_is_no_motion(lead_in, ayes, expected):
+    item, _ = typed_minute(f"{lead_in}\nFor: {ayes}\nAgainst: 9")
+    assert summaries(item) == expected
