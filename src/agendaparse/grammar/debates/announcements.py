@@ -16,17 +16,23 @@ from agendaparse.grammar.text import contains_any
 
 MAX_CAPTION_CHARS = 100
 
-_STEMS = ("motion", "amendment", "moved", "propos")
+_MOTION_WORDS = ("motion", "amendment", "moved", "propos")
 _PREPOSITION = r"(?:of|on|to|in|by|for|from|about|against|at|with|regarding)"
 _QUALIFIER = rf"(?:(?!{_PREPOSITION}\b)[\w'’-]{{1,20}}\s)"  # "further", "Labour Group's"; not "points on"
 _QUESTION = rf"(?: {_QUALIFIER}{{0,3}}? (?:notice\sof\s)? (?:motion|amendment) \b )"
-_FOLLOWING = regex.compile(  # "the following Notice of Motion"
-    rf"\b the\sfollowing\s (?:(?:wording|text)\s(?:of|for)\s)? (?P<question>{_QUESTION})", regex.IX
+_DEFINITE = r"(?:the|this|his|her)"
+_FOLLOWING = regex.compile(  # "the following Notice of Motion", "the motion set out below"
+    rf"""\b the \s (?: following\s (?:(?:wording|text)\s(?:of|for)\s)? (?P<question>{_QUESTION})
+                    | (?P<question>{_QUESTION}) ,? \s (?:as\s)? (?:set\sout|\w+ed|shown) \s below \b )""",
+    regex.IX,
+)
+_INTRODUCED = regex.compile(  # "Members considered a motion from Cllr Ash:", "She read her motion, which was:"
+    rf"\b (?: an? \s {_QUESTION} | (?P<definite>{_DEFINITE}) \s {_QUESTION} ,?\swhich\s(?:was|read) )", regex.IX
 )
 _AS_SUBJECT = regex.compile(
     rf"""
     (?: the \s (?:\w+\s)? (?:wording|text|terms) \s of \s )?
-    (?P<question> (?: (?P<definite>the|this|his|her) | an? ) \s {_QUESTION} (?:,?\sas\samended)? )
+    (?P<question> (?: (?P<definite>{_DEFINITE}) | an? ) \s {_QUESTION} (?:,?\sas\samended)? )
     (?: (?!\b(?:was|is|and|following)\b) [^:“"] ){{0,100}}?               # "by Councillor Ash"
     \s (?: was | is | reads? | stated ) \b
     (?: \s (?: as\sfollows | (?:as\s)?set\sout\sbelow ) [\s.:;–-]*+ (?P<wording>.*)   # was as follows
@@ -42,8 +48,10 @@ _CAPTION = regex.compile(  # "Amendment on behalf of the Green Group", "Notice o
     regex.IX,
 )
 _MOVED_BY_NOBODY = regex.compile(r"It was (?:\w+ )?(?i:moved)(?:(?: that)? ?:[\s–-]*| (?P<wording>that .+\.))")
-_SPEECH = regex.compile(rf"\b{SPEECH_VERB}\b", regex.IX)
-_OTHER_LIST = regex.compile(r"\b(?:following\s(?!(?:a|the|debate|wording|terms)\b)\w|reasons?\b)", regex.IGNORECASE)
+_SPEECH = regex.compile(rf"\b{SPEECH_VERB}\b(?!\s{_DEFINITE}\s{_QUESTION})", regex.IX)  # not "explained the motion"
+_OTHER_LIST = regex.compile(  # "the following comments", "for these reasons"
+    r"\b(?:following\s(?!(?:a|the|debate|wording|terms|recommendations?|proposals?)\b)\w|reasons?\b)", regex.IGNORECASE
+)
 _EDIT = regex.compile(  # "Delete all after ...", "In paragraph 2, replace ..."
     r"""(?: (?:in|at|after|before) \s [^.]{3,60}? \s )?
         (?: add | amend | change | delete | insert | omit | remove | replace | substitute ) \b""",
@@ -69,7 +77,7 @@ class Announcement(NamedTuple):
 
 def find_announcement(text: str) -> Announcement | None:
     """Return what a paragraph says about a wording that follows, if anything."""
-    if not contains_any(text.lower(), _STEMS):
+    if not contains_any(text.lower(), _MOTION_WORDS):
         return None
     sentence = last_sentence(text)
     if (subject := _AS_SUBJECT.match(sentence)) is not None and not is_dated(sentence[: subject.start("wording")]):
@@ -81,6 +89,8 @@ def find_announcement(text: str) -> Announcement | None:
         return _with_following(text, following)
     if _reports_question(sentence):
         return Announcement(kind_of_caption(sentence), refers_back=True, is_explicit=False)
+    if _leads_in(sentence) and (introduced := _INTRODUCED.search(sentence)) is not None:
+        return Announcement(kind_of_caption(introduced.group()), bool(introduced["definite"]), is_explicit=False)
     return Announcement(kind_of_caption(text), is_explicit=False) if _caption(text) else None
 
 
@@ -107,9 +117,16 @@ def _with_following(text: str, following: regex.Match[str]) -> Announcement | No
 
 def _reports_question(sentence: str) -> bool:
     """Return whether a moving or a result ends in a colon: "... seconded a motion, which was carried:"."""
-    if not ends_with_colon(sentence) or _SPEECH.search(sentence) or _OTHER_LIST.search(sentence):
+    if not _leads_in(sentence) or reference_in(sentence).kind is None:
         return False
-    return reference_in(sentence).kind is not None and (mentions_move(sentence) or bool(find_results(sentence)))
+    return mentions_move(sentence) or bool(find_results(sentence))
+
+
+def _leads_in(sentence: str) -> bool:
+    """Return whether a sentence ends in a colon, and not before a speech, a list of reasons or an earlier motion."""
+    if not ends_with_colon(sentence) or is_dated(sentence):
+        return False
+    return not (_SPEECH.search(sentence) or _OTHER_LIST.search(sentence))
 
 
 def is_edit(text: str) -> bool:

@@ -9,7 +9,7 @@ from agendaparse.grammar.text import contains_any
 
 MAX_COUNT_CHARS = 30  # of a count with its unit
 
-VOTING_STEMS = ("vot", "against", "abst", "favo")
+VOTING_WORDS = ("vot", "against", "abst", "favo")
 """Without one of these, a single count may be of anything: "for 3 years"."""
 
 _UNIT = rf"(?:votes?|members?|{ANY_CLLR})"
@@ -49,7 +49,7 @@ def with_plain_counts(text: str) -> str:
 
 
 def _is_about_votes(lower: str) -> bool:
-    return lower.startswith("for") or contains_any(lower, VOTING_STEMS)
+    return lower.startswith("for") or contains_any(lower, VOTING_WORDS)
 
 
 def _plain_form(match: regex.Match[str]) -> str:

@@ -108,9 +108,10 @@ _ANNOUNCES = regex.compile(
 _LEADS_INTO_LIST = regex.compile(  # "to grant it with the following conditions:"
     r"(?!.*\b(?:motion|amendment|recommendations?|resolution)\b)(?:that|to)(?:\s\S+){5}"
 )
-_NOUN_PHRASE = rf"""
-    (?: the | an? | this | that | these | its | his | her | their | (?:full\s)?{BODY_NOUN} | {ANY_TITLE}
-      | (?:recommendation|resolution|motion|paragraph|part|point|item|minute)s? )\b"""
+_NOUN_PHRASE = rf"""  # but not a verb: "part fund", "board up"
+    (?: the | an? | this | that | these | its | his | her | their | recommendations? | resolution | motion
+      | (?:full\s)?council | (?=(?-i:\p{{Lu}}))(?:{BODY_NOUN}|{ANY_TITLE})
+      | (?:paragraph|part|point|item|minute)s?(?=\s\(?\d) )\b"""
 _WORDING = regex.compile(
     rf"""
     (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
@@ -154,7 +155,7 @@ _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carrie
 )
 _ONLY_NAMES_QUESTION = regex.compile(  # "an additional recommendation", "the Cabinet's proposals in the report"
     rf"""\s* (?:an?|the|his|her|their) \s (?:(?!to\b|for\b)[\w'’-]+\s){{0,3}}?
-        (?:amendment|motion|recommendation|proposal|report)s?
+        (?:amendment|motion|recommendation|proposal)s? (?!.*\bbe\s)
         (?: \W*$ | ,?\s(?:as|in|set\sout|contained|from|to(?=\s{_NOUN_PHRASE}))\b )""",
     regex.IX,
 )

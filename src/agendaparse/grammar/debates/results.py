@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.counts import VOTING_STEMS, with_plain_counts
+from agendaparse.grammar.debates.counts import VOTING_WORDS, with_plain_counts
 from agendaparse.grammar.debates.move_cues import NO_SECONDER, find_move_cues
 from agendaparse.grammar.debates.outcome_words import (
     CARRIED,
@@ -393,7 +393,7 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         is_between_moves = bool(cues) and cues[0].start < unseconded.start() < cues[-1].start
         end = start + unseconded.end() if is_between_moves else end
         return VoteResult(start, end, reference_in(clause), unseconded=True)
-    vote = parse_vote(clause, min_sides=1 if contains_any(lower, VOTING_STEMS) else 2)
+    vote = parse_vote(clause, min_sides=1 if contains_any(lower, VOTING_WORDS) else 2)
     may_be_of_body = vote is None and contains_any(lower, ("voted", "agree", "favo", "against"))
     if may_be_of_body and (body := _BODY_VOTED.match(clause)):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")

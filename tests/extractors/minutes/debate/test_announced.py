@@ -1,3 +1,4 @@
+# ruff: noqa: E501  (one example per line)
 """The wording of a motion that is printed apart from its movers, and words that are no wording."""
 
 import pytest
@@ -26,6 +27,8 @@ def wordings(text):
         (f"The following motion had been sent in by Councillor Ash.\n“{LET}”\n{MOVERS}{CARRIED}", [LET]),
         (f"Motion from Councillor Ash\n{LET}\n{SPEECH}{MOVERS}RESOLVED that the pier be let.", [LET]),
         (f"{MOTION}Notice had been given of the following amendment:\n{SOLD}\n{BARE_AMENDMENT}{LOST}", ["that the pier be let.", SOLD]),
+        (f"Members had before them a motion from Councillor Ash in these terms:\n{LET}\n{MOVERS}{CARRIED}", [LET]),
+        (f"Amendment\n{SOLD}\n{SPEECH}{BARE_AMENDMENT}{LOST}", [SOLD]),
         # Below them
         (f"{MOVERS}{SPEECH}The motion read:\n{LET}\n{CARRIED}", [LET]),
         (f"{MOVERS}The text of the motion is set out below.\n{LET}\nRESOLVED accordingly.", [LET]),
@@ -34,7 +37,11 @@ def wordings(text):
         (f"Councillor Fir proposed the following amendment. Councillor Oak seconded it.\n{SOLD}\n{LOST}", [SOLD]),
         ("Councillor Fir proposed the following amendment.\nCouncillor Oak seconded it.\n“The pier is too dear to keep.”", ["The pier is too dear to keep."]),
         (f"{BARE_AMENDMENT}Replace “let” with “sold”.\n{LOST}", ["Replace “let” with “sold”."]),
+        (f"{BARE_AMENDMENT}Councillor Fir explained the amendment, which was as follows:\n{SOLD}\n{LOST}", [SOLD]),
+        (f"Councillor Ash moved the motion set out below, seconded by Councillor Elm.\nThe pier is old. This Council agrees to let it.\n{CARRIED}", ["The pier is old. This Council agrees to let it."]),
+        (f"Councillor Ash moved the following motion, seconded by Councillor Elm:\nPier rents\nThis Council agrees to let the pier.\n{CARRIED}", ["Pier rents This Council agrees to let the pier."]),
         # Below the result
+        (f"Councillor Ash moved the following recommendation, which was seconded by Councillor Elm and agreed:\n{LET}", [LET]),
         (f"Councillor Ash moved and Councillor Elm seconded a motion, which was carried as set out below:\n{LET}", [LET]),
         (f"The following amendment was moved by Councillor Fir, seconded by Councillor Oak and lost:\n{SOLD}", [SOLD]),
         (f"{MOTION}{AMENDMENT}The amendment was carried.\nThe substantive motion was as follows:\n{SOLD}\nOn being put to the vote it was carried.", ["that the pier be let.", "that the pier be sold.", SOLD]),
@@ -58,6 +65,7 @@ def test_an_announced_wording_goes_to_its_question(text, expected):
         f"At its last meeting the Council passed the following motion:\n{SOLD}\n{MOVERS}{CARRIED}",
         f"Motion by Councillor Ash\n{LET}\nMotion by Councillor Fir\n{SOLD}\n{CARRIED}",
         f"Notice had been given of the following amendment:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"Members saw the following motion:\n{LET}\nRESOLVED that the pier be let.\n{MOVERS}{CARRIED}",
     ],
 )
 def test_other_text_is_not_the_wording(text):
@@ -80,6 +88,9 @@ def test_a_motion_keeps_its_own_wording():
         ("the Cabinet’s proposals as printed", None),
         ("an amendment to the motion to leave out the tolls", "to leave out the tolls"),
         ("a motion to let the pier", "to let the pier"),
+        ("to part fund the pier", "to part fund the pier"),
+        ("to board up the pier", "to board up the pier"),
+        ("the parking proposal in Annex 2 be adopted", "the parking proposal in Annex 2 be adopted"),
         ("a new report on the tolls", "a new report on the tolls"),
     ],
 )

@@ -1,3 +1,4 @@
+# ruff: noqa: E501  (one example per line)
 """A result or a decision goes to the moved question that is waiting for it, and to no other."""
 
 import pytest
@@ -24,6 +25,9 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{MOTION}{LOST}RESOLVED that the pier be let.", "original Ash carried; amendment lost"),
         (f"{ADVICE}{LOST}The recommendations were carried.", "original Ash carried; amendment lost"),
         (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}", "original Ash; amendment lost"),
+        # A change to the motion under debate is an amendment
+        (f"{ADVICE}Cllr Fir moved, seconded by Cllr Oak, that recommendation 2 be deleted.\nThis was lost.", "original Ash; amendment Fir lost"),
+        ("Cllr Fir moved, seconded by Cllr Oak, that recommendation 2 be deleted.\nRESOLVED accordingly.", "original Fir carried"),
         # "The motion" is the only amendment
         (f"{AMENDMENT}{DEFEAT}", "amendment Fir lost 2-4"),
         (f"{AMENDMENT}The recommendation was carried by 4 votes to 2.", "amendment Fir; original carried 4-2"),
@@ -63,6 +67,12 @@ def test_a_decision_on_another_subject_carries_no_motion(wording, decision, outc
     assert warnings == (set() if outcome else {"motion-unclaimed"})
 
 
+@pytest.mark.parametrize(("decision", "outcome"), [("the ferry company have its lease", "carried"), ("the public be excluded", None)])
+def test_a_decision_directly_below_a_motion_may_have_other_words(decision, outcome):
+    item, _ = typed_minute(f"{MOTION}RESOLVED that {decision}.")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+
+
 @pytest.mark.parametrize(
     ("wording", "decision", "outcome"),
     [
@@ -75,6 +85,25 @@ def test_an_approval_does_not_carry_a_denial(wording, decision, outcome):
     item, _ = typed_minute(f"Cllr Ash moved, seconded by Cllr Elm, that {wording}.\nRESOLVED that {decision}.")
     assert [motion.outcome for motion in item.motions] == [outcome]
 # fmt: on
+
+
+@pytest.mark.parametrize(
+    ("ending", "expected", "warnings"),
+    [
+        ("", "original Ash; amendment lost", {"motion-unclaimed"}),
+        ("RESOLVED that the rents rise.", "original Ash; amendment lost", {"motion-unclaimed"}),
+        ("RESOLVED that the pier be let.", "original Ash carried; amendment lost", set()),
+    ],
+)
+def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(ending, expected, warnings):
+    item, found = typed_minute(f"{MOTION}{LOST}The motion was then carried.\n{ending}")
+    assert (summaries(item), found) == (expected, warnings)
+
+
+def test_a_second_outcome_of_the_same_motion_is_a_conflict():
+    item, warnings = typed_minute(f"{MOTION}The motion was lost.\nOn being put again the motion was carried.")
+    assert summaries(item) == "original Ash"
+    assert "motion-outcome-conflict" in warnings
 
 
 def test_a_decision_gives_the_counts_of_the_division_above_it():

@@ -14,7 +14,7 @@ from agendaparse.extractors.minutes.debate.events import (
     Resolved,
 )
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import is_closure, is_motion_to_amend
+from agendaparse.grammar.debates.motions import is_closure, is_motion_to_amend, is_procedural
 from agendaparse.grammar.debates.nominations import (
     is_another_person,
     nominee_in,
@@ -32,6 +32,9 @@ _NEGATIONS = frozenset({"no", "not"})
 _LINK_WORDS = frozenset({"a", "an", "the", "of", "being"})
 _OWNER = regex.compile(r"(?:the\s)?(?:\p{Lu}\w*\s)?\p{Lu}\w*['’]s\s")  # "the Leader's plan"
 _CHANGES_TEXT = regex.compile(r"\b(?:amend|add|alter|chang|correct|delet|insert|remov|replac)(?:e|ed)?\b")
+_CHANGES_MOTION = regex.compile(
+    rf"(?i)that (?:\w+ ){{0,2}}(?:motion|recommendation)s? (?:\S+ ){{0,3}}?be {_CHANGES_TEXT.pattern}"
+)
 _DECIDES_APPLICATION = regex.compile(  # the one under debate, and not one with a number or an address of its own
     r"that\s(?:the\s)?(?:planning\s)?(?:application|permission)\sbe\s(?P<verb>\w+)", regex.IGNORECASE
 )
@@ -168,6 +171,13 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     return _CHANGES_TEXT.search(question.text) is not None or not question.adopts_advice
 
 
+def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
+    """Return whether the vote after one on "the amendment" may be on a motion, whose wording changes no text."""
+    if question.kind == "amendment" or ballot.next_question is None:
+        return False
+    return _CHANGES_TEXT.search(question.text or "") is None
+
+
 def restates(question: Question, ballot: Ballot) -> bool:
     """Return whether a ballot only adds counts or an outcome to a question that was already put or resolved."""
     if not question.tally.is_completed_by(ballot.tally):
@@ -179,7 +189,7 @@ def restates(question: Question, ballot: Ballot) -> bool:
 
 def follows_defeat(ballot: Ballot, question: Question) -> bool:
     """Return whether a result is on the business that is left after a lost motion: "the original recommendation"."""
-    is_new_vote = ballot.put or ballot.reference.kind == "original"
+    is_new_vote = ballot.unmoved is not None and (ballot.put or ballot.reference.kind == "original")
     return question.outcome == "lost" and ballot.outcome == "carried" and is_new_vote
 
 
@@ -220,11 +230,29 @@ def decides_otherwise(decision: str, question: Question) -> bool:
     return declines(decision, question.text) or (aim == "defer" and question.aim is None)
 
 
-def is_on_another_subject(decision: str, question: Question) -> bool:
-    """Return whether a decision and a motion both say what they are about, and have no word or aim in common."""
-    if question.text is None or (question.aim is not None and question.aim == aim_of(decision)):
+def is_on_another_subject(decision: Resolved, question: Question) -> bool:
+    """Return whether a decision and a motion both say what they are about, and have no word or aim in common.
+
+    A decision directly below the motion may put it in other words, unless it is on the conduct of the meeting.
+    """
+    if question.text is None or decision.with_movers:
         return False
-    return are_unrelated(question.text, decision)
+    if question.aim is not None and question.aim == aim_of(decision.text):
+        return False
+    if _is_directly_below(decision, question) and not is_procedural(decision.text):
+        return False
+    return are_unrelated(question.text, decision.text)
+
+
+def _is_directly_below(decision: Resolved, question: Question) -> bool:
+    return any(own is other for own in question.sources for other in decision.sources)
+
+
+def changes_motion(question: Question, pending: Sequence[Question]) -> bool:
+    """Return whether a motion is an amendment in all but name: "that recommendation 2 be deleted"."""
+    if question.kind != "original" or not pending or not pending[0].formal or pending[0].kind == "procedural":
+        return False
+    return _CHANGES_MOTION.match(question.text or "") is not None
 
 
 def contradicts_outcome(resolution: Resolved, question: Question) -> bool:
@@ -233,7 +261,7 @@ def contradicts_outcome(resolution: Resolved, question: Question) -> bool:
     Unless both decide an application, it must have the motion's own words, because a meeting may reject a motion and
     then agree to something similar.
     """
-    if not question.text or not any(own is other for own in question.sources for other in resolution.sources):
+    if not question.text or not _is_directly_below(resolution, question):
         return False
     resolved = set(folded_words(resolution.text))
     if question.outcome == "lost":

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
-from agendaparse.extractors.minutes.debate.events import Announced, Question
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.debate.events import Announced, Question, Resolved
 from agendaparse.grammar.debates.motions import MotionKind, is_procedural
 
 
@@ -25,7 +26,7 @@ class AnnouncedWordings:
             under_debate: The topmost pending question.
         """
         wording = event.question
-        owners = [question for question in latest if any(own is event.sources[0] for own in question.sources)]
+        owners = [question for question in latest if _contains(question, event.sources)]
         if event.refers_back and under_debate is not None:
             owners.append(under_debate)
         owner = next((question for question in owners if question.kind == wording.kind), None)
@@ -40,6 +41,15 @@ class AnnouncedWordings:
         has_own_words = question.text or question.statement or question.stated_aim
         if len(waiting) == 1 and not has_own_words:
             _copy_wording(waiting[0], question)
+
+    def forget(self, decision: Resolved) -> None:
+        """Drop the wordings of business that is decided without a motion. "This Council resolves" is a part of one."""
+        for kind, waiting in self._waiting.items():
+            self._waiting[kind] = [wording for wording in waiting if _contains(wording, decision.sources[-1:])]
+
+
+def _contains(question: Question, blocks: Sequence[Block]) -> bool:
+    return any(own is block for own in question.sources for block in blocks)
 
 
 def _copy_wording(wording: Question, question: Question) -> None:

@@ -29,6 +29,7 @@ class Question:
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
         unplaced: The blocks with a result that follows it, but names a candidate or an amendment that nobody moved.
+        in_doubt: The blocks with a result on "the amendment", if it is not clear whether they mean this question.
         unrelated: The blocks with a decision that follows it, but is on another subject.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
@@ -55,6 +56,7 @@ class Question:
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
     unplaced: list[Block] = field(default_factory=list)
+    in_doubt: list[Block] = field(default_factory=list)
     unrelated: list[Block] = field(default_factory=list)
     contradicted: Outcome | None = None
     statement: str | None = None

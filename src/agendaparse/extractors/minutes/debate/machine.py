@@ -14,6 +14,7 @@ from operator import add, attrgetter
 
 from agendaparse.extractors.minutes.debate.agreement import (
     carried_in_summary,
+    changes_motion,
     contradicts_outcome,
     decides_otherwise,
     follows_defeat,
@@ -28,6 +29,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     lists_votes_on,
     matches_reference,
     may_be_worded,
+    may_have_own_vote,
     names_none_of,
     outcome_of_decision,
     recalls_another,
@@ -66,7 +68,7 @@ from agendaparse.extractors.minutes.debate.events import (
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar.debates.motions import is_deferral, is_procedural
 from agendaparse.grammar.debates.nominations import nominee_in
-from agendaparse.grammar.debates.pairing import is_conduct_of_debate
+from agendaparse.grammar.debates.pairing import is_conduct_of_debate, repeats
 from agendaparse.grammar.debates.questions import LATEST, QuestionReference
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
@@ -98,6 +100,8 @@ class Debate:
             motion.text = motion.text or motion.statement
             if motion.conflicts or self._counts_contradict(motion):
                 motion.contradicted = motion.outcome
+                motion.outcome = None
+            elif motion.in_doubt:
                 motion.outcome = None
         return motions
 
@@ -154,6 +158,8 @@ class Debate:
             return
         if question.kind == "substantive":
             self._pending.clear()
+        if changes_motion(question, self._pending):
+            question.kind = "amendment"
         self._push(question)
         if question.formal:
             self._wordings.give_to(question)
@@ -289,6 +295,8 @@ class Debate:
             self._decide(pending[0], "carried")
 
     def _on_resolved(self, event: Resolved) -> None:
+        if self._last_put is not None and repeats(self._last_put.text or "", event.text):
+            self._last_put.in_doubt = []
         elected = nominee_in(event.text)
         if fills_another_office(event.text, elected, self._round):
             return
@@ -308,6 +316,7 @@ class Debate:
         question = self._question_resolved(event.text)
         self._last_resolved = None
         if question is None:
+            self._wordings.forget(event)
             return
         self._wordings.give_to(question)
         named, outcome = outcome_in_decision(event.text) or (None, None)
@@ -317,7 +326,7 @@ class Debate:
             return
         if self._only_governs_debate(event.text, question):
             return
-        if not event.with_movers and is_on_another_subject(event.text, question):
+        if is_on_another_subject(event, question):
             question.unrelated += event.sources
             return
         self._end_debate_on(question)
@@ -468,6 +477,9 @@ class Debate:
     def _question_waiting(self, ballot: Ballot) -> Question | None:
         """Return the only pending question, if a result calls it by another name than its movers did."""
         if len(self._pending) != 1 or not is_called_by_another_name(question := self._pending[0], ballot):
+            return None
+        if may_have_own_vote(question, ballot):
+            question.in_doubt += ballot.sources
             return None
         question.kind = "amendment"
         return question

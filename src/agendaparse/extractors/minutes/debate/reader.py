@@ -45,6 +45,7 @@ from agendaparse.extractors.minutes.debate.wording import (
     listed_above,
     statement_before,
     states_resolution,
+    until_debate,
     wording_below,
 )
 from agendaparse.grammar import lazy_regex as regex
@@ -382,7 +383,7 @@ class EventReader:
         elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
             question.kind = motion.kind if motion.kind == "amendment" else question.kind
             if question.text is None:
-                _add_wording(question, motion.wording)
+                _add_wording(question, until_debate(motion.wording))
 
     def _add_statement(self, question: Question, before: str, index: int) -> None:
         """Note the statement that movers are appended to: in the words before them, or else in the line above."""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
+from itertools import takewhile
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.blocks import opening_cue_of
-from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
+from agendaparse.extractors.minutes.body.continuation import MAX_CAPTION_WORDS, Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.announcements import Announcement, is_caption_with_owner, is_edit
@@ -24,7 +25,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUNS, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import CHAIR, CLLRS
 from agendaparse.grammar.names.words import HONORARY, ORGANISATIONS
-from agendaparse.grammar.sentences import is_finished, last_sentence, sentences
+from agendaparse.grammar.sentences import ends_clause, is_finished, last_sentence, sentences
 
 _APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
 _LINK_TO_MOVERS = regex.compile(  # "The fee was approved|, and this was| proposed by"
@@ -145,7 +146,22 @@ def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announ
         return list(body[index + 1 : end + 1])
     if is_quotation(first):
         return [first]
-    return Continuation(intro, "", starts, _interrupts, _reports_debate).read(body[index + 1 :])
+    blocks = Continuation(intro, "", starts, _interrupts, _reports_debate).read(body[index + 1 :])
+    if len(blocks) == 1 and _is_title(first) and not _is_title(intro):
+        rest = wording_below(body, index + 1, starts, announced=True)
+        blocks += rest if any(map(_reads_as_motion, rest)) else []
+    return blocks
+
+
+def _is_title(block: Block) -> bool:
+    """Return whether a block may be the title above the wording of a motion: "Pier tolls"."""
+    is_short = 0 < block.word_count <= MAX_CAPTION_WORDS and block.label is None
+    return is_short and not (ends_clause(block.text) or is_operative(block.text) or has_move(block.text))
+
+
+def until_debate(blocks: Sequence[Block]) -> list[Block]:
+    """Return the blocks between a caption and the movers, without any speeches that follow the wording."""
+    return [*blocks[:1], *takewhile(lambda block: not is_proceedings(block.text), blocks[1:])]
 
 
 def announced_wording(body: Sequence[Block], index: int, starts: Set[int], announcement: Announcement) -> list[Block]:
@@ -153,9 +169,7 @@ def announced_wording(body: Sequence[Block], index: int, starts: Set[int], annou
     if index + 2 < len(body) and _only_names_movers(body[index + 1].text):
         index += 1
     blocks = wording_below(body, index, starts, announced=True)
-    if announcement.is_explicit or not blocks:
-        return blocks
-    return blocks if _reads_as_motion(blocks[0]) else []
+    return blocks if announcement.is_explicit or any(map(_reads_as_motion, blocks)) else []
 
 
 def _only_names_movers(text: str) -> bool:
@@ -165,7 +179,9 @@ def _only_names_movers(text: str) -> bool:
 
 
 def _reads_as_motion(block: Block) -> bool:
-    return starts_quotation(block) or is_operative(block.text) or is_edit(block.text)
+    if starts_quotation(block) or is_edit(block.text):
+        return True
+    return any(is_operative(sentence) for _, sentence in sentences(block.text))
 
 
 def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:

@@ -19,6 +19,9 @@ def build_motions(questions: Sequence[Question], decisions: Sequence[Decision], 
         if question.unplaced:
             message = "A result names a candidate or an amendment that fits no motion, so it is left out."
             ctx.add_diagnostic("motion-unclaimed", message, question.unplaced)
+        if question.in_doubt:
+            message = "A result on an amendment may be that of the motion before it, so the motion has no outcome."
+            ctx.add_diagnostic("motion-unclaimed", message, question.in_doubt)
         if question.unrelated and question.outcome is None:
             message = "The decision after a motion seems to be on another subject, so the motion has no outcome."
             ctx.add_diagnostic("motion-unclaimed", message, question.unrelated)
