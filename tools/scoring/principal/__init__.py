@@ -1,12 +1,12 @@
-"""Score the long decisions, recommendations and debates of principal councils. Each case is read as a PDF and as text.
+"""Score the long decisions, recommendations, debates and regulatory minutes of principal councils, as PDF and as text.
 
 The module of each set has `render(case, form)`, which returns a file's bytes, and `faults(case, pack)`.
 """
 
 import agendaparse
-from tools.scoring.principal import debates, decisions, recommendations
+from tools.scoring.principal import debates, decisions, recommendations, regulatory
 
-SETS = {"decisions": decisions, "recommendations": recommendations, "debates": debates}
+SETS = {"decisions": decisions, "recommendations": recommendations, "debates": debates, "regulatory": regulatory}
 
 
 def wrong_cases(name, cases, form):

@@ -1,12 +1,14 @@
 """Set one minute between two plain ones, as a PDF with hanging numbers or as text.
 
 A line has a `text`, and may have a `number`, `prefix`, `label`, `depth` or `cells`, or be `bold` or in the `centre`.
-A PDF starts a new page before the row `break_at` of a line.
+A PDF starts a new page before the row `break_at` of a line. A table with wrapped cells is one line, with its `rows`,
+the `widths` of its columns as shares, and whether it is `ruled`. The titles in a case's `business` are later minutes.
 """
 
 import io
 import re
 import textwrap
+from itertools import zip_longest
 
 from reportlab.lib.utils import simpleSplit
 from reportlab.pdfgen.canvas import Canvas
@@ -34,11 +36,18 @@ def render_minutes(case, own_lines, form):
         {"number": "23.", "text": NEIGHBOURS["23"], "bold": True},
         {"text": "The Head of Leisure described the repairs to the lido."},
         {"text": f"RESOLVED {LAST_DECISION}"},
-        {"text": "The meeting closed at 8.05 pm."},
     ]
+    for number, title in zip(later_numbers(case), case.get("business", ()), strict=True):
+        lines += [{"number": f"{number}.", "text": title, "bold": True}, {"text": "An officer introduced the report."}]
+    lines.append({"text": "The meeting closed at 8.05 pm."})
     if form == "pdf":
         return _Printer(case["body"]).print(lines)
     return ("\n\n".join(map(_typed, lines)) + "\n").encode()
+
+
+def later_numbers(case):
+    """The numbers of the minutes for a case's `business`, to which a declaration of interest may be linked."""
+    return [str(24 + at) for at in range(len(case.get("business", ())))]
 
 
 def own_items(pack):
@@ -46,9 +55,13 @@ def own_items(pack):
     items = [item for minutes in pack.minutes for item in minutes.items]
     plain = [item for item in items if (item.number, item.title) in NEIGHBOURS.items()]
     decisions = [[resolution.text for resolution in item.resolutions] for item in plain]
-    if decisions != [[], [LAST_DECISION]] or any(item.motions for item in plain):
+    if decisions != [[], [LAST_DECISION]] or any(map(_has_records, plain)):
         return []
     return [item for item in items if item not in plain]
+
+
+def _has_records(item):
+    return bool(item.motions or item.applications or item.declarations)
 
 
 def _is_row_of_decision(line):
@@ -57,6 +70,9 @@ def _is_row_of_decision(line):
 
 
 def _typed(line):
+    if "rows" in line:
+        widths = [int(90 * share) - 3 for share in line["widths"]]
+        return "\n\n".join(_typed_row(row, widths) for row in line["rows"])
     if cells := line.get("cells"):
         if not _is_row_of_decision(line):
             return "".join(f"{cell:16}    " for cell in cells).rstrip()
@@ -67,6 +83,15 @@ def _typed(line):
     return textwrap.fill(
         line["text"], 90, initial_indent=first, subsequent_indent=" " * len(first), break_on_hyphens=False
     )
+
+
+def _typed_row(row, widths):
+    cells = (
+        textwrap.wrap(cell, width, break_on_hyphens=False, break_long_words=False)
+        for cell, width in zip(row, widths, strict=True)
+    )
+    lines = zip_longest(*cells, fillvalue="")
+    return "\n".join("   ".join(map(str.ljust, parts, widths)).rstrip() for parts in lines)
 
 
 def _is_inner_bullet(line):
@@ -88,7 +113,10 @@ class _Printer:
 
     def print(self, lines):
         for line, following in zip(lines, [*lines[1:], {}], strict=True):
-            self._line(line)
+            for row in line.get("rows", ()):
+                self._table_row(row, line)
+            if "rows" not in line:
+                self._line(line)
             self.y -= _space_after(line, following)
         self._foot()
         return self.canvas.getpdfdata()
@@ -113,6 +141,22 @@ class _Printer:
             else:
                 self._draw(x, row, font)
             self.y -= 13.5
+
+    def _table_row(self, row, table):
+        widths = [(RIGHT - TEXT_LEFT) * share for share in table["widths"]]
+        cells = [simpleSplit(cell, PLAIN, SIZE, width - 10) for cell, width in zip(row, widths, strict=True)]
+        height = 13.5 * max(map(len, cells)) + 8
+        if self.y - height < BOTTOM - 10:
+            self._turn()
+        x = TEXT_LEFT
+        self.canvas.setFont(PLAIN, SIZE)
+        for cell, width in zip(cells, widths, strict=True):
+            if table["ruled"]:
+                self.canvas.rect(x - 4, self.y + 13 - height, width, height)
+            for index, text in enumerate(cell):
+                self.canvas.drawString(x, self.y - 13.5 * index, text)
+            x += width
+        self.y -= height
 
     def _marks(self, line, font):
         """What hangs before a line, as arguments for `_draw`, and the left edge of its text."""
