@@ -28,6 +28,7 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         # A change to the motion under debate is an amendment
         (f"{ADVICE}Cllr Fir moved, seconded by Cllr Oak, that recommendation 2 be deleted.\nThis was lost.", "original Ash; amendment Fir lost"),
         ("Cllr Fir moved, seconded by Cllr Oak, that recommendation 2 be deleted.\nRESOLVED accordingly.", "original Fir carried"),
+        (f"{ADVICE}Cllr Fir moved, seconded by Cllr Oak, that the motion be amended.\nMotion carried.", "original Ash; amendment Fir carried"),
         # "The motion" is the only amendment
         (f"{AMENDMENT}{DEFEAT}", "amendment Fir lost 2-4"),
         (f"{AMENDMENT}The recommendation was carried by 4 votes to 2.", "amendment Fir; original carried 4-2"),

@@ -72,7 +72,8 @@ def matches_reference(question: Question, reference: QuestionReference) -> bool:
     if reference.is_movers_amendment and question.kind == "original" and question.outcome is None:
         return is_moved_by(question, reference.mover or "") and _CHANGES_TEXT.search(question.text or "") is not None
     if reference.kind == "motion":
-        return question.kind != "amendment" or is_motion_to_amend(question.text or "")
+        wording = question.text or ""
+        return question.kind != "amendment" or is_motion_to_amend(wording) or bool(_CHANGES_MOTION.match(wording))
     return reference.kind in (None, question.kind)
 
 
