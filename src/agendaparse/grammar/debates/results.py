@@ -233,6 +233,7 @@ _REQUEST_REJECTED = regex.compile(
     rf"\b(?:application|request|offer)\swas\s(?:\w+ly\s|then\s|therefore\s)?(?:{regex.any_of(REJECTED_WORDS)})\b",
     regex.I,
 )
+_RECORDED_VOTE = regex.compile(r"\b(?:recorded|named) vote\b", regex.IGNORECASE)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
     r"""
@@ -455,8 +456,9 @@ def _as_analysed(result: VoteResult, text: str) -> VoteResult | None:
     if all(_is_earlier(verb, clause, result) for verb in verbs):
         return None
     if is_conduct_of_debate(verbs[0].rest) and not _PLAIN_OUTCOME.search(clause) and not result.put:
-        is_only_requested = verbs[0].verb == "request" and not (result.outcome or result.vote)  # a recorded vote
-        return result if is_only_requested else replace(result, reference=QuestionReference("procedural"))
+        if _RECORDED_VOTE.search(verbs[0].rest) and not (result.vote or find_move_cues(clause)):
+            return replace(result, outcome=None)  # the votes that follow are on the business itself
+        return replace(result, reference=QuestionReference("procedural"))
     return replace(result, body=verbs[0].body if len({verb.body for verb in verbs}) == 1 else None)
 
 

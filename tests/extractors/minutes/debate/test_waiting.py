@@ -7,6 +7,7 @@ from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, summaries, 
 
 SWAP = "Cllr Fir moved, seconded by Cllr Oak, that the scheme be amended by swapping two seats.\n"
 ADVICE = "Cllr Ash moved the recommendations, seconded by Cllr Elm.\n"
+EXTRA = "Cllr Fir moved, seconded by Cllr Oak, that the Minister be told too.\n"
 LOST = "The amendment was put to the vote and lost.\n"
 DEFEAT = "The motion was lost by 4 votes to 2.\n"
 
@@ -35,7 +36,11 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         # The business that is left after a defeat
         (f"{MOTION}{DEFEAT}Members were asked to vote on the original recommendation, which was agreed.", "original Ash lost 2-4; original carried"),
         (f"{MOTION}{DEFEAT}The recommendation was then put and carried.", "original Ash lost 2-4; original carried"),
+        # A carried motion leaves an earlier one to be put
+        (f"{ADVICE}{EXTRA}This was carried.\nThe recommendations were then put and carried.", "original Ash carried; original Fir carried"),
+        (f"{ADVICE}{EXTRA}This was carried.\nThe Chair declared the motion carried.", "original Ash; original Fir carried"),
         # A request for a recorded vote is no motion
+        (f"{MOTION}It was agreed that a named vote be taken and the voting was as follows:\nFor: Cllr Oak\nAgainst: Cllrs Ash, Elm and Fir", "original Ash lost"),
         (f"{MOTION}Before a vote was taken, three Members requested that a recorded vote be taken.\nFor: Cllrs Ash, Elm and Fir\nAgainst: Cllr Oak", "original Ash carried"),
         # Movers who are not named
         (f"{ADVICE}Having been duly proposed and seconded, the Council RESOLVED to let the pier.", "original Ash carried"),
