@@ -12,6 +12,7 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.model import ModelSetup
 from agendaparse.batch.work import parse_job
+from agendaparse.cli.batch import _closing_lines
 from agendaparse.model_reader.settings import ModelSettings
 from tests.model_reader.chat_server import answering, chat_server, error
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, pointed
@@ -106,3 +107,12 @@ def test_a_worker_returns_its_requests_and_does_not_wait(tmp_path):
         setup = Setup(store, "1", model=ModelSetup.of(ModelSettings("m", server.url), store))
         waiting = parse_job(Job("id", str(paper), paper.name, None), setup)
     assert (len(waiting.requests), server.seen) == (1, [])
+
+
+def test_the_summary_counts_the_papers_whose_reading_was_rejected(run):
+    def model(request):
+        return pointed(UNFAMILIAR_ANSWER, request.prompt) if "1 March" in request.text else {"kind": "minutes"}
+
+    summary = run(model=model)
+    assert summary.model_rejected == PAPERS - 1
+    assert any("rejected in 3 papers" in line for line in _closing_lines(summary, "archive", None))

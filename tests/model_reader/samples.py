@@ -179,6 +179,14 @@ def parse(text, answer, folder, **options):
     return agendaparse.parse(text.encode(), form="markdown", model=model, answers=folder, **options)
 
 
+def with_minute(text, fields, folder, *later):
+    """Parse the sample minutes with a fourth minute, of which the answer gives these fields."""
+    items = [*MINUTES_ANSWER["items"], {"number": "@4^4. Seafront", "title": "@Seafront", **fields}, *later]
+    pack = parse(f"{MINUTES}\n## 4. Seafront\n\n{text}\n", MINUTES_ANSWER | {"items": items}, folder)
+    assert "items" in pack.sections[0].model.parts
+    return pack
+
+
 def records(pack):
     """A pack without what says how it was read."""
     return pack.model_dump(exclude={"diagnostics", "quality", "sections"})

@@ -179,6 +179,13 @@ def test_opposite_outcomes_of_an_application_give_a_warning(tmp_path, paper, ans
     assert "“31/00751/FUL”: the model reads refused, and the rules read granted" in message
 
 
+def test_an_outcome_of_an_application_that_both_readers_give_stands(tmp_path):
+    answer = planning_answer()
+    answer["items"][1]["applications"][1]["outcome_words"] = "@be refused"
+    pack = parse(PLANNING, answer, tmp_path)
+    assert (pack.minutes[0].item(2).applications[1].outcome, warnings_of(pack)) == ("granted", [])
+
+
 def test_an_application_keeps_its_whole_decision_under_another_heading(tmp_path):
     answer = planning_answer()
     answer["items"][1]["title"] = "@applications"

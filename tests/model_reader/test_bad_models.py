@@ -156,3 +156,19 @@ def test_wrong_starts_lose_no_paper(tmp_path, kinds):
     pack = agendaparse.parse(path, model=model, answers=tmp_path)
     assert (pack.agenda, len(pack.minutes[0].items)) == (parsed(path).agenda, len(parsed(path).minutes[0].items))
     assert "model-rejected" in codes(pack)
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_flagged"),
+    [
+        (INVENTED, True),
+        ("{}", True),
+        (MINUTES_ANSWER | {"items": None}, True),
+        (MINUTES_ANSWER | {"attendance": INVENTED["attendance"]}, False),
+    ],
+    ids=["invented", "empty", "no items", "only the attendance"],
+)
+def test_rejected_items_are_a_warning_without_a_list_of_omissions(tmp_path, answer, is_flagged):
+    pack = parse(MINUTES, answer, tmp_path)
+    assert set(codes(pack)) == {"model-rejected"}
+    assert pack.quality.reasons == (("model-rejected",) if is_flagged else ())

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, parse
+from tests.model_reader.samples import with_minute
 
 pytestmark = pytest.mark.extended
 
@@ -15,15 +15,7 @@ FLOATED = {"mover": "@Ann Ash^floated", "outcome": "carried", "outcome_words": "
 
 @pytest.fixture
 def read(tmp_path):
-    """Parse the sample minutes with a further minute, of which the answer gives these fields."""
-
-    def parsed(text, fields, *later):
-        items = [*MINUTES_ANSWER["items"], {"number": "@4^4. Seafront", "title": "@Seafront", **fields}, *later]
-        pack = parse(f"{MINUTES}\n## 4. Seafront\n\n{text}\n", MINUTES_ANSWER | {"items": items}, tmp_path)
-        assert "items" in pack.sections[0].model.parts
-        return pack
-
-    return parsed
+    return lambda text, fields, *later: with_minute(text, fields, tmp_path, *later)
 
 
 def decisions(item):

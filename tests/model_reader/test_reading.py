@@ -214,3 +214,18 @@ def test_an_answer_that_quotes_more_than_the_sentence_replaces_its_task(tmp_path
     answer["items"][2]["actions"] = [{"text": f"@{paragraph}"}]
     pack = parse(f"{MINUTES}\n{paragraph}\n", answer, tmp_path)
     assert [action.text for action in pack.minutes[0].actions()] == [paragraph]
+
+
+REPORT = "Report to: Cabinet\n\nDate: 4 March 2031\n\nSubject: The pier\n\n## Recommendation\n\nThat the pier be let.\n"
+
+
+@pytest.mark.parametrize(
+    ("paper", "is_flagged", "is_sent"),
+    [(MINUTES, False, True), (REPORT, False, False), (REPORT.removesuffix("That the pier be let.\n"), True, True)],
+    ids=["minutes", "report", "flagged report"],
+)
+def test_minutes_and_flagged_papers_are_asked_about(tmp_path, paper, is_flagged, is_sent):
+    assert agendaparse.parse(paper.encode(), form="markdown").quality.needs_review == is_flagged
+    model = Scripted("{}")
+    parse(paper, model, tmp_path, model_for="minutes")
+    assert len(model.requests) == is_sent

@@ -42,8 +42,8 @@ def _likeness(ours: Motion, rules: Motion, *, is_only: bool) -> int | None:
     if not (is_near or is_only or 1 in identity):
         return None
     details = [
-        _compare(ours.kind if "kind" in ours.model_fields_set else None, rules.kind),
-        _compare(ours.outcome, rules.outcome),
+        _compare(_stated(ours, "kind"), rules.kind),
+        _compare(_stated(ours, "outcome"), rules.outcome),
         _compare(ours.vote and ours.vote.ayes.count, rules.vote and rules.vote.ayes.count),
         is_same_person(ours.seconder, rules.seconder),
         is_near,
@@ -53,6 +53,10 @@ def _likeness(ours: Motion, rules: Motion, *, is_only: bool) -> int | None:
     if 1 not in identity and details[0] == -1 and "amendment" in (ours.kind, rules.kind):
         return None
     return IDENTITY_WEIGHT * sum(identity) + sum(details)
+
+
+def _stated(motion: Motion, field: str) -> object:
+    return getattr(motion, field) if field in motion.model_fields_set else None
 
 
 def _compare(value: object, other: object) -> int:

@@ -14,28 +14,50 @@ from agendaparse.model_reader.merge.fields import rules_voter
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.items import file_records, same_items
 from agendaparse.model_reader.merge.motions import same_motions
-from agendaparse.model_reader.merge.omissions import supported_items, with_omitted
+from agendaparse.model_reader.merge.omissions import interleaved, supported_items, with_omitted
 from agendaparse.model_reader.merge.placement import PlacedMinute
-from agendaparse.model_reader.merge.reassigned import is_same_person
+from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
     """Return the model's minutes with the rules' well-supported headings, decisions, motions and interests."""
     headings = [minute.heading for minute in rules]
-    merged = sorted([*map(_copy, drafts), *_omitted_headings(drafts, headings)], key=lambda draft: draft.start)
+    merged = _with_headings(drafts, list(_omitted_headings(drafts, headings)))
     if not merged:
         return []
     formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
     unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
-    paired = _complete_motions(merged, rules)
+    settled = _complete_motions(merged, rules)
     answered = {name: _records_in_role(merged, name) for name in dict(formal)}
     for name, record in formal:
         index = minute_at(merged, record.start)
         if name not in merged[index].records and index in unchanged:  # it keeps all the rules' records of that kind
             continue
-        if record not in paired:
+        if record not in settled:
             _restore(merged[index], name, record, answered[name], formal)
     return merged
+
+
+def _with_headings(drafts: Sequence[ItemDraft], omitted: Sequence[ItemDraft]) -> list[ItemDraft]:
+    """Insert the omitted headings. Each takes the records below it that the answer gives no heading of their own."""
+    merged: list[ItemDraft] = []
+    for draft in sorted([*drafts, *omitted], key=lambda draft: draft.start):
+        has_heading = draft.heading is not None and bool(draft.heading.number or draft.heading.title)
+        if merged and not has_heading and any(merged[-1].start == heading.start for heading in omitted):
+            _move_records(_copy(draft), merged[-1])
+        else:
+            merged.append(_copy(draft))
+            if len(merged) > 1 and draft in omitted:
+                _move_records(merged[-2], merged[-1])
+    return merged
+
+
+def _move_records(source: ItemDraft, target: ItemDraft) -> None:
+    """Move the records that are printed below the target's heading."""
+    for name, records in source.records.items():
+        if below := [placed for placed in records if placed.start >= target.start]:
+            target.records.setdefault(name, []).extend(below)
+            records[:] = [placed for placed in records if placed.start < target.start]
 
 
 def _copy(draft: ItemDraft) -> ItemDraft:
@@ -108,15 +130,35 @@ def _matches(ours: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]])
 
 
 def _complete_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[Placed[models.Motion]]:
-    """Complete each motion that both readers have, in place. Return the rules' records of them."""
-    paired = []
+    """Complete each motion that both readers have, and add those with a mover of their own. Return the rules' records.
+
+    An amendment is printed between a motion and its result, so it would otherwise be taken for a part of that motion.
+    """
+    settled = []
     for index, theirs in file_records("motions", rules, drafts).items():
         ours = drafts[index].records.get("motions", [])
         partners = same_motions([placed.record for placed in ours], [placed.record for placed in theirs])
+        facts = [
+            fact for at, partner in partners.items() for fact in new_facts(ours[at].record, theirs[partner].record)
+        ]
         for at, partner in partners.items():
             ours[at] = _completed_motion(ours[at], theirs[partner].record)
-            paired.append(theirs[partner])
-    return paired
+            settled.append(theirs[partner])
+        if ours and len(partners) == len(ours):
+            omitted = [
+                placed for placed in theirs if placed not in settled and _is_separate(placed.record, theirs, facts)
+            ]
+            ours[:] = interleaved(
+                ours, theirs, {partner: at for at, partner in partners.items()}, set(map(theirs.index, omitted))
+            )
+            settled += omitted
+    return settled
+
+
+def _is_separate(motion: models.Motion, rules: Sequence[Placed[models.Motion]], facts: Sequence[Fact]) -> bool:
+    """Whether a motion's mover moved no other, and the answer gives none of its values to another."""
+    moved = sum(is_same_person(motion.proposer, placed.record.proposer) for placed in rules)
+    return moved == 1 and without_reassigned(motion, models.Motion(), facts) == motion
 
 
 def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:

@@ -61,9 +61,10 @@ def is_printed_alike(person: models.Person, other: models.Person) -> bool:
 
 
 def new_facts(answered: models.Record, rules: models.Record | None) -> list[Fact]:
-    """The values of the model's record that the rules' record of the same thing, if any, does not have."""
+    """The values that an answer states, and that the rules' record of the same thing, if any, does not have."""
     known = list(_facts(rules)) if rules else []
-    new = (fact for fact in _facts(answered) if not _is_among(fact, known))
+    stated = (fact for fact in _facts(answered) if fact.path[0] in answered.model_fields_set)
+    new = (fact for fact in stated if not _is_among(fact, known))
     return [fact._replace(where=last_line(fact.where)) if fact.group == "outcome" else fact for fact in new]
 
 
