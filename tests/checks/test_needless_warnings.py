@@ -451,3 +451,38 @@ def test_a_missed_councillor_is_cited_by_their_line():
     line = SectionBlock(kind="paragraph", text="Councillor Ida Voss", where=[{"page": 2}])
     found = check_attendees(Minutes(items=[{"title": "Pier"}]), [line, *paragraphs("Pier")])
     assert [note.where for note in found if note.code == "attendance-unaccounted"] == [line.where]
+
+
+def with_abstainers(line):
+    """The warnings on a vote whose ayes are counted, and whose abstainers are only named."""
+    side = agendaparse.VoteSide
+    vote = agendaparse.Vote(ayes=side(count=9), abstentions=side(people=[agendaparse.Person(name="Elm")]))
+    item = agendaparse.MinuteItem(paragraphs=[{"text": line}], motions=[{"outcome": "carried", "vote": vote}])
+    return [found.code for found in check_motions(agendaparse.Minutes(items=[item]), ())]
+
+
+@pytest.mark.parametrize(
+    ("line", "is_reported"),
+    [("Cllr Elm abstained. It takes effect on 1 May.", False), ("Abstained: Cllr Elm ..... 2", True)],
+)
+def test_abstainers_need_a_count_only_if_one_is_printed(line, is_reported):
+    assert with_abstainers(line) == ["vote-unclaimed"] * is_reported
+
+
+@pytest.mark.parametrize(
+    ("between", "is_reported"), [("Members voted unanimously in favour.", False), ("The kiosk is for Ann.", True)]
+)
+def test_a_heading_over_a_vote_and_a_cue_is_no_second_decision(between, is_reported):
+    paragraphs = [{"text": text} for text in ("Decision", between, "RESOLVED that the pier be let.")]
+    item = agendaparse.MinuteItem(paragraphs=paragraphs, resolutions=[{"text": "that the pier be let."}])
+    found = [one.code for one in check_decisions(agendaparse.Minutes(items=[item]), ())]
+    assert found == ["decision-unclaimed"] * is_reported
+
+
+@pytest.mark.parametrize(
+    ("decision", "is_reported"), [("to part approve and part refuse it.", False), ("to approve it.", True)]
+)
+def test_a_split_decision_needs_no_outcome(decision, is_reported):
+    item = agendaparse.MinuteItem(applications=[{"reference": "30/0412/FUL"}], resolutions=[{"text": decision}])
+    found = [one.code for one in check_decisions(agendaparse.Minutes(items=[item]), ())]
+    assert ("application-unclaimed" in found) == is_reported

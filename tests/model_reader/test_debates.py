@@ -108,3 +108,9 @@ def test_a_pointer_may_name_the_second_occurrence(tmp_path):
 
     pack = parse(paper, model, tmp_path)
     assert (pack.minutes[0].item(3).motions[0].outcome, "model-contradicted" in codes(pack)) == ("carried", False)
+
+
+@pytest.mark.parametrize(("words", "is_reported"), [("", False), (", as shown in the appendix", True)])
+def test_names_that_neither_reader_finds_are_missed_only_if_they_are_elsewhere(tmp_path, words, is_reported):
+    pack = with_minute(f"A recorded vote was held{words}.\n\nRESOLVED that the pier be let.", {}, tmp_path)
+    assert ("vote-unclaimed" in pack.quality.reasons) == is_reported

@@ -20,7 +20,7 @@ from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.papers import check_papers
 from agendaparse.checks.completeness.parts import check_parts
 from agendaparse.checks.completeness.payments import check_payment_tables, check_payments
-from agendaparse.checks.completeness.printed import with_blocks
+from agendaparse.checks.completeness.printed import Blocks, with_blocks
 from agendaparse.checks.completeness.reports import check_report
 from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.checks.completeness.tables import check_tables
@@ -43,7 +43,7 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
             check_attendees(minutes, blocks),
             check_decisions(minutes, blocks),
             check_listed_applications(minutes, blocks),
-            check_motions(minutes, blocks),
+            check_motions(minutes, blocks, is_read_twice=_has_items_of_model(blocks, pack)),
             check_actions(minutes, blocks),
             check_payments(minutes, blocks),
         )
@@ -61,3 +61,8 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
         reported = {(table.part, where.page) for table in tables for where in table.where}
         found += [lost for lost in check_parts(pack) if reported.isdisjoint((lost.part, w.page) for w in lost.where)]
     return found
+
+
+def _has_items_of_model(blocks: Blocks, pack: AgendaPack) -> bool:
+    """Whether the paper with these blocks has its items from a language model."""
+    return any(paper.blocks is blocks and "items" in paper.model.parts for paper in pack.sections if paper.model)

@@ -30,11 +30,13 @@ MIN_LISTED_VOTERS = 3
 MIN_SURNAME_SHARE = 0.2  # of the words in a list of voters
 MAX_SIDE_LABEL_CHARS = 45  # of a line that only names a side, with the voters on the next
 VOTING_VERB_CHARS = 120  # searched at the start of a list of voters
+ABSTENTION_PARAGRAPHS = 3  # a label, the names and their count
 MIN_UNREAD = 3  # cues in a set of minutes
 MIN_READ_SHARE = 0.75  # of the cues
 
 _TICKS = frozenset("✓✔√")
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "in favo", "for the motion", "for the amendment")
+_OTHER_PAPERS = ("appendi", "annex", "attached")
 _COUNT_WORDS = (*_VOTE_WORDS, *PLAIN_OUTCOME_WORDS)
 _NAME_AFTER = regex.compile(
     rf"""
@@ -113,6 +115,9 @@ _TALLY = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_FIGURE_AFTER_ABSTAINERS = regex.compile(  # "Abstained: Cllrs Ash and Elm (2)", but not in the next sentence
+    r"(?i)\babst(?:[^.\d]|\.(?!\ \p{L})){0,300}+\d"
+)
 _SIDE_LABEL = regex.compile(
     r"\W{0,3}(?:those )?(?:voting )?(?:for|against|abst\w+|ayes|noes|in favour)\b", regex.IGNORECASE
 )
@@ -122,8 +127,11 @@ _ANY_CARRIED = regex.compile(rf"\bCARRIED\b|\bCarried\b(?!\ (?i:forward|out|over
 _ANY_AYES = regex.compile(r"^(?:yeas?|ayes?|(?:voting\ )?in\ favou?r)\ ?[:(–\t-]", regex.IGNORECASE)
 
 
-def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
-    """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for."""
+def check_motions(minutes: Minutes, blocks: Blocks, *, is_read_twice: bool = False) -> Iterator[Diagnostic]:
+    """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for.
+
+    `is_read_twice` means that a language model has read the items too.
+    """
     yield from _check_totals(minutes, list(lines_of(blocks)))
     yield from _check_separated_votes(minutes)
     surnames = {
@@ -146,7 +154,10 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
             context = ItemContext(minutes.council, minutes.committee)
             above = {text: previous for previous, text in pairwise(["", *texts])}
             finding = _check_counts(item, [_without_votes_of_others(text, above[text], context) for text in voting])
-        if finding := finding or _check_unassigned_counts(item, texts) or _check_voters(item, texts, voting, surnames):
+        # If neither reader finds the names of a recorded vote, they are not printed, unless in another paper.
+        announcing = [text for text in voting if not is_read_twice or contains_any(text.lower(), _OTHER_PAPERS)]
+        finding = finding or _check_unassigned_counts(item, texts) or _check_voters(item, texts, announcing, surnames)
+        if finding:
             yield from in_item(index, [finding])
 
 
@@ -291,15 +302,26 @@ def _check_voters(
     voters = {word for side in _sides(item) for person in side.people for word in words_in(person.name.lower())}
     announced = 0 if voters else sum(1 for text in voting if _NAMED_VOTE.search(text))
     cues = announced or _count_missed_voters(item, texts, surnames, voters)
-    if cues or any(map(_is_partly_counted, item.motions)):
+    if cues or any(_is_partly_counted(motion, texts) for motion in item.motions):
         return unclaimed("vote-unclaimed", item, "a named vote", cues, 0)
     return None
 
 
-def _is_partly_counted(motion: Motion) -> bool:
-    """Whether one side of a motion's vote has a count, and another has only names."""
-    sides = _sides_of(motion)
-    return any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
+def _is_partly_counted(motion: Motion, texts: Sequence[str]) -> bool:
+    """Whether one side of a motion's vote has a count, and another has only names.
+
+    Those who abstain are often named without a count, so theirs is missed only if a figure is printed beside them.
+    """
+    if motion.vote is None or not any(side.count for side in _sides_of(motion)):
+        return False
+    if any(side.people and side.count is None for side in (motion.vote.ayes, motion.vote.noes)):
+        return True
+    abstentions = motion.vote.abstentions
+    if not abstentions.people or abstentions.count is not None:
+        return False
+    start = next((index for index, text in enumerate(texts) if "abst" in text.lower()), len(texts))
+    lines = " ".join(texts[start : start + ABSTENTION_PARAGRAPHS])
+    return _FIGURE_AFTER_ABSTAINERS.search(lines) is not None
 
 
 def _count_missed_voters(
