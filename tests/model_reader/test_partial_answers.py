@@ -243,6 +243,13 @@ def test_an_omitted_amendment_is_kept_unless_the_motion_has_its_words(tmp_path, 
     assert [motion.proposer.name for motion in parse(BUSINESS, answer, tmp_path).minutes[0].item(2).motions] == movers
 
 
+def test_a_result_is_not_looked_for_in_that_of_the_motion_before(tmp_path):
+    text = "Councillor Ash moved an amendment that it be let. It was not carried.\n\nThe substantive motion was agreed."
+    amendment = {"kind": "amendment", "mover": "@Ash^Ash moved", "outcome": "lost", "outcome_words": "@not carried"}
+    found = with_minute(text, {"motions": [amendment]}, tmp_path).minutes[0].item(4).motions
+    assert [motion.outcome for motion in found] == ["lost", "carried"]
+
+
 def test_the_chair_is_kept_unless_the_answer_has_another(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     ash, elm, _ = answer["attendance"][0]["people"]

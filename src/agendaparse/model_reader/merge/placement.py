@@ -45,8 +45,8 @@ def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> lis
             found = finder.place(record, quotes, latest.get(series, heading.start), end)
             if found.start == found.end and name == "resolutions":  # a motion's wording may be above an earlier one
                 found = finder.place(record, quotes, heading.start, end)
-            if found.start == found.end and name == "motions":  # it may have only a result, in any words
-                found = finder.place_by_citation(record) or found
+            if found.start == found.end and name == "motions":  # it may have only a result
+                found = finder.place_by_citation(record) or finder.place(record, [record.outcome], found.start, end)
             latest[series] = max(found.end, latest.get(series, heading.start))
             records.append((name, found))
         end = heading.start if heading.start < heading.end else end
@@ -61,7 +61,7 @@ def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, S
     yield from (("actions", action, [action.text]) for action in item.actions)
     for motion in item.motions:
         movers = [person.raw for person in (motion.proposer, motion.seconder) if person]
-        yield "motions", motion, [motion.text, *movers, motion.outcome]
+        yield "motions", motion, [motion.text, *movers]
 
 
 class _Finder:
