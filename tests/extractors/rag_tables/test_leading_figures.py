@@ -114,3 +114,32 @@ def test_the_figures_of_indicators_are_results():
     rows = (["Harbour dues", "97% collected", "Green"], ["Lamp repairs", "11 days", "Red"])
     found = read_one(table(["Indicator", "Q2", "Status"], *rows))
     assert [row.actual for row in found.rows] == ["97% collected", "11 days"]
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        ["Counted in May", "Awaiting the bank"],
+        ["Counted in May", "Held up by gales", "The survey is late."],
+        [
+            "The count was put off because the launch was out of the water",
+            "The bank has not yet sent the quarter's figures",
+        ],
+    ],
+)
+def test_notes_do_not_turn_bare_figures_into_comments(notes):
+    texts = ["88%", *notes, "12 days"]
+    rows = ([f"Berths let in {dock} Dock", text, "Green"] for dock, text in zip("VWXYZ", texts, strict=False))
+    found = read_one(table(["Measure", "Quarter 3", "RAG"], *rows))
+    expected = [("88%", None), *((None, note) for note in notes), ("12 days", None)]
+    assert [(row.actual, row.commentary) for row in found.rows] == expected
+
+
+def test_a_few_figures_among_many_remarks_are_comments():
+    texts = ["88%", "12", *["Held up by gales", "The survey is late."] * 3]
+    rows = ([f"Mend {dock} Dock", text, "Green"] for dock, text in zip("STUVWXYZ", texts, strict=True))
+    assert [row.commentary for row in read_one(table(["Action", "Quarter 3", "RAG"], *rows)).rows] == texts
+
+
+def test_words_beside_a_target_may_be_a_result():
+    assert rows_under("Quarter 2", ["14", "9", "Silver award"], "20")[2].actual == "Silver award"

@@ -343,3 +343,14 @@ def test_the_present_score_is_preferred_to_a_forecast(headers):
 def test_red_green_and_blue_need_a_header_that_suggests_ratings(headers, expected):
     rows = "Quay,#B Blue,#R Red; Mill Lane,#R Red,#G Green; The Butts,#G Green,#B Blue"
     assert statuses(*tables(f"{headers}; {rows}")) == expected
+
+
+@pytest.mark.parametrize(
+    "headers",
+    [("Inherent", "Residual"), ("Gross", "Net"), ("Before controls", "After controls"), ("Inherent RAG", "Net")],
+)
+@pytest.mark.parametrize("after", [["Red", "Green"], ["Green", "Green"], ["Red", "Amber", "Green"]])
+def test_a_risk_has_its_residual_rating_however_few_the_rows(headers, after):
+    rows = zip(["The pier floods", "The pilot leaves", "Dues fall"], ["Red", "Amber", "Red"], after, strict=False)
+    found = read_one(table(["Risk", "Owner", *headers], *([risk, "Clerk", *grades] for risk, *grades in rows)))
+    assert [row.status_raw for row in found.rows] == after

@@ -15,7 +15,7 @@ from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.periods import Period, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.values import has_digits
-from agendaparse.utils.grouping import group_consecutive
+from agendaparse.utils.grouping import group_by, group_consecutive
 
 MAX_PERIOD_CHARS = 40
 PERIOD_SHARE = 0.7  # of the rows name a period; the others may be "Year to date" or "Total"
@@ -24,13 +24,28 @@ PERIOD_SHARE = 0.7  # of the rows name a period; the others may be "Year to date
 def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[BodyRow] | None:
     """One row for each measure of a table that has several periods beside each; None for any other table."""
     column = _period_column(header, rows)
-    if not column:
+    if column is None:
         return None
-    measures = group_by_name(rows, column)
-    if 2 * sum(len(measure) > 1 for measure in measures) <= len(measures):
+    measures = group_by_name(rows, column) if column else []
+    if not _mostly_recur(measures):
+        measures = _scattered_measures(header, rows, column)
+    if not _mostly_recur(measures):
         return None
     latest = [_latest_row(header, measure, column) for measure in measures]
     return None if None in latest else [row for row in latest if row is not None]
+
+
+def _mostly_recur(measures: Sequence[Sequence[BodyRow]]) -> bool:
+    return 2 * sum(len(measure) > 1 for measure in measures) > len(measures)
+
+
+def _scattered_measures(header: TableHeader, rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
+    """The rows of each measure in a scorecard that is sorted by period: all those of Q1, and then those of Q2."""
+    roles = list(map(column_role, header.columns))
+    if "actual" not in roles or "title" not in roles or not all(row.text(roles.index("title")) for row in rows):
+        return []
+    names = [n for n, role in enumerate(roles) if n != period and (n < period or role in ("ref", "group", "title"))]
+    return list(group_by(rows, lambda row: (row.group, *map(row.text, names))).values())
 
 
 def only_measure(header: TableHeader, rows: Sequence[BodyRow]) -> BodyRow | None:

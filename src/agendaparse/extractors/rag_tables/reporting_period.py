@@ -51,7 +51,18 @@ class PeriodFinder:
         self._labels: Iterator[str] = chain.from_iterable(map(periods_in, texts))
 
     def period(self, found: FoundRagTable, title: str | None, paper: Paper) -> str | None:
-        """The period named nearest to a table, in the fullest form that the report prints; None if there is none."""
+        """The period that a table reports on, in the fullest form that the report prints; None if there is none.
+
+        If it has a row for each period, that is the latest with a result, unless a title says the same more fully.
+        """
+        named = self._named_period(found, title, paper)
+        latest = _latest_reported(found)
+        if latest is None or (named and _is_same_period(latest, named)):
+            return named
+        return _with_year(self._fullest([latest]), [title or "", paper.title or ""])
+
+    def _named_period(self, found: FoundRagTable, title: str | None, paper: Paper) -> str | None:
+        """The period that is named nearest to a table."""
         columns = [column for role in _REPORTING if (column := found.structure.column(role)) is not None]
         titles = [title, *(block.text for block in found.headings), paper.title, paper.parent and paper.parent.title]
         texts = [text for text in titles if text]
@@ -91,6 +102,25 @@ class PeriodFinder:
         by_period = group_pairs((period.key, label) for label, period in self._mentions()).values()
         total = sum(map(len, by_period))
         return next((labels[0] for labels in by_period if 2 * len(labels) > total), None)
+
+
+def _latest_reported(found: FoundRagTable) -> str | None:
+    """The latest period with a result, in a table that has a row for each period of a measure."""
+    histories = [row.history for row in found.structure.rows if row.history]
+    fullest_last = sorted(histories, key=len)  # which decides between periods that have no year
+    timed = [(period, history[-1].label) for history in fullest_last if (period := find_period(history[-1].label))]
+    if all(period.year for period, _ in timed):
+        timed.sort(key=lambda pair: pair[0].key)
+    return timed[-1][1] if timed else None
+
+
+def _is_same_period(label: str, fuller: str) -> bool:
+    """Whether two periods end together, as far as the first shows: "September" and "Quarter 2 2031/32"."""
+    period = find_period(label)
+    other = find_period(fuller)
+    if period is None or other is None:
+        return False
+    return period.key == other.key if period.year else period.month == other.month
 
 
 def _without_deadlines(blocks: Iterable[Block], ignored: set[int]) -> Iterator[str]:

@@ -12,7 +12,8 @@ from agendaparse.extractors.rag_tables.compound import header_parts
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.indicator_values import is_sentence, states_progress
+from agendaparse.grammar.tables.indicator_values import is_quantity, is_sentence, states_progress
+from agendaparse.grammar.tables.periods import is_time
 from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.status import GRADE_NAME, has_words, read_direction, read_status
 from agendaparse.grammar.values import has_digits
@@ -38,6 +39,9 @@ _RATE = regex.compile(r"%|\d\.\d")  # as opposed to a score
 _NO_RESULT = regex.compile(r"(?i)^not? |\b(?:data|annual(?:ly)?|indicator|measure)\b")  # "Not due", "Awaiting data"
 _INDICATOR = regex.compile(r"\b(?:indicator|K?PI)s?\b", regex.I)
 _BARE_DATE = regex.compile(r"(?:date|dyddiad)\W*", regex.I)
+
+MIN_BARE_FIGURES = 2  # cells in a column of results that also has notes
+BARE_FIGURES = 1 / 3  # the same, as a share of its texts
 
 COLOURED_FIELDS = ("ref", "title", "due", "commentary")
 """The fields whose cells may also show the status, by their colour."""
@@ -112,7 +116,7 @@ def _value_role(column: RagColumn) -> ColumnRole | None:
     if column.role in ("period", "actual"):  # "Quarter 2" heads numbers or commentary
         may_be_comment = column.role == "period" or not column.number_count  # "Latest position"
         is_comment = column.is_prose or (may_be_comment and _holds_comments(column))
-        if is_comment:
+        if is_comment and not _has_bare_figures(column):
             return "commentary"
         return "actual" if column.number_count else "other"
     if column.role == "status" and column.number_count:  # "Score"
@@ -147,14 +151,24 @@ def _holds_statements(column: RagColumn, *, has_figures: bool) -> bool:
 
     Beside other figures, it must be mostly sentences. Elsewhere "34 trained" is a comment too, and half are enough.
     """
+    if _has_bare_figures(column):
+        return False
     if has_figures:
         return column.mostly(is_sentence)
-    statements = [text for text in column.texts if is_sentence(text) or states_progress(text) or _is_remark(text)]
+    statements = [text for text in column.texts if is_sentence(text) or states_progress(text) or is_remark(text)]
     figures = column.number_count - sum(map(is_value, statements))
     return len(statements) >= max(figures, 1) and not column.holds_times and not _holds_directions(column)
 
 
-def _is_remark(text: str) -> bool:
+def _has_bare_figures(column: RagColumn) -> bool:
+    """Whether several cells of a period are only a figure, so that the others are notes: "88%", "Counted in May"."""
+    if column.role != "period":
+        return False
+    count = sum(is_quantity(text) and not is_time(text) for text in column.texts)
+    return count >= max(MIN_BARE_FIGURES, BARE_FIGURES * len(column.texts))
+
+
+def is_remark(text: str) -> bool:
     """Whether a few words say more than a colour, or than that there is no result: "Delayed by high water", "Done"."""
     if is_value(text) or _NO_RESULT.search(text):
         return False

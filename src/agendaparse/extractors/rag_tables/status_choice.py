@@ -33,6 +33,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.tables.card_labels import GENERAL_ASPECTS, aspect_named, labels_status
 from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
 from agendaparse.limits import MAX_RATED_COLUMNS
@@ -80,7 +81,8 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
     if declared := [c for c in columns if c.is_declared]:
         return [*declared, *_previous_ratings(declared, columns, len(rows))]
     allowed = [c for c in columns if c.header not in IGNORED_COLUMNS]
-    rated = _without_priorities(rated_columns(allowed, len(rows)), allowed, len(rows))
+    rated = _with_residual_ratings(rated_columns(allowed, len(rows)), allowed)
+    rated = _without_priorities(rated, allowed, len(rows))
     if aspects := dashboard_aspects([c for c in allowed if not _NO_ASPECT.search(c.header)], rated):
         rated = _overall_ratings(aspects, rated, allowed)
         if all(map(_is_secondary, rated)):
@@ -181,6 +183,14 @@ def _is_headed_as_status(column: RagColumn) -> bool:
 def _is_unqualified(column: RagColumn) -> bool:
     """Whether a coloured column names no aspect: "RAG" beside "Cost RAG"."""
     return bool(_UNQUALIFIED.fullmatch(column.header) and column.lights)
+
+
+def _with_residual_ratings(rated: list[RagColumn], columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """Beside a rating under "Inherent", the grades under "Residual" are one too, however little they show alone."""
+    if not any(UNCONTROLLED.search(c.header) for c in rated):
+        return rated
+    residual = [c for c in columns if _CONTROLLED.search(c.header) and c.mostly(rag_grade)]
+    return [c for c in columns if c in rated or c in residual]
 
 
 def _without_priorities(rated: list[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:

@@ -18,6 +18,7 @@ from agendaparse.extractors.rag_tables.evidence import category_column, holds_na
 from agendaparse.extractors.rag_tables.field_columns import Fields
 from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
+from agendaparse.extractors.rag_tables.roles import is_remark
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
@@ -86,7 +87,7 @@ def _row_values(structure: RagStructure) -> list[Values]:
                 cell = row.cells[column.index]
                 text = separated_text(cell, has_themes=role in themed)
                 values[role] = leads.separate(text, cell) if role in _NAME_FIELDS else text
-        if may_hold_comments and is_sentence(values["actual"] or ""):
+        if may_hold_comments and _is_comment(values["actual"] or "", values):
             values |= {"commentary": values["actual"], "actual": None}
         values["due"] = _due(row, structure)
         values["title"] = _full_title(values["title"], row, structure)
@@ -97,6 +98,13 @@ def _row_values(structure: RagStructure) -> list[Values]:
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
+
+
+def _is_comment(result: str, values: Values) -> bool:
+    """Whether a cell among the results of a period is a comment. Beside a target, "Silver award" may be a result."""
+    if is_sentence(result):
+        return True
+    return is_remark(result) and not (values.get("target") or read_status(result))
 
 
 def _due(row: BodyRow, structure: RagStructure) -> str | None:

@@ -1,0 +1,57 @@
+"""Scorecards with a row for each measure and period."""
+
+import pytest
+
+from tests.extractors.rag_tables.builders import heading, read_one, table
+
+HEADER = ["Indicator", "Period", "Target", "Actual", "RAG"]
+
+
+def scorecard(first, second):
+    return [
+        ["Berths let", first, "90", "94", "Green"],
+        ["Berths let", second, "90", "71", "Red"],
+        ["Lamps lit", first, "40", "30", "Red"],
+        ["Lamps lit", second, "40", "41", "Green"],
+    ]
+
+
+@pytest.mark.parametrize(
+    ("title", "first", "second", "expected"),
+    [
+        ("Harbour", "Q1 2031/32", "Q2 2031/32", "Q2 2031/32"),
+        ("Harbour", "Q2 2031/32", "Q1 2031/32", "Q2 2031/32"),
+        ("Harbour", "Q4 2030/31", "Q1 2031/32", "Q1 2031/32"),
+        ("Harbour", "May 2031", "June 2031", "June 2031"),
+        ("Harbour", "Q1", "Q2", "Q2"),
+        ("Harbour, Quarter 2 2031/32", "Q1", "Q2", "Quarter 2 2031/32"),
+        ("Harbour, Quarter 2 2031/32", "August 2031", "September 2031", "Quarter 2 2031/32"),
+        ("Harbour, Quarter 2 2030/31 onwards", "Q1 2031/32", "Q2 2031/32", "Q2 2031/32"),
+    ],
+)
+def test_the_period_is_that_of_the_results(title, first, second, expected):
+    assert read_one(heading(title), table(HEADER, *scorecard(first, second))).period == expected
+
+
+@pytest.mark.parametrize("year", ["", " 2031/32"])
+def test_a_period_without_results_and_a_measure_that_lags_do_not_count(year):
+    rows = scorecard(f"Q1{year}", f"Q2{year}")
+    rows[3][3:] = ["", ""]
+    rows.insert(2, ["Berths let", f"Q3{year}", "90", "", ""])
+    assert read_one(table(HEADER, *rows)).period == f"Q2{year}"
+
+
+@pytest.mark.parametrize("order", [(0, 1, 2, 3, 4), (1, 0, 2, 3, 4)])
+def test_rows_may_be_sorted_by_period(order):
+    rows = [HEADER, *sorted(scorecard("Q1 2031/32", "Q2 2031/32"), key=lambda row: row[1])]
+    found = read_one(table(*([row[n] for n in order] for row in rows)))
+    assert [(row.title, row.actual, row.previous) for row in found.rows] == [
+        ("Berths let", "71", "94"),
+        ("Lamps lit", "41", "30"),
+    ]
+    assert found.period == "Q2 2031/32"
+
+
+def test_a_task_that_recurs_in_a_timetable_keeps_each_row():
+    rows = ([month, task, "Green"] for month in ("May 2031", "June 2031") for task in ("Test lamps", "Dredge"))
+    assert len(read_one(table(["Month", "Task", "RAG"], *rows)).rows) == 4
