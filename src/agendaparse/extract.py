@@ -15,10 +15,11 @@ from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minut
 from agendaparse.models.common import describe_start
 from agendaparse.models.lists import RecordTuple
 from agendaparse.pipeline.model_options import ModelOptions
-from agendaparse.pipeline.single_part import warnings_about, warnings_about_grids
+from agendaparse.pipeline.profile import using_profile
+from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
-from agendaparse.readers.grids import Grid, TablesLike, as_html, grids_in
+from agendaparse.readers.grids import Grid, TablesLike, as_html, grids_in, join_grids
 from agendaparse.readers.source import SAMPLE, identify_text
 from agendaparse.utils.arguments import check_arguments, checks_types, describe_unknown
 from agendaparse.utils.pages import select_pages
@@ -139,8 +140,8 @@ def extract_rag_tables(
 
     Args:
         source: A path, bytes, a binary file or a list of them, as for `parse`. Or a table that another library has
-            read: a pandas frame, camelot's table or a list of rows. Or a list of such tables, or a dictionary of them
-            by title. Their statuses must be in words, and their rows cite no page.
+            read: a pandas or polars frame, camelot's or pdfplumber's table, or a list of rows. Or a list of such
+            tables, or a dictionary of them by title. Their statuses must be in words, and their rows cite no page.
         text: A string in place of `source`. It may be a fragment, such as a table typed with bars or tabs.
         **options: Those of `parse`, such as `pages` and `profile`.
 
@@ -155,13 +156,18 @@ def extract_rag_tables(
 
 def _rag_tables_in(grids: Sequence[Grid], options: ExtractOptions) -> RecordTuple[RagTable]:
     """Read the tables of another library, and issue the warnings about them."""
-    if any(grid.rows for grid in grids):
-        pack = _parse(extract_rag_tables, "rag_tables", None, as_html(grids), {**options, "form": "html"})
-        _warn(warnings_about_grids(pack, grids), pack.source.name)
-        return pack.rag_tables
-    message = "No RAG table was found, because the tables that were given have no rows."
-    _warn([Diagnostic(code="nothing-recognised", message=message, part="rag_tables")], None)
-    return RecordTuple.of(RagTable)
+    from agendaparse.pipeline.given_tables import warnings_about_tables, with_given_names  # slow to import
+
+    _check_options(extract_rag_tables, options)
+    if not any(grid.rows for grid in grids):
+        message = "No RAG table was found, because the tables that were given have no rows."
+        _warn([Diagnostic(code="nothing-recognised", message=message, part="rag_tables")], None)
+        return RecordTuple.of(RagTable)
+    with using_profile(options.get("profile")):
+        tables = join_grids(grids)
+        pack = _parse(extract_rag_tables, "rag_tables", None, as_html(tables), {**options, "form": "html"})
+        _warn(warnings_about_tables(pack, tables, is_only=len(grids) == 1), pack.source.name)
+    return with_given_names(pack.rag_tables, tables)
 
 
 def _parse_for(
@@ -176,9 +182,7 @@ def _parse_for(
 def _parse(
     function: Callable[..., object], part: MarkedPart, source: Sources | None, text: str | None, options: ExtractOptions
 ) -> AgendaPack:
-    if message := describe_unknown(function, options):
-        raise TypeError(message)
-    check_arguments(function, options.items(), unchecked=("model", "pages"), like=parse)
+    _check_options(function, options)
     file_options: dict[str, Any] = {**_PARSE_DEFAULTS, **options, "pages": select_pages(options.get("pages"))}
     if text is not None and options.get("form") is None and identify_text(text[:SAMPLE]) == "text/csv":
         file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
@@ -186,6 +190,12 @@ def _parse(
     model_options = {name: file_options.pop(name) for name in ModelOptions.__optional_keys__}
     parser = FileParser(**file_options, expected=part)
     return parser.parse_all(_source_of(function.__name__, source, text), profile, cast("ModelOptions", model_options))
+
+
+def _check_options(function: Callable[..., object], options: ExtractOptions) -> None:
+    if message := describe_unknown(function, options):
+        raise TypeError(message)
+    check_arguments(function, options.items(), unchecked=("model", "pages"), like=parse)
 
 
 def _warn(diagnostics: Iterable[Diagnostic], source_name: str | None) -> None:

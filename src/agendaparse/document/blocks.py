@@ -315,6 +315,9 @@ class Cell:
         return bool(self.blocks) and all(b.bold for b in self.blocks)
 
 
+Given = Literal["start", "continuation"]
+
+
 @dataclass(eq=False)
 class Table:
     """A grid of cells.
@@ -325,6 +328,7 @@ class Table:
         ruled: Whether lines or fills are drawn around its cells.
         pages: The PDF pages it is on.
         box: Its bounding box on its first page.
+        given: For a table that another library read, whether it continues the one before without a header; else None.
     """
 
     cells: list[Cell]
@@ -332,6 +336,7 @@ class Table:
     ruled: bool = True
     pages: tuple[int | None, ...] = (None,)
     box: Box | None = None
+    given: Given | None = None
 
     @cached_property
     def rows(self) -> list[list[Cell]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -11,14 +11,11 @@ from agendaparse.checks.quality import sections_of, warnings_in
 from agendaparse.document import Block
 from agendaparse.extractors.agenda import read_agenda
 from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fragment
-from agendaparse.grammar.tables.columns import names_rag
-from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.vocabulary import PaperKind, active
-from agendaparse.models import AgendaPack, Diagnostic, RagTable, Section, SectionKind
+from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at
-from agendaparse.readers.grids import Grid
 from agendaparse.split import Place
 
 MAX_FRAGMENT_WORDS = 1000  # outside tables; a longer paper shows its own kind
@@ -117,38 +114,6 @@ def warnings_about(pack: AgendaPack, part: MarkedPart) -> list[Diagnostic]:
     if found or getattr(pack, part) or not _is_unread_fragment(pack, part):
         return found
     return [Diagnostic(code="nothing-recognised", message=_NOTHING_FOUND[part], part=part)]
-
-
-def warnings_about_grids(pack: AgendaPack, grids: Sequence[Grid]) -> list[Diagnostic]:
-    """The warnings about tables that another library read. It keeps no colours, so their statuses may be lost."""
-    found = [warning for warning in warnings_about(pack, "rag_tables") if warning.code != "nothing-recognised"]
-    rated_rows = [row for table in pack.rag_tables for row in table.rows if row.status or row.status_raw or row.ratings]
-    rated_titles = {row.title for row in rated_rows}
-    for number, grid in enumerate(grids, 1):
-        texts = {text for row in grid.rows for text in row if text}
-        has_status_words = any(map(is_status, texts))
-        if texts & rated_titles or (has_status_words and rated_rows):
-            continue
-        name = f"Table {grid.title or number!r}" if len(grids) > 1 else "The table"
-        if has_status_words:
-            message = f"{name} has no column of statuses in words under a header such as 'Action | Status'."
-        else:
-            message = f"{name} has no statuses in words, such as 'Red' or 'On track'."
-        message += " If they are colours or icons, give the PDF or Word file itself."
-        found.append(Diagnostic(code="nothing-recognised", message=message, part="rag_tables"))
-    if any(map(_may_have_top_grades, pack.rag_tables)):
-        message = (
-            "Every status of a table is 'A', which was read as amber. It may be the top grade of a scale instead. "
-            "If the cells have colours, give the PDF or Word file itself."
-        )
-        found.append(Diagnostic(code="rag-column-uncertain", message=message, part="rag_tables"))
-    return found
-
-
-def _may_have_top_grades(table: RagTable) -> bool:
-    """Whether nothing shows that a table's "A" means amber: no other status, and no header that says "RAG"."""
-    statuses = {(row.status_raw, row.status) for row in table.rows if row.status}
-    return statuses == {("A", "amber")} and not any(map(names_rag, table.rows[0].cells))
 
 
 def _is_unread_fragment(pack: AgendaPack, part: MarkedPart) -> bool:

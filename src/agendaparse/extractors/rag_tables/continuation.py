@@ -70,7 +70,7 @@ class TableParts:
                 self._captions = header.captions or self._captions
                 self._add_part(table, self._columns_by_header(header), titles, skipped=header.rows)
             return group is None
-        if any(map(names_columns, table.rows[: header.rows])):
+        if table.given == "start" or any(map(names_columns, table.rows[: header.rows])):
             return False
         columns = self._columns_by_position(table)
         if columns and not self._continues_rows(table, header, columns):

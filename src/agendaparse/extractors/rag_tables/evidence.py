@@ -10,7 +10,7 @@ from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import RagColumn, is_value
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
-from agendaparse.grammar.tables.columns import FIGURE, names_rag
+from agendaparse.grammar.tables.columns import FIGURE, names_rag, names_status
 from agendaparse.grammar.tables.stated import suggests_rating
 from agendaparse.grammar.tables.status import COLOUR_WORDS, LETTERS, Status, rag_grade, read_direction, read_status
 from agendaparse.grammar.tables.status_keys import defined_status
@@ -30,6 +30,7 @@ _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
 )
 _NEUTRAL_HEADER = regex.compile(r"(?i)^$|\b(?:position|view|state|stage|level|key|symbol|update|latest|now)\b")
 _UNDER_WAY = regex.compile(r"(?i)in progress|under ?way|part(?:ial)?ly (?:implemented|completed?)")
+_GOING_ON = regex.compile(rf"{_UNDER_WAY.pattern}|on-? ?going|started|delayed|outstanding")
 _VERDICT = regex.compile(
     r"""(?ix) \b(?: high | medium | low | major | moderate | minor | severe | significant           # of a risk
                   | substantial | reasonable | limited | assurance | compliant | full | part(?:ial|ly)\w*  # of an audit
@@ -42,6 +43,7 @@ MIN_COLOURED = 0.1  # in red, amber or green, where the colours are the evidence
 HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators without a target
 HEADED = 0.4  # in another status column, in results, or in a column that has several of red, amber and green
 UNHEADED = 0.8  # in any other column
+WITHOUT_COLOURS = 0.25  # in a column of status or progress that another library read; the rest are unknown words
 
 MIN_COMPLETE = 3  # rows, which outweigh one that is not understood
 MIN_FOLLOWED = 3  # rows for each name in another column, for colours not to follow it by chance
@@ -58,7 +60,8 @@ def rated_columns(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
         return [c for c in rated if c.is_text][:1] or rated  # the name stands for its row
     if any(c.variety > 1 for c in rated):  # another period or aspect may happen to be all in one colour
         return [c for c in columns if c in rated or _is_rated_like(c, rated)]
-    return rated or [c for c in columns if _has_only_grades(c, rows, roles) or _tracks_completion(c, rows, roles)]
+    rated = rated or [c for c in columns if _has_only_grades(c, rows, roles) or _tracks_completion(c, rows, roles)]
+    return rated or [c for c in columns if c.key.lacks_colours and _states_progress(c)]
 
 
 def _rates_rows(column: RagColumn, rows: int, roles: Collection[str | None], *, scorecard: bool) -> bool:
@@ -232,6 +235,15 @@ def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | Non
     if complete == rows or _is_complete_as_far_as_read(column, complete, rows):
         return True
     return is_tracker and complete > 0 and len(column.readings) >= HEADED * rows
+
+
+def _states_progress(column: RagColumn) -> bool:
+    """Whether a column of status or progress has words such as "Completed". "Pending" alone may be an application."""
+    if not names_status(column.header):
+        return False
+    stated = [reading for reading in column.readings if reading.named]
+    is_progress = any(reading.status or _GOING_ON.fullmatch(reading.raw or "") for reading in stated)
+    return is_progress and len(stated) >= WITHOUT_COLOURS * len(column.texts)
 
 
 def _is_complete_as_far_as_read(column: RagColumn, complete: int, rows: int) -> bool:

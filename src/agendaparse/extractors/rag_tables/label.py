@@ -81,9 +81,14 @@ def _may_have_ratings(items: Sequence[Item]) -> bool:
 
 def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
     """Find every table that reports red, amber and green status, in document order."""
-    readable = (paper for paper in papers if paper.kind not in _PROCEEDINGS or _may_have_grades(paper))
+    readable = (paper for paper in papers if not _is_proceedings(paper) or _may_have_grades(paper))
     by_item = groupby(readable, key=lambda paper: paper.agenda_item)
     return [table for _, group in by_item for table in _tables_of_item(list(group))]
+
+
+def _is_proceedings(paper: Paper) -> bool:
+    """Whether a paper's plain lists of actions are its own. A table that the caller handed over never is."""
+    return paper.kind in _PROCEEDINGS and not any(isinstance(item, Table) and item.given for item in paper.items)
 
 
 def _may_have_grades(paper: Paper) -> bool:
@@ -108,7 +113,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
         return
     from agendaparse.extractors.rag_tables.legend import read_key
     from agendaparse.extractors.rag_tables.papers import read_paper, without_repeats
-    from agendaparse.extractors.rag_tables.reporting_period import PeriodFinder
+    from agendaparse.extractors.rag_tables.reporting_period import PeriodFinder, own_period
     from agendaparse.extractors.rag_tables.status_counts import Totals
 
     key = read_key([item for paper in papers for item in paper.items])
@@ -122,10 +127,11 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
             if isinstance(found, Totals):
                 totals.append(found)
                 continue
-            if paper.kind in _PROCEEDINGS and (found.is_prose or not _uses_colours(found.structure)):
+            if _is_proceedings(paper) and (found.is_prose or not _uses_colours(found.structure)):
                 continue
             title, _ = found.title(paper)
-            yield LabelledRagTable(found, paper, periods.period(found, title, paper), _summary(totals, title))
+            period = own_period(found, title) if found.is_given else periods.period(found, title, paper)
+            yield LabelledRagTable(found, paper, period, _summary(totals, title))
             totals = [total for total in totals if total.label is not None]
 
 

@@ -47,6 +47,7 @@ class Key:
         shades: The status of each fill, where shades of one colour differ: dark green for complete.
         status_headers: The headers of the status columns of the paper's other RAG tables.
         tints: The status of pale grey and pale blue, which are otherwise only shading.
+        lacks_colours: Whether another library read the table, so that any colours are lost.
     """
 
     symbols: Mapping[str, Status] = field(default_factory=dict)
@@ -56,6 +57,7 @@ class Key:
     shades: Mapping[int, Status] = field(default_factory=dict)
     status_headers: frozenset[str] = frozenset()
     tints: Mapping[str, Status] = field(default_factory=dict)
+    lacks_colours: bool = False
 
     def status_of_fill(self, cell: Cell) -> Status | None:
         """The status that it gives a cell's fill: that of the nearest shade of its colour, or of the colour's name."""

@@ -104,6 +104,13 @@ class PeriodFinder:
         return next((labels[0] for labels in by_period if 2 * len(labels) > total), None)
 
 
+def own_period(found: FoundRagTable, title: str | None) -> str | None:
+    """The period that a table and the lines above it name, whatever the tables around it say."""
+    above = [found.above] if found.above else []
+    paper = Paper("other", None, None, [], [*above, *found.parts])
+    return PeriodFinder([paper], [found]).period(found, title, paper)
+
+
 def _latest_reported(found: FoundRagTable) -> str | None:
     """The latest period with a result, in a table that has a row for each period of a measure."""
     histories = [row.history for row in found.structure.rows if row.history]

@@ -87,6 +87,8 @@ def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
 
 def structure_or_objection(table: Table, key: Key) -> RagStructure | Objection:
     """The structure of a RAG table, or the reason why a table is not one."""
+    if table.given:
+        key = replace(key, lacks_colours=True)
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return Objection.NO_COLUMN
     if table.method == LISTED:
@@ -133,7 +135,7 @@ def structure_with_status(table: Table, status: str, key: Key) -> RagStructure |
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
     """Whether any cell shows a status, which spares most tables the search for headers and columns."""
-    if ADDED_HEADERS.added or key.status_headers:
+    if ADDED_HEADERS.added or key.status_headers or key.lacks_colours:
         return True
     for cell in table.cells:
         if not has_content(cell):

@@ -71,6 +71,11 @@ class FoundRagTable:
     is_prose: bool = False
     above: Block | None = None
 
+    @property
+    def is_given(self) -> bool:
+        """Whether another library read it. The tables around it may then be from anywhere."""
+        return any(isinstance(part, Table) and part.given for part in self.parts)
+
     def title(self, paper: Paper) -> tuple[str | None, Block | None]:
         """Its title, and the heading that it comes from if that is outside the table.
 
@@ -88,6 +93,8 @@ class FoundRagTable:
         heads_titles = first == header.columns[self.structure.fields["title"]] and column_role(first) != "ref"
         if heads_titles and names_subject(first) and (" " in first or nearest is None):
             return first, None
+        if nearest is None and self.is_given:
+            return None, None
         if nearest is None and (is_attached or paper.title is None) and self.above and _is_title_line(self.above):
             nearest = self.above
         return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
@@ -245,6 +252,8 @@ def _candidates(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> l
                 if is_heading(item):
                     headings = [item, *headings[:NEAREST_HEADINGS]]
             continue
+        if item.given == "start":
+            headings = list(filter(is_heading, between))[-1:]
         if index in in_cards:
             first_open = len(candidates)
         else:

@@ -25,7 +25,7 @@ def with_reasons(tables: Sequence[Table]) -> Iterator[tuple[Table, Objection]]:
     categories: set[tuple[str, int | None]] = set()
     for table in tables:
         names = {(cell.text, cell.fill) for cell in table.cells if cell.text and light_in(cell)}
-        reason = Objection.CATEGORIES if len({fill for _, fill in names & categories}) > 1 else _reason(table)
+        reason = Objection.CATEGORIES if len({fill for _, fill in names & categories}) > 1 else reason_for(table)
         if reason is Objection.CATEGORIES:
             categories |= names
         yield table, reason
@@ -43,7 +43,7 @@ def has_columns_of_figures(table: Table) -> bool:
     return sum(2 * sum(is_value(cell.text) for cell in cells) > len(cells) for cells in columns.values()) > 1
 
 
-def _reason(table: Table) -> Objection:
+def reason_for(table: Table) -> Objection:
     """The reason why a table with red, amber and green cells is not a RAG table."""
     if read_totals(table):
         return Objection.TOTALS

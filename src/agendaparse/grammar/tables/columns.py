@@ -285,6 +285,11 @@ def names_rag(header: str) -> bool:
     return _RAG.search(header) is not None
 
 
+def names_status(header: str) -> bool:
+    """Whether a header is that of a status or of progress: "RAG", "Progress to date"."""
+    return column_role(header) == "status" or "progress" in header_words(header).split()
+
+
 def is_tick(text: str) -> bool:
     """Whether a cell's text only marks it: a tick, a cross, a bullet, "X" or "Yes"."""
     return _TICK.fullmatch(text) is not None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Box, Cell, Shape, Spans, Table
+from agendaparse.document import Block, Box, Cell, Given, Shape, Spans, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.limits import check_table_size
@@ -20,6 +20,7 @@ MAX_SPAN = 200
 BlocksOf = Callable[["HtmlElement"], list[Block]]
 
 _BORDER = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
+_GIVEN: dict[str | None, Given] = {"start": "start", "continuation": "continuation"}
 _CELL_COUNT = "count(tr/*) + count(thead/tr/*) + count(tbody/tr/*) + count(tfoot/tr/*)"
 
 
@@ -57,7 +58,12 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
     height = number
     for cell in cells:
         cell.rowspan = min(cell.rowspan, height - cell.row)
-    return Table(cells, "source", _is_ruled(element), (page,))
+    return Table(cells, "source", _is_ruled(element), (page,), given=given_as(element))
+
+
+def given_as(element: HtmlElement) -> Given | None:
+    """How `readers.grids` has marked a table that another library read; None for any other."""
+    return _GIVEN.get(element.get("data-agendaparse-given"))
 
 
 def check_table_sizes(root: HtmlElement) -> None:
@@ -68,6 +74,8 @@ def check_table_sizes(root: HtmlElement) -> None:
 
 def continues_table(element: HtmlElement, above: Table, table: Table) -> bool:
     """Whether a table of labels and values continues the one directly before it; in print they are one."""
+    if table.given:
+        return False
     before = element.getprevious()
     touches = before is not None and before.tag == "table" and not (before.tail or "").strip()
     return touches and above.width == table.width == 2 and not any(cell.header for cell in (*above.cells, *table.cells))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, groupby
 
-from agendaparse.document import Block, Cell, Item
+from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
 from agendaparse.extractors.rag_tables.cards.fields import STATUS, Field, Kind, is_only_grade, rated_aspects
 from agendaparse.extractors.rag_tables.cards.grouping import DETAIL_ROLES, Card
@@ -55,6 +55,8 @@ def _headings_above(cards: Sequence[Card], items: Sequence[Item]) -> Iterator[li
         for item in items[start : min(own)]:
             if isinstance(item, Block) and is_heading(item) and not is_stray(item, headings):
                 headings.insert(0, item)
+            elif isinstance(item, Table) and item.given:  # its title is its own
+                headings = []
         yield headings[:NEAREST_HEADINGS]
         start = max(start, max(own) + 1)
 

@@ -1,0 +1,54 @@
+"""The header and body of a pandas or polars frame, without what the library made up."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+from typing import Any
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.grids.cells import Cover, Row, text_of
+
+_UNNAMED = regex.compile(r"Unnamed: \d+(?:_level_\d+)?|__UNNAMED__\d+|_duplicated_\d+")  # for an empty header
+_POSITION = regex.compile(r"(?:column_)?\d{1,3}")  # for a column of a frame without a header; a year is longer
+_POLARS_REPEAT = regex.compile(r"_duplicated_\d+$")
+_NUMBER = regex.compile(r"(?!20\d\d$)[-£]?[\d,.]+|.* v?\d+(?<!20\d\d|(?i:quarter|qtr) \d)")  # "90", "Aim 1"
+
+
+def is_frame(source: object) -> bool:
+    """Whether something is a frame of either library."""
+    return hasattr(source, "itertuples") or (hasattr(source, "iter_rows") and hasattr(source, "schema"))
+
+
+def rows_of_frame(frame: Any) -> list[Sequence[object]]:
+    """The header and body of a frame. Its index is a column too, unless it only numbers the rows."""
+    if not hasattr(frame, "itertuples"):
+        return [_header_row(frame.columns), *frame.iter_rows()]
+    if any(frame.index.names) or frame.index.inferred_type not in ("integer", "empty"):
+        frame = frame.reset_index(names=[name or "" for name in frame.index.names], allow_duplicates=True)
+    levels = [_header_row(frame.columns.get_level_values(level)) for level in range(frame.columns.nlevels)]
+    lower_levels = [_without_repeats(upper, lower) for upper, lower in pairwise(levels)]
+    return [levels[0], *lower_levels, *frame.itertuples(index=False, name=None)]
+
+
+def _without_repeats(upper: Sequence[str], lower: Sequence[str]) -> Row:
+    """A lower level of a header. `read_html` repeats a cell that spans both: "Ref" above "Ref"."""
+    if len(upper) != len(lower):
+        return list(lower)
+    return [Cover.ABOVE if name and name == above else name for above, name in zip(upper, lower, strict=True)]
+
+
+def _header_row(labels: Iterable[object]) -> list[str]:
+    """The names of a frame's columns as they were printed; empty if they only number the columns."""
+    names = ["" if _UNNAMED.fullmatch(name) else _POLARS_REPEAT.sub("", name) for name in map(text_of, labels)]
+    if all(_POSITION.fullmatch(name) for name in names if name):
+        return []
+    printed: list[str] = []
+    seen: Counter[str] = Counter()
+    for name in names:
+        first, _, count = name.rpartition(".")
+        is_repeat = bool(first) and seen[first] > 0 and count == str(seen[first])  # a second "Status" is "Status.1"
+        printed.append(first if is_repeat and not _NUMBER.fullmatch(first) else name)
+        seen[printed[-1]] += 1
+    return printed

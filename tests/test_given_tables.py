@@ -1,0 +1,375 @@
+"""The conventions of pdfplumber, camelot, pandas and polars, and lists of all the tables of a file."""
+
+import io
+import warnings
+
+import pdfplumber
+import pytest
+
+from agendaparse import AgendaParseWarning, UsageError, extract_rag_tables, parse
+
+pd = pytest.importorskip("pandas")
+
+HEADER = ["Ref", "Action", "Lead", "Status"]
+PLAN = [
+    HEADER,
+    ["H1", "Dredge the channel", "Port Engineer", "Red"],
+    ["H2", "Mend the pier", "Clerk", "Green"],
+    ["H3", "Paint the buoys", "Boatman", "Green"],
+]
+REFS = ["H1", "H2", "H3"]
+OTHER = [["Boat", "Keel", "Hull", "Mast"], ["Tern", "Long", "Oak", "Pine"]]
+
+
+def read(source, **options):
+    """The tables of a source, and the warnings about those that gave no rows."""
+    with warnings.catch_warnings(record=True) as raised:
+        warnings.simplefilter("always", AgendaParseWarning)
+        tables = extract_rag_tables(source, **options)
+    messages = (str(warning.message) for warning in raised)
+    return tables, [message for message in messages if "nothing-recognised" in message or "unclaimed" in message]
+
+
+def values(source, *names):
+    found = [tuple(getattr(row, name) for name in names) for table in read(source)[0] for row in table.rows]
+    return found if len(names) > 1 else [value for (value,) in found]
+
+
+def grid(text):
+    """Rows between semicolons and cells between commas. "~" is None."""
+    return [[None if cell == "~" else cell for cell in row.split(",")] for row in text.split("; ")]
+
+
+def log(header, words):
+    actions = ["Dredge the channel", "Mend the pier", "Paint the buoys", "Let the kiosk", "Fence the quay"]
+    return [
+        ["Action", "Due", header],
+        *([action, "June 2031", word] for action, word in zip(actions, words, strict=False)),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("header", "words"),
+    [
+        ("Status", ["Completed", "In progress", "Completed"]),
+        ("Status", ["In progress", "Ongoing"]),
+        ("Status", ["Open", "Closed", "Open"]),
+        ("Progress", ["On track", "Parts ordered", "Parts ordered"]),
+        ("Progress to date", ["Complete", "Parts ordered", "In progress"]),
+    ],
+)
+def test_words_of_progress_give_rows_although_a_log_in_a_paper_does_not(header, words):
+    assert values(log(header, words), "status_raw") == words
+    assert not parse("\n".join(map(" | ".join, log(header, words))).encode()).rag_tables
+
+
+@pytest.mark.parametrize(
+    ("header", "words"),
+    [
+        ("Status", ["Pending", "Granted", "Withdrawn"]),
+        ("Gate", ["Open", "Closed", "Open"]),
+        ("Progress", ["Done", "Parts ordered", "Quotes sought", "Parts ordered", "Quotes sought"]),
+    ],
+)
+def test_other_words_give_none_and_one_warning(header, words):
+    tables, [message] = read(log(header, words))
+    assert not tables
+    assert "too few in any one column" in message
+
+
+def test_a_table_is_read_whatever_paper_its_title_suggests():
+    title = [["Minutes of the Harbour Committee held on 4 June 2031"], ["Present:", "Councillors Ash and Elm"]]
+    assert len(values([*title, *log("Status", ["Completed", "In progress"])], "title")) == 2
+
+
+@pytest.mark.parametrize(
+    "later",
+    [
+        "H4,Light steps,Warden,Awaiting parts; H5,Let kiosk,Surveyor,Quotes sought",
+        "H4,~,Light steps,Warden,Red; H5,~,Let kiosk,Surveyor,Red",
+        "H4,,Light steps,Warden,,Ongoing; H5,,Let kiosk,Surveyor,,Ongoing",
+        ",H4,Light steps,,Red,; ,H5,Let kiosk,,Red,",
+        "H4,Light steps,Director,Quotes sought; H5,Let kiosk,Director,Red",
+        "Land,,,; H4,Light steps,Warden,Red; H5,Let kiosk,Surveyor,Red",
+        ",and the two beacons,Trust,; H4,Light steps,Warden,Red; H5,Let kiosk,Surveyor,Red",
+    ],
+)
+def test_a_table_goes_on_without_its_header(later):
+    [table], messages = read([PLAN, grid(later)])
+    assert [(row.ref, row.title) for row in table.rows[3:]] == [("H4", "Light steps"), ("H5", "Let kiosk")]
+    assert all(row.status_raw for row in table.rows)
+    assert not messages
+
+
+def test_a_table_without_references_goes_on_if_a_value_recurs():
+    first = [row[1:] for row in PLAN]
+    later = grid("Light the steps,Warden,Awaiting parts; Let the kiosk,Clerk,Quotes sought")
+    assert len(values([first, later], "title")) == 5
+    assert len(values([first, later[:1]], "title")) == 3
+
+
+def test_two_columns_go_on():
+    assert len(values([[row[1::2] for row in PLAN], [["Light the steps", "Red"]]], "title")) == 4
+
+
+def test_the_rest_of_a_cut_row_is_joined_to_it():
+    assert values([PLAN, grid(",and the beacons,,")], "title")[-1] == "Paint the buoys and the beacons"
+
+
+def test_a_repeated_banner_is_dropped():
+    banner = grid("Aim 2,Safer moorings,~,~")
+    [table], _ = read([banner + PLAN, banner + grid("H4,Light steps,,Red")])
+    assert (table.title, [row.ref for row in table.rows]) == ("Aim 2 Safer moorings", [*REFS, "H4"])
+
+
+def test_a_table_goes_on_after_boxes_and_footers_and_with_a_status_after_other_tables():
+    boxes = [[["Port"], ["Engineer"]], *[[["", "", "7"]]] * 4]
+    unknown = grid("H4,Light steps,Warden,Awaiting parts")
+    assert values([PLAN, *boxes, unknown], "ref") == [*REFS, "H4"]
+    assert values([PLAN, OTHER, unknown], "ref") == REFS
+    parts = [grid(f"H{n},Light steps,Warden,Red") for n in (4, 5)]
+    assert values([PLAN, OTHER, OTHER, parts[0], OTHER, OTHER, parts[1]], "ref") == [*REFS, "H4", "H5"]
+    assert values([PLAN, *[OTHER] * 4, parts[0]], "ref") == REFS
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        ",2030/31,2031/32,2032/33; Rope,£42,£18,£60; Paint,£5,£10,£10",
+        ",Moorings,Pier,Kiosk; Rope,£42,£18,£60; Paint,£5,£10,£10",
+        ",Red,Amber,Green; Quarter 1,2,0,0; Quarter 2,1,0,1",
+        "Complete,On target,Slipping,Closed",
+        "Buoy,Reach,Keeper,Lamp; North,Outer,Clerk,Green; South,Inner,Clerk,Red",
+        "Rope,Bought from the chandler,May,Hemp; Paint,Left over from spring,June,Gloss",
+        "H4,Rope for the launch,Clerk,£42; H5,Paint for the hull,Clerk,£18",
+        "Ref,Site,Owner,Use; H4,Slip,Clerk,Boats",
+    ],
+)
+def test_another_table_of_the_same_width_stays_apart(other):
+    tables, _ = read([PLAN, grid(other)])
+    assert [row.ref for row in tables[0].rows] == REFS
+
+
+def test_a_named_sheet_continues_no_other():
+    tables, _ = read({"Plan": PLAN, "Rest": grid("H4,Light steps,Warden,Red")})
+    assert [row.ref for row in tables[0].rows] == REFS
+
+
+def test_no_table_takes_the_title_or_the_period_of_another():
+    replies = [["Replies in Quarter 1 2031/32"], ["Question", "Answer"], ["Is the quay safe?", "Yes"]]
+    [table], _ = read([replies, PLAN])
+    assert (table.title, table.period) == (None, None)
+    cards = [grid(f"{name},~,~,GREEN; Latest: 97%,Target: 90%,Previous: 95%,") for name in ("Berths let", "Lamps lit")]
+    [table], _ = read([replies, *cards])
+    assert (table.title, len(table.rows)) == (None, 2)
+
+
+MERGED = grid(
+    "Theme,Action,Lead,Status; Water,Dredge,Pilot,Red; ~,Mend the pier,~,~; Land,Paint,Boatman,Amber; ~,Light,~,Green"
+)
+FILLED = [
+    ("Water", "Dredge", "Pilot", "red"),
+    ("Water", "Mend the pier", "Pilot", "red"),
+    ("Land", "Paint", "Boatman", "amber"),
+    ("Land", "Light", "Boatman", "green"),
+]
+
+
+def drawn(rows, spans):
+    platypus = pytest.importorskip("reportlab.platypus")
+    style = [("GRID", (0, 0), (-1, -1), 0.7, "black"), *(("SPAN", *span) for span in spans)]
+    file = io.BytesIO()
+    platypus.SimpleDocTemplate(file).build([platypus.Table(rows, style=style)])
+    return file
+
+
+SPANS = [*(((column, 1), (column, 2)) for column in (0, 2, 3)), *(((column, 3), (column, 4)) for column in (0, 2))]
+
+
+def test_a_cell_that_is_merged_downwards_gives_its_value_to_each_row():
+    with pdfplumber.open(drawn(MERGED, SPANS)) as pdf:
+        for source in (pdf.pages[0].extract_table(), pdf.pages[0].find_tables()):
+            assert values(source, "group", "title", "lead", "status") == FILLED
+
+
+@pytest.mark.extended
+def test_camelots_merged_cells_and_joined_headers(tmp_path):
+    (tmp_path / "plan.pdf").write_bytes(drawn(MERGED, SPANS).getvalue())
+    [table] = pytest.importorskip("camelot").read_pdf(str(tmp_path / "plan.pdf"))
+    table.df.iloc[0, 2:] = ["Lead  Status", ""]
+    assert values(table, "group", "title", "lead", "status") == FILLED
+    table.df = table.df.iloc[:2]
+    table.df.iloc[0, 2:] = ["Lead", "Status"]
+    assert values(table, "title") == ["Dredge"]
+
+
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ("H4,Light steps,~,Red", [("Boatman", "red")]),
+        ("H4,Light steps,~,~", [("Boatman", "green")]),
+        ("H4,Light steps,,", [(None, None)]),
+        ("2,Safer steps,~,~", [(None, None)]),
+        ("Comment,The paint came late.,~,~", []),
+        ("Land,~,~,~", []),
+    ],
+)
+def test_the_side_from_which_pdfplumber_covers_a_cell(row, expected):
+    rows = [*PLAN, *grid(f"{row}; H9,Let kiosk,,Red")]
+    assert values(rows, "lead", "status")[3:-1] == expected
+
+
+def test_none_is_an_empty_cell_in_the_rows_of_a_workbook():
+    for rows in (list(map(tuple, MERGED)), [[*row, 1] for row in MERGED]):
+        assert values(rows, "title", "lead")[-1] == ("Light", None)
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Action,Status,~,~; Dredge,,On track for,; ~,~,May,~; Mend the pier,Overdue,~,~",
+        ",Action,,,Status,; Dredge,~,~,On track for May,~,~; Mend the pier,~,~,Overdue,~,~",
+        "Action,Status,~; Dredge,On track for May,; ~,~,On track for May; Mend the pier,Overdue,~",
+    ],
+)
+def test_the_rows_and_columns_that_shading_adds_are_joined(rows):
+    [table], _ = read(grid(rows))
+    assert [tuple(row.cells.values()) for row in table.rows] == [
+        ("Dredge", "On track for May"),
+        ("Mend the pier", "Overdue"),
+    ]
+
+
+def test_a_further_line_is_no_row():
+    assert values([*PLAN, *grid("~,and the beacons,~,~")], "title")[2:] == ["Paint the buoys and the beacons"]
+
+
+def test_a_header_of_two_levels_keeps_its_columns():
+    rows = grid("Measure,Quarter 3,~,Trend,RAG; ~,Actual,Target,~,~; Berths let,41,50,,Red; Lamps lit,9,8,,Green")
+    assert read(rows)[0][0].columns == ("Measure", "Quarter 3 Actual", "Quarter 3 Target", "Trend", "RAG")
+
+
+def test_a_form_keeps_the_name_in_its_first_row():
+    form = "{},~,~; Risk rating,~,Impact; Owner,Clerk,; Current RAG rating,Red,~"
+    names = ["Risk 1: The pier floods", "Risk 2: The pilot leaves"]
+    assert values([grid(form.format(name)) for name in names], "title") == ["The pier floods", "The pilot leaves"]
+
+
+@pytest.mark.parametrize(
+    ("printed", "expected"),
+    [
+        ("P\nercentage let", "Percentage let"),
+        ("A\nnnual dues", "Annual dues"),
+        ("I\nncome from dues", "Income from dues"),
+        ("A\nverage \nwait", "Average wait"),
+        ("A\nnew pier", "A new pier"),
+        ("I\nfeel safe", "I feel safe"),
+        ("B \nroads swept", "B roads swept"),
+        ("B\nRoads swept", "B Roads swept"),
+    ],
+)
+def test_camelots_break_after_a_first_letter(printed, expected):
+    frame = pd.DataFrame([["Measure", "Status"], [printed, "G\nREEN"], ["Lamps lit", "Red"]])
+    assert values(frame, "title", "status")[0] == (expected, "green")
+
+
+@pytest.mark.parametrize(
+    "above",
+    [
+        "Lead officer:,Ann Ash; Target date:,01/04/2032",
+        "Service,Harbour; Overall status,Amber",
+        "Owner:,Ann Ash,Updated:,4 May",
+        "Lead officer: Ann Ash",
+    ],
+)
+def test_labels_above_the_header_are_no_part_of_it(above):
+    def sheet(quarter):
+        rows = [["Harbour Plan"], *grid(above), ["Period:", f"Quarter {quarter} 2031/32"], [], *PLAN]
+        return pd.DataFrame([[*row, *[None] * (4 - len(row))] for row in rows])
+
+    tables, _ = read({"One": sheet(1), "Two": sheet(2)})
+    assert [(table.title, table.period, table.columns, len(table.rows)) for table in tables] == [
+        ("Harbour Plan", f"Quarter {quarter} 2031/32", tuple(HEADER), 3) for quarter in (1, 2)
+    ]
+
+
+def test_the_upper_level_of_a_header_is_no_label():
+    rows = grid("Measure,Quarter 2,,; ,Target,Actual,RAG; Berths let,50,41,Red; Lamps lit,8,9,Green")
+    assert read(rows)[0][0].columns[0] == "Measure"
+
+
+@pytest.mark.parametrize("library", ["pandas", "polars"])
+def test_names_with_underscores_are_read_and_kept(library):
+    names = ["ref", "action", "lead_officer", "rag_status"]
+    frame = pytest.importorskip(library).DataFrame(dict(zip(names, zip(*PLAN[1:], strict=True), strict=True)))
+    [table], _ = read(frame)
+    assert (table.rows[0].lead, table.rows[0].status) == ("Port Engineer", "red")
+    assert table.columns == tuple(table.rows[0].cells) == tuple(names)
+
+
+def test_a_profile_may_name_a_header_with_underscores():
+    rows = [["action", "tide_mark"], ["Dredge the channel", "Adrift"]]
+    [table], _ = read(rows, profile={"rag_columns": {"status": ["tide_mark"]}})
+    assert table.rows[0].status_raw == "Adrift"
+
+
+def test_the_names_that_polars_makes_up_are_dropped():
+    polars = pytest.importorskip("polars")
+    text = b"Action,Note,Note,Status\nMend the pier,Late,,Red\n"
+    for has_header in (True, False):
+        [table], _ = read(polars.read_csv(text, has_header=has_header))
+        assert table.columns == ("Action", "Note", "Note", "Status")
+
+
+def test_a_header_that_pandas_doubled():
+    columns = pd.MultiIndex.from_tuples([("Measure", "Measure"), ("Q2", "Actual"), ("Q2", "RAG")])
+    frame = pd.DataFrame([["Berths let", 30, "Red"], ["Lamps lit", 5, "Green"]], columns=columns)
+    assert read(frame)[0][0].columns == ("Measure", "Q2 Actual", "Q2 RAG")
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [("90", "90.5", "90.5"), ("90", "90.1", "90.1"), ("Aim 1", "Aim 1.1", "Aim 1.1"), ("2031", "2031.1", "2031")],
+)
+def test_a_number_in_a_header_is_no_mark_of_a_repeat(first, second, expected):
+    frame = pd.DataFrame([["Lamps lit", "a", "b", "Red"]], columns=["Measure", first, second, "Status"])
+    assert read(frame)[0][0].columns[2] == expected
+
+
+@pytest.mark.parametrize(
+    "index",
+    [
+        pd.Index(["Berths let", "Lamps lit", 2031]),
+        pd.CategoricalIndex(["Berths let", "Lamps lit", "Dues paid"]),
+        pd.MultiIndex.from_product([["Harbour"], ["Berths let", "Lamps lit", "Dues paid"]]),
+    ],
+)
+def test_an_unnamed_index_is_kept_unless_it_numbers_the_rows(index):
+    frame = pd.DataFrame({"Target": [9, 8, 7], "Status": ["Red", "Green", "Green"]}, index)
+    assert values(frame, "title")[:2] == ["Berths let", "Lamps lit"]
+
+
+def test_each_cause_has_one_warning():
+    totals = grid(",Red,Amber,Green; Quarter 1,2,0,0")
+    tables, messages = read([OTHER, PLAN, OTHER, totals, [["Light the steps", "Red"]], [["Light"], ["the steps"]]])
+    assert len(tables) == 1
+    assert [message[:49] for message in messages] == [
+        "Each of the tables 1 and 3 has no statuses in wor",
+        "Table 4 has statuses but no RAG rows, because it ",
+        "Table 5 has no column of statuses in words under ",
+    ]
+
+
+def test_a_long_list_of_tables_is_cut_short():
+    assert "8, 9 and 3 more has" in read([OTHER] * 12)[1][0]
+
+
+def test_a_sheet_that_gave_nothing_is_reported_although_another_has_its_titles():
+    _, [message] = read({"May": PLAN, "June": [HEADER, *([*row[:3], ""] for row in PLAN[1:])]})
+    assert message.startswith("Table 'June' has no statuses")
+
+
+@pytest.mark.parametrize("source", [None, [], [None], {}, iter([])])
+def test_no_table_was_given(source):
+    with pytest.raises(UsageError, match="no table was given"):
+        extract_rag_tables(source)
