@@ -74,7 +74,7 @@ def test_words_of_progress_give_rows_although_a_log_in_a_paper_does_not(header, 
 def test_other_words_give_none_and_one_warning(header, words):
     tables, [message] = read(log(header, words))
     assert not tables
-    assert "too few in any one column" in message
+    assert "no column in which enough of them" in message
 
 
 def test_a_table_is_read_whatever_paper_its_title_suggests():
@@ -106,6 +106,18 @@ def test_a_table_without_references_goes_on_if_a_value_recurs():
     later = grid("Light the steps,Warden,Awaiting parts; Let the kiosk,Clerk,Quotes sought")
     assert len(values([first, later], "title")) == 5
     assert len(values([first, later[:1]], "title")) == 3
+
+
+def test_a_table_goes_on_although_its_header_is_unusual():
+    body = [row[1:] for row in PLAN[1:]]
+    later = grid("Light the steps,Warden,Red")
+    for rows in ([["Harbour project", "Who runs it", "Harbour status"], *body], body):
+        assert len(values([rows, later], "title")) == 4
+
+
+def test_a_table_of_symbols_has_its_header_and_goes_on():
+    first = grid("Harbour project,Who runs it,Harbour light; Dredge,Pilot,🟢; Mend,Clerk,🔴; Paint,Clerk,🟢")
+    assert values([first, grid("Light,Warden,🟠")], "status") == ["green", "red", "green", "amber"]
 
 
 def test_two_columns_go_on():
@@ -142,6 +154,7 @@ def test_a_table_goes_on_after_boxes_and_footers_and_with_a_status_after_other_t
         "Buoy,Reach,Keeper,Lamp; North,Outer,Clerk,Green; South,Inner,Clerk,Red",
         "Rope,Bought from the chandler,May,Hemp; Paint,Left over from spring,June,Gloss",
         "H4,Rope for the launch,Clerk,£42; H5,Paint for the hull,Clerk,£18",
+        "Number,Who looks after the buoy,Reach,RAG; 1,Harbour Trust,Outer,Red",
         "Ref,Site,Owner,Use; H4,Slip,Clerk,Boats",
     ],
 )
@@ -280,6 +293,8 @@ def test_camelots_break_after_a_first_letter(printed, expected):
         "Service,Harbour; Overall status,Amber",
         "Owner:,Ann Ash,Updated:,4 May",
         "Lead officer: Ann Ash",
+        "Service,Harbour,Author,Ann Ash",
+        "Key:,Red,Amber,Green",
     ],
 )
 def test_labels_above_the_header_are_no_part_of_it(above):
@@ -293,7 +308,13 @@ def test_labels_above_the_header_are_no_part_of_it(above):
     ]
 
 
+def test_labels_may_be_as_wide_as_the_table():
+    assert read([["Service:", "Harbour"], *(row[1::2] for row in PLAN)])[0][0].columns == ("Action", "Status")
+
+
 def test_the_upper_level_of_a_header_is_no_label():
+    rows = grid("Details,,Quarter 2,; Ref,Measure,Actual,RAG; K1,Berths let,41,Red; K2,Lamps lit,9,Green")
+    assert "Quarter 2" in read(rows)[0][0].columns[2]
     rows = grid("Measure,Quarter 2,,; ,Target,Actual,RAG; Berths let,50,41,Red; Lamps lit,8,9,Green")
     assert read(rows)[0][0].columns[0] == "Measure"
 
@@ -358,6 +379,11 @@ def test_each_cause_has_one_warning():
         "Table 4 has statuses but no RAG rows, because it ",
         "Table 5 has no column of statuses in words under ",
     ]
+
+
+def test_unknown_words_under_a_header_of_status_are_the_cause():
+    _, [message] = read(log("Status", ["Parts ordered", "Quotes sought"]))
+    assert "none of its words is a known one" in message
 
 
 def test_a_long_list_of_tables_is_cut_short():

@@ -9,14 +9,14 @@ from typing import TypeVar
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.objections import Objection
 from agendaparse.extractors.rag_tables.unrated import reason_for
-from agendaparse.grammar.tables.columns import names_rag
-from agendaparse.grammar.tables.status import is_status
+from agendaparse.grammar.tables.columns import column_role, names_rag
+from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable
 from agendaparse.models.lists import RecordTuple
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.readers.grids import GivenTable
-from agendaparse.readers.grids.cells import texts_in
+from agendaparse.readers.grids.cells import is_rating, own_text, texts_in
 from agendaparse.readers.grids.html import cells_by_row
 from agendaparse.utils.grouping import group_pairs
 
@@ -27,12 +27,13 @@ END_WORDS = 4  # that identify a title whose reference was split off, or whose s
 
 _GIVE_FILE = "If they are colours or icons, give the PDF or Word file itself."
 _NO_WORDS = f"no statuses in words, such as 'Red' or 'On track'. {_GIVE_FILE}"
+_UNKNOWN_WORDS = "a column for the status, but none of its words is a known one. Add them to a profile's `[statuses]`."
 _NO_HEADER = (
     "no column of statuses in words under a header, because no header was found. "
     "Put one such as 'Action | Status' above the rows, or pass them directly after the table that they continue."
 )
 _NO_COLUMN = (
-    "some words for a status, but too few in any one column to rate the rows. "
+    "words for a status, but no column in which enough of them rate the rows. "
     "To read a column as the status, name its header in a profile's `[rag_columns]`."
 )
 
@@ -99,8 +100,11 @@ def _cause(table: GivenTable) -> str:
     """Why a table gave no rows, in words that follow "The table has"."""
     header = table.first.header
     body = table.rows[0 if header is None else header + 1 :]
-    if not any(is_status(text) for row in body for text in texts_in(row)):
-        return _NO_WORDS
+    if not any(is_rating(text) for row in body for text in texts_in(row)):
+        names = [] if header is None else table.first.rows[header]
+        columns = [n for n, name in enumerate(names) if column_role(own_text(name)) == "status"]
+        has_other_words = any(has_words(own_text(row[n])) for row in body for n in columns)
+        return _UNKNOWN_WORDS if has_other_words else _NO_WORDS
     cells = [cell for row in cells_by_row(table.rows, header) for cell in row]
     reason = reason_for(Table(cells, "source", given="start"))
     if reason not in (Objection.NO_COLUMN, Objection.HIGHLIGHTS):

@@ -55,3 +55,10 @@ def test_rows_may_be_sorted_by_period(order):
 def test_a_task_that_recurs_in_a_timetable_keeps_each_row():
     rows = ([month, task, "Green"] for month in ("May 2031", "June 2031") for task in ("Test lamps", "Dredge"))
     assert len(read_one(table(["Month", "Task", "RAG"], *rows)).rows) == 4
+
+
+def test_references_are_no_periods_and_indicators_need_no_results():
+    measures = [["H1", "Berths let"], ["H2", "Lamps lit"]]
+    rows = ([*measure, *result] for result in (["Q1", "Red"], ["Q2", "Green"]) for measure in measures)
+    found = read_one(table(["Ref", "Indicator", "Quarter", "RAG"], *rows))
+    assert (found.period, [row.status for row in found.rows]) == ("Q2", ["green", "green"])

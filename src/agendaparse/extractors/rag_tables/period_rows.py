@@ -11,7 +11,7 @@ from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, T
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import oldest_first
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.columns import column_role, names_indicators
 from agendaparse.grammar.tables.periods import Period, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.values import has_digits
@@ -42,7 +42,8 @@ def _mostly_recur(measures: Sequence[Sequence[BodyRow]]) -> bool:
 def _scattered_measures(header: TableHeader, rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
     """The rows of each measure in a scorecard that is sorted by period: all those of Q1, and then those of Q2."""
     roles = list(map(column_role, header.columns))
-    if "actual" not in roles or "title" not in roles or not all(row.text(roles.index("title")) for row in rows):
+    is_scorecard = "actual" in roles or any(map(names_indicators, header.columns))
+    if not is_scorecard or "title" not in roles or not all(row.text(roles.index("title")) for row in rows):
         return []
     names = [n for n, role in enumerate(roles) if n != period and (n < period or role in ("ref", "group", "title"))]
     return list(group_by(rows, lambda row: (row.group, *map(row.text, names))).values())
@@ -59,6 +60,8 @@ def _period_column(header: TableHeader, rows: Sequence[BodyRow]) -> int | None:
     roles = list(map(column_role, header.columns))
     last_result = max((column for column, role in enumerate(roles) if role in ("status", "actual")), default=0)
     for column in range(last_result):
+        if roles[column] == "ref":  # "H1" is also half a year
+            continue
         if sum(bool(period_in_cell(row.text(column))) for row in rows) >= PERIOD_SHARE * max(len(rows), 1):
             return column if roles[column] != "due" else None
     return None

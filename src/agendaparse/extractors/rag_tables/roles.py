@@ -11,7 +11,7 @@ from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, is_value
 from agendaparse.extractors.rag_tables.compound import header_parts
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.columns import ColumnRole, column_role
+from agendaparse.grammar.tables.columns import ColumnRole, column_role, names_indicators
 from agendaparse.grammar.tables.indicator_values import is_quantity, is_sentence, states_progress
 from agendaparse.grammar.tables.periods import is_time
 from agendaparse.grammar.tables.rated_lists import REFERENCE
@@ -37,7 +37,6 @@ _NOT_A_RESULT = regex.compile(
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
 _RATE = regex.compile(r"%|\d\.\d")  # as opposed to a score
 _NO_RESULT = regex.compile(r"(?i)^not? |\b(?:data|annual(?:ly)?|indicator|measure)\b")  # "Not due", "Awaiting data"
-_INDICATOR = regex.compile(r"\b(?:indicator|K?PI)s?\b", regex.I)
 _BARE_DATE = regex.compile(r"(?:date|dyddiad)\W*", regex.I)
 
 MIN_BARE_FIGURES = 2  # cells in a column of results that also has notes
@@ -131,7 +130,7 @@ def _reports_results(columns: Sequence[RagColumn]) -> bool:
     if any(map(_holds_plain_figures, columns)):
         return True
     periods = sum(column.role == "period" and any(map(_is_result, column.texts)) for column in columns)
-    return periods > 1 or (periods == 1 and any(_INDICATOR.search(column.header) for column in columns))
+    return periods > 1 or (periods == 1 and any(names_indicators(column.header) for column in columns))
 
 
 def _is_result(text: str) -> bool:

@@ -210,6 +210,7 @@ _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]
 HEADER_BRACKETS = regex.compile(r"\([^()]*\)")
 _LETTERS = regex.compile(r"\p{L}+")
 _RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|red\W+amber\W+green|traffic light)", regex.IGNORECASE)
+_INDICATOR = regex.compile(r"\b(?:indicator|K?PI)s?\b", regex.IGNORECASE)
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) | frozenset(
@@ -283,6 +284,11 @@ def is_known_header(header: str) -> bool:
 def names_rag(header: str) -> bool:
     """Whether a header says "RAG" or "traffic light", which only a status can be."""
     return _RAG.search(header) is not None
+
+
+def names_indicators(header: str) -> bool:
+    """Whether a header says that its rows are measured: "Performance indicator", "KPIs"."""
+    return _INDICATOR.search(header) is not None
 
 
 def names_status(header: str) -> bool:

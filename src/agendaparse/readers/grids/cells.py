@@ -10,7 +10,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.status import is_status
+from agendaparse.grammar.tables.status import STATUS_SYMBOLS, is_status
 from agendaparse.grammar.text import join_lines
 
 _MISSING = ("None", "nan", "NaN", "NaT", "<NA>")  # how the empty values of Python, NumPy and pandas print
@@ -51,6 +51,11 @@ def texts_in(cells: Iterable[str | Cover]) -> list[str]:
 def own_text(cell: str | Cover) -> str:
     """The text of a cell; empty if it is covered."""
     return cell if isinstance(cell, str) else ""
+
+
+def is_rating(text: str) -> bool:
+    """Whether a text is only a status, in words or as a symbol."""
+    return text in STATUS_SYMBOLS or is_status(text)
 
 
 def shape_of(text: str) -> str:

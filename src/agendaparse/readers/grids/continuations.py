@@ -8,8 +8,8 @@ from itertools import combinations, dropwhile, islice
 
 from agendaparse.grammar.tables.columns import names_status
 from agendaparse.grammar.tables.headers import is_usual_header
-from agendaparse.grammar.tables.status import is_status, read_status
-from agendaparse.readers.grids.cells import Grid, Row, own_text, shape_of, texts_in
+from agendaparse.grammar.tables.status import read_status
+from agendaparse.readers.grids.cells import Grid, Row, is_rating, own_text, shape_of, texts_in
 from agendaparse.readers.grids.headers import HeadedGrid, find_header
 from agendaparse.readers.grids.merged_cells import empty_columns, without_columns
 
@@ -79,17 +79,18 @@ def _add_part(recent: Sequence[GivenTable], rows: list[Row]) -> GivenTable | Non
 
 def _as_continuation(table: GivenTable, rows: list[Row], *, is_next: bool) -> list[Row]:
     """Some rows in the columns of a table, if they continue it; else empty. After another table, they need a status."""
-    top = table.first.header
-    if top is None or len(rows[0]) < len(table.first.rows[0]):
+    first = table.first
+    if len(rows[0]) < len(first.rows[0]):
         return []
-    repeated = [*map(texts_in, table.first.rows[:top]), *([title] for title in table.first.titles)]
+    above_header = first.rows[: first.header or 0]
+    repeated = [*map(texts_in, above_header), *([title] for title in first.titles)]
     rows = list(dropwhile(lambda row: texts_in(row) in repeated, rows))
     if not rows or _has_header(rows):
         return []
-    columns = _Columns(table, top)
+    columns = _Columns(table)
     if not columns.statuses:
         return []
-    parts = _alignments(rows, len(table.first.rows[0]))
+    parts = _alignments(rows, len(first.rows[0]))
     fitting = [part for part in parts if columns.are_continued_by(part, needs_status=not is_next)]
     return min(fitting, key=columns.distance_to, default=[])
 
@@ -112,11 +113,15 @@ def _alignments(rows: list[Row], width: int) -> Iterator[list[Row]]:
 class _Columns:
     """What the columns of a table hold, to compare a later part with."""
 
-    def __init__(self, table: GivenTable, top: int) -> None:
-        header = list(map(own_text, table.first.rows[top]))
-        body = table.first.rows[top + 1 : top + MAX_COMPARED_ROWS] + (table.later[-1] if table.later else [])
+    def __init__(self, table: GivenTable) -> None:
+        rows = table.first.rows
+        top = table.first.header or 0  # the first row may be a header that is unknown
+        header = list(map(own_text, rows[top]))
+        body = rows[top + 1 : top + MAX_COMPARED_ROWS] + (table.later[-1] if table.later else [])
         self._texts = _texts_by_column(body, len(header))
-        self.statuses = [n for n, texts in enumerate(self._texts) if names_status(header[n]) or _are_statuses(texts)]
+        self.statuses = [n for n, texts in enumerate(self._texts) if _are_statuses(texts)]
+        if table.first.header is not None:
+            self.statuses += [n for n, name in enumerate(header) if names_status(name)]
 
     def are_continued_by(self, part: Sequence[Row], *, needs_status: bool) -> bool:
         """Whether some rows of the same width clearly go on with the table."""
@@ -159,14 +164,18 @@ class _Columns:
 
     def _is_record(self, row: Row) -> bool:
         """Whether a first row is no header: it has a status, a phrase, or a value like those of its column."""
-        if all(map(is_status, texts_in(row))):  # a key, or the header of some totals
+        if all(map(is_rating, texts_in(row))):  # a key, or the header of some totals
             return False
-        if self._has_status(row) or any(len(text.split()) >= MIN_PHRASE_WORDS for text in texts_in(row)):
+        if self._has_status(row):
+            return True
+        if any(is_usual_header(own_text(row[n])) for n in self.statuses):
+            return False
+        if any(len(text.split()) >= MIN_PHRASE_WORDS for text in texts_in(row)):
             return True
         return any(_are_alike(own, texts_in([cell])) for own, cell in zip(self._texts, row, strict=True))
 
     def _has_status(self, row: Row) -> bool:
-        return any(read_status(own_text(row[n])) for n in self.statuses)
+        return any(is_rating(text) or read_status(text) for text in texts_in(row[n] for n in self.statuses))
 
 
 def _joined(rows: Sequence[Row]) -> str:
@@ -180,7 +189,7 @@ def _texts_by_column(rows: Sequence[Row], width: int) -> list[list[str]]:
 
 
 def _are_statuses(texts: Sequence[str]) -> bool:
-    return 2 * sum(map(is_status, texts)) > len(texts)
+    return len(texts) > 1 and 2 * sum(map(is_rating, texts)) > len(texts)
 
 
 def _share_of_figures(texts: Sequence[str]) -> float:

@@ -8,11 +8,12 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, column_role, names_status
 from agendaparse.grammar.tables.headers import is_usual_header
-from agendaparse.grammar.tables.status import is_status
-from agendaparse.readers.grids.cells import Cover, Row, own_text, texts_in
+from agendaparse.grammar.tables.status import STATUS_SYMBOLS, is_status
+from agendaparse.readers.grids.cells import Cover, Row, is_rating, own_text, texts_in
 
 _IDENTIFIER = regex.compile(r"[^\W_]+(?:_[^\W_]+)+")  # "rag_status"
 MAX_ROWS_ABOVE = 20
+MAX_HEADER_WORDS = 3  # of a header that is not a usual one
 
 
 class HeadedGrid(NamedTuple):
@@ -61,11 +62,18 @@ def _header_index(rows: Sequence[Row]) -> int | None:
     if first is None:
         return None
     for index in range(first, min(len(rows) - 1, first + MAX_ROWS_ABOVE)):
-        if not _is_labelled(texts_in(rows[index])):
-            if index > first and _is_full_header(rows[index], rows[first]):
-                return index
+        if _is_full_header(rows[index], rows[first]):
+            return index
+        if not _is_labelled(rows[index]):
             break
-    return first if _names_columns(rows[first]) else None
+    return first if _names_columns(rows[first]) or _heads_symbols(rows[first:]) else None
+
+
+def _heads_symbols(rows: Sequence[Row]) -> bool:
+    """Whether a full row of words is above a row that is rated by a symbol."""
+    if len(rows) < 2 or not all(rows[0]) or any(map(is_rating, texts_in(rows[0]))):
+        return False
+    return any(text in STATUS_SYMBOLS for text in texts_in(rows[1]))
 
 
 def _is_form(rows: Sequence[Row]) -> bool:
@@ -77,15 +85,23 @@ def _is_form(rows: Sequence[Row]) -> bool:
     return is_usual_header(label) and names_status(label) and sum(map(is_status, values)) == 1
 
 
-def _is_labelled(texts: Sequence[str]) -> bool:
-    """Whether a row may be a title or has labels with their values: "Service | Harbour", "By: | Ash | On: | 4 May"."""
-    return len(texts) <= 2 or all(text.endswith(":") == (n % 2 == 0) for n, text in enumerate(texts))
+def _is_labelled(row: Row) -> bool:
+    """Whether a row is a title, or has labels with their values: "Service | Harbour", "By: | Ash | On: | 4 May"."""
+    first, *others = texts_in(row)
+    if not others:
+        return True
+    if first.endswith(":"):
+        return not others[0].endswith(":")
+    own = [cell for cell in row if isinstance(cell, str)]
+    if own[own.index(first) + 1] != others[0]:  # the upper level of a header: "Details | | Quarter 2 | "
+        return False
+    return len(others) == 1 or (is_usual_header(first) and column_role(others[0]) is None)
 
 
 def _is_full_header(row: Row, label: Row) -> bool:
     """Whether a row is the whole header of a RAG table, and not the lower level of a `label` row."""
     texts = [spaced(text) for text in texts_in(row)]
-    if not _names_columns(row) or not any(map(names_status, texts)):
+    if not _names_columns(row) or sum(map(is_usual_header, texts)) < 2 or not any(map(names_status, texts)):
         return False
     return bool(row[next(column for column, cell in enumerate(label) if cell)])
 
@@ -95,7 +111,12 @@ def _names_columns(row: Row) -> bool:
     texts = [spaced(text) for text in texts_in(row)]
     if any(is_status(text) and not is_usual_header(text) for text in texts):
         return False
-    return any(is_usual_header(text) and not is_status(text) for text in texts)
+    return any(_is_header(text) and not is_status(text) for text in texts)
+
+
+def _is_header(text: str) -> bool:
+    """Whether a text is a usual header, or a few words that name a status: "Harbour status"."""
+    return is_usual_header(text) or (len(text.split()) <= MAX_HEADER_WORDS and column_role(text) == "status")
 
 
 def _is_banner(row: Row) -> bool:
