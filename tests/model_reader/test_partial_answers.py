@@ -250,6 +250,19 @@ def test_a_result_is_not_looked_for_in_that_of_the_motion_before(tmp_path):
     assert [motion.outcome for motion in found] == ["lost", "carried"]
 
 
+def test_an_action_that_is_quoted_from_another_word_keeps_its_owner(tmp_path):
+    answer = business_answer()
+    answer["items"][2]["actions"] = [{"text": "@order signs"}]
+    (action,) = parse(BUSINESS, answer, tmp_path).minutes[0].actions()
+    assert (action.text, action.owner) == ("order signs", "Clerk")
+
+
+def test_words_that_the_answer_gives_to_a_group_are_no_members_declaration(tmp_path):
+    text = "Councillor Ash declared a personal interest, speaking for the whole bench."
+    pack = with_minute(text, {"declarations": [{"group": "@the whole bench"}]}, tmp_path)
+    assert [one.who for one in pack.minutes[0].item(4).declarations] == ["the whole bench"]
+
+
 def test_the_chair_is_kept_unless_the_answer_has_another(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     ash, elm, _ = answer["attendance"][0]["people"]

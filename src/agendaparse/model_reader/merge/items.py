@@ -19,11 +19,10 @@ from agendaparse.model_reader.merge.motions import merged_motions
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.merge.records import (
     aligned,
-    completed,
+    completed_actions,
     completed_applications,
     letters_of,
     matched,
-    text_key,
     title_key,
     with_rules_lead_ins,
 )
@@ -148,7 +147,7 @@ def _with_draft(
     given = dict(base) | {name: tuple(placed.record for placed in found) for name, found in draft.records.items()}
     cued = [action for action in base.actions if action.basis == "cue"]
     answered = given["actions"] if "actions" in draft.records else cued
-    actions = completed(answered, cued, lambda action: text_key(action.text))
+    actions = completed_actions(answered, cued)
     values = {name: getattr(heading, name) for name in _HEADING_FIELDS} | {
         "declarations": tuple(merged_declarations(given["declarations"], rules_declarations)),
         "resolutions": tuple(_with_rules_decisions(resolutions, base.resolutions)),

@@ -9,14 +9,11 @@ from typing import Any
 from agendaparse import models
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
-from agendaparse.model_reader.ground.motions import SIDES
-from agendaparse.model_reader.merge.fields import rules_voter
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.items import file_records, same_items
-from agendaparse.model_reader.merge.motions import same_motions
-from agendaparse.model_reader.merge.omissions import interleaved, supported_items, with_omitted
+from agendaparse.model_reader.merge.omissions import supported_items
+from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
 from agendaparse.model_reader.merge.placement import PlacedMinute
-from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
@@ -27,7 +24,11 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
         return []
     formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
     unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
-    settled = _complete_motions(merged, rules)
+    settled: list[Placed[Any]] = []
+    for index, theirs in file_records("motions", rules, merged).items():
+        if ours := merged[index].records.get("motions"):
+            ours[:], accounted_for = with_omitted_motions(ours, theirs)
+            settled += accounted_for
     answered = {name: _records_in_role(merged, name) for name in dict(formal)}
     for name, record in formal:
         index = minute_at(merged, record.start)
@@ -104,7 +105,8 @@ def _is_formal(found: Placed[Any]) -> bool:
 
 def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
     """Whether two records of one kind are read from the same block or box, and are not of different people."""
-    if isinstance(rules.record, models.Declaration) and not has_same_declarer(ours.record, rules.record):
+    is_personal = isinstance(ours.record, models.Declaration) and ours.record.person is not None
+    if is_personal and not has_same_declarer(ours.record, rules.record):
         return False
     shares_block = ours.start.entry <= rules.end.entry and rules.start.entry <= ours.end.entry
     return shares_block or any(
@@ -127,57 +129,3 @@ def _is_repeated(ours: Placed[Any], rules: Placed[Any], formal: Sequence[tuple[I
 
 def _matches(ours: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> list[Placed[Any]]:
     return [placed for _, placed in formal if type(placed.record) is type(ours.record) and _is_same(ours, placed)]
-
-
-def _complete_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[Placed[models.Motion]]:
-    """Complete each motion that both readers have, and add those with a mover of their own. Return the rules' records.
-
-    An amendment is printed between a motion and its result, so it would otherwise be taken for a part of that motion.
-    """
-    settled = []
-    for index, theirs in file_records("motions", rules, drafts).items():
-        ours = drafts[index].records.get("motions", [])
-        partners = same_motions([placed.record for placed in ours], [placed.record for placed in theirs])
-        facts = [
-            fact for at, partner in partners.items() for fact in new_facts(ours[at].record, theirs[partner].record)
-        ]
-        for at, partner in partners.items():
-            ours[at] = _completed_motion(ours[at], theirs[partner].record)
-            settled.append(theirs[partner])
-        if ours and len(partners) == len(ours):
-            omitted = [
-                placed for placed in theirs if placed not in settled and _is_separate(placed.record, theirs, facts)
-            ]
-            ours[:] = interleaved(
-                ours, theirs, {partner: at for at, partner in partners.items()}, set(map(theirs.index, omitted))
-            )
-            settled += omitted
-    return settled
-
-
-def _is_separate(motion: models.Motion, rules: Sequence[Placed[models.Motion]], facts: Sequence[Fact]) -> bool:
-    """Whether a motion's mover moved no other, and the answer gives none of its values to another."""
-    moved = sum(is_same_person(motion.proposer, placed.record.proposer) for placed in rules)
-    return moved == 1 and without_reassigned(motion, models.Motion(), facts) == motion
-
-
-def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:
-    """Give a motion the voters that the answer omits, and its movers in the roles that the printed cues give them."""
-    motion = ours.record
-    if is_same_person(motion.proposer, rules.seconder) and not is_same_person(motion.proposer, rules.proposer):
-        ours = ours.changed(proposer=rules.proposer, seconder=rules.seconder)
-    if motion.vote is None or rules.vote is None:
-        return ours
-    sides = {name: getattr(motion.vote, name) for name in SIDES}
-    voters = [(name, voter) for name, side in sides.items() for voter in side.people]
-    completed = {}
-    for name, side in sides.items():
-        if not side.people or side.count == len(side.people):
-            continue
-        others = [voter for key, voter in voters if key != name]
-        theirs = getattr(rules.vote, name).people
-        free = [voter for voter in theirs if not any(is_same_person(voter, other) for other in others)]
-        named = [rules_voter(voter, free) for voter in side.people]  # "the Mayor" may have a name there
-        people = with_omitted(named, free, lambda voter: voter.name)
-        completed[name] = side.model_copy(update={"people": people})
-    return ours.changed(vote=motion.vote.model_copy(update=completed))

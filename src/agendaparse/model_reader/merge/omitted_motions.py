@@ -1,0 +1,64 @@
+"""Add to the motions of a minute the voters and the amendments that an answer omits."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse import models
+from agendaparse.model_reader.ground import Placed
+from agendaparse.model_reader.ground.motions import SIDES
+from agendaparse.model_reader.merge.fields import rules_voter
+from agendaparse.model_reader.merge.motions import same_motions
+from agendaparse.model_reader.merge.omissions import interleaved, with_omitted
+from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
+
+Motions = Sequence[Placed[models.Motion]]
+
+
+def with_omitted_motions(ours: Motions, rules: Motions) -> tuple[Motions, Motions]:
+    """Complete each motion that both readers have, and add the others that have a mover of their own.
+
+    An amendment is printed between a motion and its result, so by its place alone it would be a part of that motion.
+
+    Returns:
+        The motions, and those of the rules that they account for.
+    """
+    partners = same_motions([placed.record for placed in ours], [placed.record for placed in rules])
+    completed = list(ours)
+    facts: list[Fact] = []
+    for index, partner in partners.items():
+        facts += new_facts(ours[index].record, rules[partner].record)
+        completed[index] = _completed_motion(ours[index], rules[partner].record)
+    kept = set(partners.values())
+    if ours and len(partners) == len(ours):  # an unmatched motion may be the omitted one, read differently
+        kept |= {index for index, placed in enumerate(rules) if _is_separate(placed.record, rules, facts)}
+    answered = {partner: index for index, partner in partners.items()}
+    return interleaved(completed, rules, answered, kept), [rules[index] for index in kept]
+
+
+def _is_separate(motion: models.Motion, rules: Motions, facts: Sequence[Fact]) -> bool:
+    """Whether a motion's mover moved no other, and the answer gives none of its values to another."""
+    moved = sum(is_same_person(motion.proposer, placed.record.proposer) for placed in rules)
+    return moved == 1 and without_reassigned(motion, models.Motion(), facts) == motion
+
+
+def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:
+    """Give a motion the voters that the answer omits, and its movers in the roles that the printed cues give them."""
+    motion = ours.record
+    if is_same_person(motion.proposer, rules.seconder) and not is_same_person(motion.proposer, rules.proposer):
+        ours = ours.changed(proposer=rules.proposer, seconder=rules.seconder)
+    if motion.vote is None or rules.vote is None:
+        return ours
+    sides = {name: getattr(motion.vote, name) for name in SIDES}
+    voters = [(name, voter) for name, side in sides.items() for voter in side.people]
+    completed = {}
+    for name, side in sides.items():
+        if not side.people or side.count == len(side.people):
+            continue
+        others = [voter for key, voter in voters if key != name]
+        theirs = getattr(rules.vote, name).people
+        free = [voter for voter in theirs if not any(is_same_person(voter, other) for other in others)]
+        named = [rules_voter(voter, free) for voter in side.people]  # "the Mayor" may have a name there
+        people = with_omitted(named, free, lambda voter: voter.name)
+        completed[name] = side.model_copy(update={"people": people})
+    return ours.changed(vote=motion.vote.model_copy(update=completed))
