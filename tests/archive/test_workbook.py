@@ -55,7 +55,8 @@ def cells_under(sheet, header):
 def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
     sheet = book["resolutions"]
     assert list(visible_widths(sheet)) == ["kind", "text", "basis", "file", "minute_number", "minute_title"]
-    assert [cell.value for cell in sheet[1]][-6:-2] == ["file", "first_line", "last_line", "page_file"]
+    assert [cell.value for cell in sheet[1]][-7:-3] == ["file", "first_line", "last_line", "page_file"]
+    assert [book[name][1][-1].value for name in ("resolutions", "votes")] == ["warning_codes"] * 2
     assert "position" not in visible_widths(book["minutes"])
     assert "pounds" not in visible_widths(book["decisions"])  # its lists are empty
 

@@ -48,7 +48,7 @@ _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
 def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
     """Set the origin of the records of a pack that is being built.
 
-    `is_linked` means that the pack is recent enough for its diagnostics to name their minutes.
+    `is_linked` is false if the pack has diagnostics from before they named their minutes.
     """
     own = _origin_of_pack(pack)
     all_minutes = _records(pack, "minutes")

@@ -12,6 +12,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.export.worksheet import SheetColumn
 from agendaparse.archive.query.row_names import is_internal, lookups_of
+from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.column_order import in_released_order
 
 FILTER_BUTTON_CHARS: Final = 2
@@ -46,7 +47,8 @@ def sheet_columns(table: ArchiveTable, batches: Iterable[pa.Table]) -> list[Shee
         longest |= Counter({name: _longest_chars(batch[name]) for name in batch.column_names})
     hidden = {column.name for column in table.columns if is_internal(column)}.union(_REDUNDANT.get(table.name, ()))
     columns = []
-    for name in in_released_order(f"sheet {table.name}", [*table.names, *lookups_of(table)]):
+    names = sorted([*table.names, *lookups_of(table)], key=lambda name: name == WARNING_CODES)
+    for name in in_released_order(f"sheet {table.name}", names):
         chars = max(len(name) + FILTER_BUTTON_CHARS, _width(name, longest[name]))
         columns.append(SheetColumn(name, chars, hidden=name in hidden or not longest[name]))
     return columns
