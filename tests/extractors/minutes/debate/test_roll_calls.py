@@ -323,3 +323,11 @@ def test_a_header_at_the_foot_of_a_page_keeps_a_side_that_was_taken_for_a_note_i
         parse_people("Councillors Ann Ash and Ben Elm"),
     )
     assert {name: len(side.voters) for name, side in found.event.tally.sides.items()} == {"ayes": 1, "abstentions": 1}
+
+
+@pytest.mark.parametrize(("line", "ayes"), [("**Eve Yew**", 3), ("Yew", 3), ("Ash Lane", 2)])
+def test_the_attendance_decides_whether_a_line_below_a_column_is_a_voter(line, ayes):
+    opening = "**PRESENT: Councillors Ann Ash, Ben Elm, Cy Fir and Eve Yew**\n**1. DUES**\nMill Lane has paid.\n"
+    votes = table(["For", "Against"], ["Ann Ash", "Cy Fir"], ["Ben Elm", ""])
+    (motion,) = minutes_of(opening + MOVED, votes, f"{line}\nThe motion was CARRIED.").items[0].motions
+    assert len(motion.vote.ayes.people) == ayes

@@ -94,7 +94,10 @@ def _mark_last_voters(blocks: Sequence[Block]) -> None:
 
 
 def _is_members_name(blocks: Sequence[Block], at: int) -> bool:
-    """Return whether a block is a plain name with a title, or with a surname that is printed above."""
+    """Return whether a block is a plain name with a title, or with a surname that is printed above.
+
+    The attendance has not been read yet, so `vote_tables` decides later whether the name is that of a voter.
+    """
     block = blocks[at]
     if block.label or block.visibly_emphasised or not is_person_name(block.text):
         return False
