@@ -73,9 +73,17 @@ def test_a_decision_on_another_subject_carries_no_motion(wording, decision, outc
     assert warnings == (set() if outcome else {"motion-unclaimed"})
 
 
-@pytest.mark.parametrize(("decision", "outcome"), [("the ferry company have its lease", "carried"), ("the public be excluded", None)])
+@pytest.mark.parametrize(
+    ("decision", "outcome"),
+    [
+        ("RESOLVED that the ferry company have its lease.", "carried"),
+        ("It was RESOLVED that the ferry company have its lease.", "carried"),
+        ("RESOLVED that the public be excluded.", None),
+        ("The Solicitor was sent for and, meanwhile, it was AGREED that the roads be discussed.", None),
+    ],
+)
 def test_a_decision_directly_below_a_motion_may_have_other_words(decision, outcome):
-    item, _ = typed_minute(f"{MOTION}RESOLVED that {decision}.")
+    item, _ = typed_minute(f"{MOTION}{decision}")
     assert [motion.outcome for motion in item.motions] == [outcome]
 
 

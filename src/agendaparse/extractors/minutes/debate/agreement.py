@@ -234,13 +234,13 @@ def decides_otherwise(decision: str, question: Question) -> bool:
 def is_on_another_subject(decision: Resolved, question: Question) -> bool:
     """Return whether a decision and a motion both say what they are about, and have no word or aim in common.
 
-    A decision directly below the motion may put it in other words, unless it is on the conduct of the meeting.
+    A resolution directly below the motion may put it in other words, unless it is on the conduct of the meeting.
     """
     if question.text is None or decision.with_movers:
         return False
     if question.aim is not None and question.aim == aim_of(decision.text):
         return False
-    if _is_directly_below(decision, question) and not is_procedural(decision.text):
+    if _is_directly_below(decision, question) and not (decision.is_aside or is_procedural(decision.text)):
         return False
     return are_unrelated(question.text, decision.text)
 

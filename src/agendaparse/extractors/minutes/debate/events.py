@@ -214,12 +214,14 @@ class Resolved:
     Attributes:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
+        is_aside: Whether it is in the middle of a paragraph.
     """
 
     text: str
     with_movers: bool = False
     index: int | None = None
     sources: list[Block] = field(default_factory=list)
+    is_aside: bool = False
 
 
 @dataclass(slots=True)

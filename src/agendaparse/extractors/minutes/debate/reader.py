@@ -68,6 +68,7 @@ from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.sentences import last_sentence, sentences
 from agendaparse.grammar.text import folded_words
 
+MAX_WORDS_BEFORE_CUE = 7  # that only lead into it: "Following a short debate, it was unanimously"
 MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 
@@ -289,7 +290,8 @@ class EventReader:
             decision = unread[-1]
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             sources = list(sources_of(self._body[max(0, index - 1) : index + 1]))
-            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index, sources))
+            is_aside = len(self._body[index].text[: decision.cue.start].split()) > MAX_WORDS_BEFORE_CUE
+            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index, sources, is_aside))
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
