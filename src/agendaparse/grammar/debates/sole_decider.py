@@ -20,19 +20,25 @@ _POST = rf"""(?i:
     (?:{RANK}\s)? (?: {CABINET_MEMBER} | (?:executive|lead)\s{CLLR} | leader | mayor | chief\sexecutive | director )
 )"""
 _SESSION = r"(?: (?:delegated\s)? (?:decisions?|signing) (?:[\s-]making)? (?:\s(?:session|day|meeting))? )"
+_REMIT_BEFORE_POST = rf"""(?-i:
+    (?! The\b | Shadow | Opposition | Former ) \p{{Lu}}[\w'’-]*+ (?: ,?\s(?:and\s|&\s)? \p{{Lu}}[\w'’-]*+ ){{0,5}}?
+) (?= \s (?i:{CABINET_MEMBER}) )"""
 _MEETING_NAME = regex.compile(
     rf"""
     (?: individual\s | {_SESSION} (?: \s?[-–:] | \sby | \sof ) \s (?:the\s)? )?   # "Decision Session -"
+    (?: (?P<remit>{_REMIT_BEFORE_POST}) \s (?=.*\b(?:session|day|meeting)$) )??   # not "Recent ... Decisions"
     (?P<post>{_POST}) (?:['’]s)?                                                  # "Cabinet Member"
     (?: \s(?:for|of)\s (?P<remit>.{{3,80}}?) )?                                   # "for Harbours"
     (?: [\s:–-]{{1,3}} {_SESSION} )?                                              # "Decision Day"
     """,
     regex.IX,
 )
-# "The Cabinet Member for Roads and Parks", "Cllr Ash, Leader", but not "the Leader's report".
+# "The Cabinet Member for Roads and Parks", "the Roads Portfolio Holder", "Cllr Ash, Leader",
+# but not "the Leader's report".
 _POST_IN_SENTENCE = regex.compile(
     rf"""
-    (?: ^ | \b[Tt]he\s | (?<=,\s) ) (?P<post>{_POST}) (?![\w'’])
+    (?: ^ | \b[Tt]he\s | (?<=,\s) ) (?: (?<=[Tt]he\s) (?P<remit>{_REMIT_BEFORE_POST}) \s )??
+    (?P<post>{_POST}) (?![\w'’])
     (?: \s(?:for|of)\s(?:the\s)?
         (?P<remit> \p{{Lu}}[\w'’-]*+ (?: ,?\s(?:and\s|&\s)? \p{{Lu}}\p{{Ll}}[\w'’-]*+ ){{0,9}} ) )?
     """,
