@@ -108,3 +108,45 @@ def test_a_list_of_what_the_meeting_has_recommended():
 def test_a_lead_in_crosses_a_subheading_if_the_clause_completes_it(clause, kind):
     text = f"RESOLVED: That Council be recommended to: | (a) Raise the fees. | **Property** | (b) {clause}"
     assert kinds(text)[1] == ["recommended", kind]
+
+
+@pytest.mark.parametrize("lead_in", ["RESOLVED to note that:", "RESOLVED that it be noted that:"])
+@pytest.mark.parametrize(
+    ("clause", "kind"),
+    [
+        ("boats are permitted in the creek.", "noted"),
+        ("Licences are granted for a year.", "noted"),
+        ("the Harbour Authority recommends a wider slipway.", "noted"),
+        ("the lease is hereby approved.", "resolved"),
+        ("the fee be waived.", "resolved"),
+        ("Approve the lease.", "resolved"),
+        ("To buy timber.", "resolved"),
+    ],
+)
+def test_a_clause_that_completes_note_that(lead_in, clause, kind):
+    assert kinds(f"{lead_in} | (a) the quay is open; and | (b) {clause}") == (kind, ["noted", kind])
+
+
+def test_an_approval_in_a_list_of_things_to_note():
+    assert kinds("RESOLVED to note: | (a) The survey. | (b) The plan is approved.")[1] == ["noted", "resolved"]
+
+
+@pytest.mark.parametrize(
+    ("lead_in", "body", "expected"),
+    [
+        ("that the mooring be refused because:", "The River Authority", ("resolved", ["resolved", "resolved"])),
+        ("to note:", "The River Authority", ("noted", ["noted", "noted"])),
+        ("that the mooring be refused because:", "The Harbour Committee", ("recommended", ["resolved", "recommended"])),
+        ("that:", "The Quays Committee", ("recommended", ["resolved", "recommended"])),
+    ],
+    ids=["a reason", "noted", "its own advice", "perhaps its own name"],
+)
+def test_the_advice_of_another_body(lead_in, body, expected):
+    assert kinds(f"RESOLVED {lead_in} | (a) The creek is narrow. | (b) {body} recommends a wider berth.") == expected
+
+
+@pytest.mark.parametrize("body", ["The Working Party", "The Committee"])
+def test_advice_that_the_council_accepts(body):
+    top = "Oxmere Parish Council\nMinutes of the meeting held on 5 March 2030\n\nPresent: Cllrs Ash and Elm\n\n"
+    minutes = parse_text(f"{top}1. Apologies\nNone.\n\n2. Gate\n{body} recommended an oak gate. The Council agreed.")
+    assert [decision.kind for decision in minutes.minutes[0].decisions()] == ["resolved"]

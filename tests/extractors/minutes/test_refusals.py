@@ -142,3 +142,24 @@ def test_the_request_may_follow_a_verb_that_has_lost_its_subject():
 def test_a_refusal_in_a_list_does_not_hide_that_the_other_clauses_are_in_no_record():
     pack = parsed("RESOLVED: | 1. That the fees be approved. | 2. That the lido be closed. | Not agreed")
     assert "decision-unclaimed" in [diagnostic.code for diagnostic in pack.diagnostics]
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "count"),
+    [
+        ("County Council Matters", "The new tolls were not approved.", 0),
+        ("District Councillor's Report", "The budget was not approved.", 0),
+        ("County Council Matters", "Members did not approve the new tolls.", 1),
+        ("County Council Matters", "The request for a donation was not approved.", 1),
+        ("County Council Tolls", "The new tolls were not approved.", 1),
+        ("Borough Council Matters", "The new tolls were not approved.", 1),
+        ("Kiosk", "Cheques were not accepted at the gate.", 0),
+        ("Kiosk", "Late applications were not accepted.", 0),
+        ("Kiosk", "The late applications were not accepted.", 1),
+        ("Kiosk", "Payments were not approved.", 1),
+    ],
+)
+def test_a_refusal_that_may_be_news_or_a_general_fact_is_only_reported(title, text, count):
+    pack = parsed(text, title=title)
+    assert len(pack.minutes[0].decisions()) == count
+    assert ("decision-unclaimed" in pack.quality.reasons) == (count == 0)

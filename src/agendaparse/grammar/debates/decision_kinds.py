@@ -19,6 +19,7 @@ from agendaparse.grammar.debates.defeats import is_defeat_of_clause
 from agendaparse.grammar.debates.main_verbs import (
     FORMULA,
     MAX_SUBJECT_CHARS,
+    NAMED_DECIDER,
     has_act,
     is_first_verb,
     is_joined,
@@ -104,12 +105,16 @@ _ADDRESSEES = (
     ),
 )
 _IS_RECOMMENDED = regex.compile(rf"\b(?P<body>{PARENT_BODY}) is (?i:recommended)(?= to\b|:)")
+_BODY_RECOMMENDS = regex.compile(
+    rf"\b(?:[Tt]hat\s)?+(?:[Tt]he\s)?+(?P<name>{NAMED_DECIDER})\s(?:has\s)?recommend(?:s|ed)\b", regex.VERBOSE
+)
 _AGREES_TO = regex.compile(r"(?r)\b(?:agree|resolve|decide|vote)[sd]?\s(?:\w+ly\s)?to\s", regex.IGNORECASE)
 _LEADS_TO_MORE = regex.compile(r"(?r)\band(?:\s(?:that|to))?[\s:;,–—-]*", regex.IGNORECASE)
 _LEADS_TO_NOTES = regex.compile(
     r"(?r) (?: (?:\band|\.)\s(?:to\s)?note[sd]? (?:\sthat|\sthe\sfollowing)? | \bfollowing\sbe\snoted ) [\s:;,–—-]*",
     regex.IX,
 )
+_LEADS_TO_FACTS = regex.compile(r"(?r)\bthat[\s:;,–—-]*", regex.IGNORECASE)
 _LEADS_TO_TASK = regex.compile(r"(?r)\bto[\s:;,–—-]*", regex.IGNORECASE)
 _OPEN_END = regex.compile(r"(?r) :[\s–—-]* | \s[–—-] | \b(?:to|that|following(?:\sbe\s\w+)?)", regex.IX)
 _INDEFINITE = regex.compile(r"(?:^A|\ba)n?\s")
@@ -146,10 +151,10 @@ def clause_kind(lead_in: str, clause: str, verb: Verb = "resolved") -> DecisionK
     inherited = decision_kind(lead_in, verb)
     if inherited == "noted" and _LEADS_TO_MORE.match(lead_in):  # "That the report be noted and that:"
         return decision_kind(clause)
-    if inherited != "resolved":
-        return decision_kind(clause, inherited)
-    if _LEADS_TO_NOTES.match(lead_in):  # "To buy a boat, and to note:"
-        return decision_kind(clause, "noted")
+    if inherited == "recommended":
+        return inherited
+    if inherited == "noted" or _LEADS_TO_NOTES.match(lead_in):  # "To buy a boat, and to note:"
+        return _kind_under_noting(lead_in, clause)
     own = decision_kind(clause)
     if own == "noted" and not _NOTE.search(clause):  # a task or a condition: "Receive the tenders"
         return "resolved"
@@ -165,6 +170,22 @@ def without_report_wording(text: str, is_own_name: Callable[[str], bool]) -> str
         return f"{match['body']} {'agrees' if is_own_name(match['body']) else 'be recommended'}"
 
     return _IS_RECOMMENDED.sub(reworded, text)
+
+
+def without_advice_of_others(lead_in: str, wording: str, is_own_name: Callable[[str], bool]) -> str:
+    """Reword "The Highway Authority recommends", where the meeting gives that as a reason, notes it or agrees to it.
+
+    If the meeting does nothing else, the advice is taken for its own, because its name may have been misread.
+    """
+
+    def reworded(match: regex.Match[str]) -> str:
+        return match[0] if is_own_name(match["name"]) else f"{match['name']} advises"
+
+    reported = _BODY_RECOMMENDS.sub(reworded, wording) if "recommend" in wording else wording
+    if reported == wording:
+        return wording
+    does_more = decides(lead_in) or decides(reported) or clause_kind(lead_in, reported) == "noted"
+    return reported if does_more else wording
 
 
 def is_formula(text: str) -> bool:
@@ -213,6 +234,14 @@ def recommended_to(text: str) -> str | None:
         if match := pattern.search(text):
             return _BEFORE_NAME.sub("", " ".join(match["to"].split()))
     return None
+
+
+def _kind_under_noting(lead_in: str, clause: str) -> DecisionKind:
+    """Classify a clause of what is noted. After "note that:", "dogs are permitted" is a fact and permits nothing."""
+    has_own_verb = starts_with_act(clause) or clause.lower().startswith(("to ", "that ")) or "hereby" in clause
+    if _LEADS_TO_FACTS.match(lead_in) and not has_own_verb:
+        return decision_kind(f"Note that {clause}")
+    return decision_kind(clause, "noted")
 
 
 def _recommends(statement: str) -> bool:

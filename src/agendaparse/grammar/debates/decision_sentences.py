@@ -141,6 +141,8 @@ _AT_COUNCIL = regex.compile(
       | \b(?P<name>\w+\ council)\ (?:meeting|met)\b""",
     regex.IX,
 )
+_COUNCIL_OF_TIER = regex.compile(r"(?i)\b(?:county|district|borough) council\b")
+_BARE_PLURAL = regex.compile(r"(?i)(?!(?:the|these|those|both|all|its|their)\b)(?:[a-z-]+ ){0,3}[a-z]+[^\Wisu]s")
 _AGAINST = regex.compile(r" (?:\w+ly )?against ")
 # "Several members", "Two members", but not "All members", "Committee members" or "After discussion members".
 _SOME_MEMBERS = regex.compile(rf"(?i)\b(?!(?:the|all|{MEETING_NOUN}) )\w+(?<!discussion|debate) members$")
@@ -301,6 +303,16 @@ class ItemContext(NamedTuple):
         places = (match["name"] for match in _AT_COUNCIL.finditer(text[-ACCOUNT_CHARS:]))
         return _NEWS_TITLE.match(self.title) is not None or any(map(self.is_other_council, places))
 
+    @property
+    def is_about_other_council(self) -> bool:
+        """Whether the title names a council of another tier, or news from it: "District Council Matters"."""
+        names = (match[0] for match in _COUNCIL_OF_TIER.finditer(self.title))
+        return _NEWS_TITLE.match(self.title) is not None or any(map(self.is_other_council, names))
+
+    def is_own_body(self, name: str) -> bool:
+        """Whether a name can be this body's, and is not that of a committee which reports to it."""
+        return self.is_called(name) and not self.is_subordinate(name)
+
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
         if self.opening.removeprefix("The ").startswith((f"{name} considered ", f"{name} received ")):
@@ -362,12 +374,20 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
 
 
 def _may_be_reported_refusal(verb: Predicate, before: str, context: ItemContext) -> bool:
-    """Whether a refusal within an account names neither who refused nor any business: "Kerbs were not approved"."""
-    if not before or verb.agent is not None or verb.form != "passive" or verb.is_impersonal or _lacks_object(verb):
+    """Whether a refusal that does not say who refused may be a general fact, or news of another body.
+
+    "Cheques were not accepted" is about cheques in general. "Kerbs were not approved" may be news if it is in an item
+    on another council, or within an account and about no business of the meeting.
+    """
+    if verb.agent is not None or verb.form != "passive" or verb.is_impersonal or _lacks_object(verb):
         return False
+    if context.is_title(verb.subject):
+        return False
+    if verb.verb not in {"agree", *_DISPOSE} and _BARE_PLURAL.fullmatch(verb.subject):
+        return True
     if mentions_request(f"{last_sentence(before)} {verb.subject} {verb.rest}"):
         return False
-    return not (_acts_on_business(verb, context) or context.is_title(verb.subject))
+    return context.is_about_other_council or (bool(before) and not _acts_on_business(verb, context))
 
 
 def _is_opposition_of_others(verb: Predicate, before: str, context: ItemContext) -> bool:

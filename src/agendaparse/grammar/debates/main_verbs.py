@@ -45,13 +45,15 @@ _ASIDE = r"""
     (?: having | after | following | (?:up)?on | in | for | subject | with | as | pursuant | under | further | taking
       | based | given ) \s [^:;]{3,240}?"""
 _NAME_WORD = r"(?:\p{Lu}[\w,'’-]++|and|for|of|in|the|&)"
+NAMED_DECIDER: str = rf"""
+    (?-i: (?:{_NAME_WORD}\s){{0,12}}?                                     # "Deputy Leader and Cabinet"
+          (?=\p{{Lu}}) (?i:{ANY_BODY_NOUN}|member|holder|leader|mayor|commissioner|{CLLR})
+          (?: \s(?:for|of) (?:\s{_NAME_WORD}){{1,10}} (?:(?<=\sand)\s\w++)? )? )"""
+"""A verbose pattern for the name of a body or a post that can take decisions. It need not be the one that met."""
 _DECIDER = rf"""
     (?:th(?:e|is)\s)? (?:members\sof\s(?:the\s)?)?
     (?: (?:(?:full|parish|town|community|sub)[\s-])? {BODY_NOUN} | (?:\w++\s)?members | {CLLRS} | meeting | we
-      | (?! (?:to|{OPERATIVE_VERB}(?:s|e?d)?) \s )
-        (?-i: (?:{_NAME_WORD}\s){{0,12}}?                                 # "Deputy Leader and Cabinet"
-              (?=\p{{Lu}}) (?i:{ANY_BODY_NOUN}|member|holder|leader|mayor|commissioner|{CLLR})
-              (?: \s(?:for|of) (?:\s{_NAME_WORD}){{1,10}} (?:(?<=\sand)\s\w++)? )? ) )"""
+      | (?! (?:to|{OPERATIVE_VERB}(?:s|e?d)?) \s ) {NAMED_DECIDER} )"""
 FORMULA: str = rf"""
     (?: and\b\s? )? (?: that\b[\s,:–—-]*+ )?
     (?: {_ASIDE} (?: ,\s? | \s(?=it\s|(?:the\s)?{BODY_NOUN}\s) ) )?       # "That, after a debate,"
@@ -92,10 +94,11 @@ _ABLE_TO_DECIDE = regex.compile(rf"(?: {_DECIDER} | (?:the\s)?(?:officers?|clerk
 _SUBORDINATOR = regex.compile(
     r"""(?r)
         \b (?: (?<=\w\s) (?<!\b(?:and|but|also)\s) that                  # "the advice that", but not "and that"
-             | which | who | whose | where | whereby | when | how | why | what | whether | if | once | until ) \b""",
+             | which | who | whose | where | whereby | when | how | why | what | whether | if | once | until
+             | although | whil(?:e|st) ) \b""",
     regex.IX,
 )
-_LINK = regex.compile(r"\b(?:and|but)\b|[,&:]|\s[–—-]", regex.IGNORECASE)
+_LINK = regex.compile(r"\b(?:and|but|however)\b|[,&:]|\s[–—-]", regex.IGNORECASE)
 _NEW_CLAUSE = regex.compile(r"(?:\band|\bbut|,),?\s(?:that|it)\b", regex.IGNORECASE)
 _AND_MORE = regex.compile(rf",?\sand\s(?!(?:that|to)?\W*$)(?!.*\b{_HEARING_VERB}(?<=ed)\b)", regex.IX)
 _DIRECTS = regex.compile(r"\b and \s that \s (?:\w+\s){1,5} (?:should|shall) \s (?!be\snoted)", regex.IX)
@@ -133,6 +136,10 @@ _EARLIER_CLAUSE = regex.compile(
     """,
     regex.IX,
 )
+_AGREES_TO_NOTE = regex.compile(  # the end of a `FORMULA`, whose verb decides nothing
+    rf"\b (?:agree|resolve|decide)[sd]? (?:\s\w+ly)? \W* (?:to|that|as\sfollows|the\sfollowing)? \W* {_ADVERBS} $",
+    regex.IX,
+)
 _CONDITION = regex.compile(r"\w\s(?:after|before|unless|provided)\s")
 # Its place shows that a word is a verb, although no list has it: "and raise the rent", "and to buy timber".
 _UNLISTED_VERB = regex.compile(
@@ -152,6 +159,9 @@ _JOINED = regex.compile(  # "and [approve]", "and, subject to costs, to [approve
     rf"""(?r) (?: \b(?:and|or|but|then) | [,&] ) \s {_ADVERBS} (?:(?:agree|resolve)[sd]?\s(?=to))?
     (?:not\s)? (?:to\s)? (?:not\s)? {_ADVERBS}""",
     regex.IX,
+)
+_LATER_IT = regex.compile(  # "Budget agreed as it [was noted]", but not "the risks in it [be noted]"
+    r"(?r) \S \s \S+ (?<!\b(?:about|for|from|[io]n|of|to|with)) \s it \s", regex.VERBOSE
 )
 _PROPOSAL_THAT = regex.compile(  # only these take a subjunctive: "the advice of the Panel that"
     r"""(?r) \b (?: (?:recommend|propos|request|suggest|requir|advi[cs]|deci[ds]|resol|inten|ask|agree)\w{0,8}
@@ -192,23 +202,12 @@ def is_joined(statement: str, start: int) -> bool:
 
 def noting_verb(statement: str) -> regex.Match[str] | None:
     """Return the first main verb of a statement, if it notes, receives or comments on something."""
-    for verb in _NOTING_VERB.finditer(statement, 0, MAX_SUBJECT_CHARS):
-        if _is_main_passive(verb) if verb["auxiliary"] else is_first_verb(statement, verb.start()):
-            return verb
-    return None
+    return next(filter(_is_main_noting, _NOTING_VERB.finditer(statement, 0, MAX_SUBJECT_CHARS)), None)
 
 
 def has_act(statement: str) -> bool:
     """Return whether a main verb of a statement does more than note."""
-    noting = noting_verb(statement)
-    start = noting.end() if noting else 0  # the subject of "be noted" is inside what is noted
-    if noting and noting[0].lower().startswith("be ") and _AND_MORE.match(statement, start):
-        return True  # "be noted and that the Clerk reply", "be noted and the rent raised"
-    if _DIRECTS.search(statement, start) or _has_unlisted_act(statement, start):
-        return True
-    if any(not _ONLY_HEARS.fullmatch(found["verb"]) for found in own_subjunctives(statement, start)):
-        return True
-    return any(_is_act(verb, statement, noting) for verb in find_predicates(statement) if verb.start >= start)
+    return _has_act_after(noting_verb(statement), statement)
 
 
 def own_subjunctives(statement: str, start: int = 0) -> Iterator[regex.Match[str]]:
@@ -235,6 +234,43 @@ def starts_with_act(text: str) -> bool:
     return not may_describe or _TAKES_OBJECT.match(text, verb.end()) is not None
 
 
+def _has_act_after(noting: regex.Match[str] | None, statement: str) -> bool:
+    """Whether a main verb does more than note, after the verb of noting if there is one."""
+    start = noting.end() if noting else 0  # the subject of "be noted" is inside what is noted
+    if noting and noting[0].lower().startswith("be ") and _AND_MORE.match(statement, start):
+        return True  # "be noted and that the Clerk reply", "be noted and the rent raised"
+    if _DIRECTS.search(statement, start) or _has_unlisted_act(statement, start):
+        return True
+    if any(not _ONLY_HEARS.fullmatch(found["verb"]) for found in own_subjunctives(statement, start)):
+        return True
+    return any(_is_act(verb, statement, noting) for verb in find_predicates(statement) if verb.start >= start)
+
+
+def _is_main_noting(verb: regex.Match[str]) -> bool:
+    """Whether a verb of noting is the first main verb. What looks like an aside before it may have the real one."""
+    statement = verb.string
+    before = statement[: verb.start()]
+    if not is_first_verb(statement, verb.end("auxiliary") if verb["auxiliary"] else verb.start()):
+        return bool(verb["auxiliary"]) and _is_main_passive(verb)
+    if verb[0].lower() == "noting":  # not "Subject to a survey, sell it, noting", or "Noting this we approved it"
+        return "," not in before and not _has_act_after(None, statement)
+    aside = _AGREES_TO_NOTE.sub("", before)
+    return not (starts_with_act(aside) or any(own_subjunctives(aside)) or _has_deciding_clause(aside))
+
+
+def _has_deciding_clause(words: str) -> bool:
+    """Whether the words before a verb of noting state a decision: "The budget was agreed as the risks"."""
+    for verb in find_predicates(words):
+        if _ONLY_HEARS.fullmatch(verb.verb) or _SUBORDINATOR.search(words, 0, verb.start):
+            continue
+        if " that " in verb.rest or verb.rest.startswith(":"):  # "It was agreed that the report" leads to the decision
+            continue
+        has_object = verb.form != "active" or _TAKES_OBJECT.match(verb.rest)  # not "the fees we approved"
+        if has_object and _is_act_with_subject(verb, words):
+            return True
+    return False
+
+
 def _awaits_verb(opening: regex.Match[str] | None, end: int) -> bool:
     """Whether a subordinate clause has opened, and still lacks its verb at an offset: "the advice that it"."""
     if opening is None or is_first_verb(opening.string, opening.end()):  # "Cabinet agreed that"
@@ -246,11 +282,9 @@ def _awaits_verb(opening: regex.Match[str] | None, end: int) -> bool:
 def _is_main_passive(verb: regex.Match[str]) -> bool:
     """Whether all the words before "be noted" are its subject, however long that is."""
     subject = verb.string[: verb.start()]
-    if is_first_verb(verb.string, verb.end("auxiliary")):  # "That it be noted"
-        return True
     if subject.lower().startswith("to ") or starts_with_act(subject) or any(own_subjunctives(subject)):
         return False
-    if subject.endswith((" and it ", " and that it ")):
+    if _LATER_IT.match(subject) or _has_deciding_clause(subject):
         return False
     subject = subject.removesuffix(", ")  # that comma closes an aside, and starts no second subject
     first = _AUXILIARY.search(subject)

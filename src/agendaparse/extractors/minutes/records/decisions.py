@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.decision_kinds import (
     is_lead_in,
     outruns_lead_in,
     recommended_to,
+    without_advice_of_others,
     without_report_wording,
 )
 from agendaparse.grammar.debates.decision_sentences import ItemContext
@@ -94,6 +95,7 @@ def _classify(decision: Decision, lead_in: str, wording: str, meeting: ItemConte
     """Return the kind of a wording under a lead-in and the decision's cue, and the body that it recommends to."""
     lead_in = without_report_wording(lead_in, meeting.is_called)
     wording = without_report_wording(wording, meeting.is_called)
+    wording = without_advice_of_others(lead_in, wording, meeting.is_own_body)
     kind = clause_kind(lead_in, wording, decision.cue.verb)
     text = f"{lead_in} {wording}".strip()
     if (
