@@ -15,7 +15,6 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import Verb
-from agendaparse.grammar.debates.defeats import is_defeat_of_clause
 from agendaparse.grammar.debates.main_verbs import (
     FORMULA,
     MAX_SUBJECT_CHARS,
@@ -223,7 +222,7 @@ def without_next_lead_in(clause: str) -> str:
     if _OPEN_END.match(clause) is None:
         return clause
     last = last_sentence(clause).rpartition("; ")[2]
-    if last == clause or not is_lead_in(last) or is_defeat_of_clause(last):
+    if last == clause or not is_lead_in(last):
         return clause
     return clause.removesuffix(last).rstrip()
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -10,17 +11,21 @@ from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
+MAX_ENDING_CHARS = 600  # after "was lost", so that time is linear in a text without full stops
+
 _LABEL = r"(?: \d{1,2}(?:\.\d{1,2}|[a-z])? | [ivx]{2,4} | [a-z] )"
+_NOUN = r"(?: recommendation | resolution | proposal | clause | part | paragraph | point ) s?"
 _DEFEAT = regex.compile(
     rf"""
-    (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}})) ) [(\[]?   # not "to note that"
+    (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}}))  # not "to note that"
+      | (?<=\b(?:and|but|(?:vote|taken)\son)\s|,\s) (?={_NOUN}\s\(?{_LABEL}\b) ) [(\[]?   # "and part (c)"
     (?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )?        # "On being put to the vote,"
     (?: (?:the|this|these|one|two|a)\s (?P<qualifier>\w+\s){{0,2}} )?   # "the last", "one of the"
-    (?: (?: recommendation | resolution | proposal | clause | part | paragraph | point ) s?
+    (?: {_NOUN}
       | (?<=^\(?|[.;]\s\(?|;\sand\s\(?) (?P<label>{_LABEL}) \) )         # "(c) was lost"
     (?: (?:,|\sand|\s&)? \s \(? (?P<label>{_LABEL}) \b \)? ){{0,9}}     # "2, 3 and 5"
     (?: (?<=\d\)?) (?:\sto\s|\s?[-–]\s?) \(? (?P<last>[0-9]{{1,2}}) \)? )?   # "3 to 5"
-    (?: \s(?:above|below) | ,\sas\samended, )?
+    (?: \s(?:above|below) | ,\sas\samended, | ,\swhich | \sof\sthe\s(?:motion|recommendations?|resolution|proposal) )?
     \s (?: (?:was|were)\s (?:put\sto\s\w+\svote\sand\s(?:was\s)?)? (?:{LOST}|not\ssupported) | fell(?!\s(?:with|out)) )
     \b
     | [(\[] (?:{DEFEATED}|not\s(?:approved|agreed)) (?=[)\],:])         # "(Lost)"
@@ -64,17 +69,15 @@ class Defeat(NamedTuple):
         return _VOTE.search(self.text) is not None
 
 
+def find_defeats(text: str) -> Iterator[Defeat]:
+    """Yield each note on a defeat in a text."""
+    if contains_any(text.lower(), _KEY_WORDS):
+        yield from map(_defeat_of, _DEFEAT.finditer(text))
+
+
 def find_defeat(text: str) -> Defeat | None:
     """Return the first note on a defeat in a text."""
-    match = _DEFEAT.search(text) if contains_any(text.lower(), _KEY_WORDS) else None
-    if match is None:
-        return None
-    labels = frozenset(label.lower() for label in match.captures("label"))
-    first, last = parse_int(match["label"]), parse_int(match["last"])
-    if first is not None and last is not None:
-        labels |= {str(number) for number in range(first, last + 1)}
-    is_plain = not match["qualifier"] and _PLAIN_ENDING.match(text, match.end()) is not None
-    return Defeat(match.start(), text[match.start() : sentence_end(text, match.end())], labels, is_plain)
+    return next(find_defeats(text), None)
 
 
 def may_reject_clauses(line: str) -> bool:
@@ -82,7 +85,12 @@ def may_reject_clauses(line: str) -> bool:
     return _REJECTS.search(line) is not None
 
 
-def is_defeat_of_clause(paragraph: str) -> bool:
-    """Return whether all that a paragraph says is which clauses were defeated."""
-    defeat = find_defeat(paragraph)
-    return defeat is not None and bool(defeat.labels) and defeat.text == paragraph
+def _defeat_of(match: regex.Match[str]) -> Defeat:
+    text = match.string
+    labels = frozenset(label.lower() for label in match.captures("label"))
+    first, last = parse_int(match["label"]), parse_int(match["last"])
+    if first is not None and last is not None:
+        labels |= {str(number) for number in range(first, last + 1)}
+    is_plain = not match["qualifier"] and _PLAIN_ENDING.match(text, match.end()) is not None
+    window = text[match.start() : match.end() + MAX_ENDING_CHARS]
+    return Defeat(match.start(), window[: sentence_end(window, len(match[0]))], labels, is_plain)

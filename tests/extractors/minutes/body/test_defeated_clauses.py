@@ -30,6 +30,11 @@ def read(*paragraphs):
         pytest.param([ONE, "Recommendations 2 and 3 were not carried.", TWO, THREE], [ONE], id="several"),
         pytest.param([ONE, TWO, THREE, "Recommendations 2 to 3 were lost."], [ONE], id="range"),
         pytest.param([ONE, f"{TWO} Recommendation 2 was lost.", THREE], [ONE, THREE], id="same paragraph"),
+        pytest.param(["Part (1) was lost.", ONE, TWO], [TWO], id="above the first"),
+        pytest.param(["(1) was not approved:", ONE, TWO], [TWO], id="only its label, above the first"),
+        pytest.param(["On being put to the vote, part (1) was lost by 3 votes to 1.", ONE, TWO], [TWO], id="vote"),
+        pytest.param([ONE, "Part (1) was lost.", "Part (2) was lost.", TWO, THREE], [THREE], id="two notes"),
+        pytest.param([ONE, TWO, THREE, "Part (3) of the motion was lost."], [ONE, TWO], id="of the motion"),
         pytest.param([ONE, TWO, "Recommendation 3 was lost."], [ONE, TWO], id="not printed"),
         pytest.param([ONE, TWO, "The following recommendation was not agreed:", THREE], [ONE, TWO], id="set apart"),
     ],
@@ -46,6 +51,7 @@ def test_a_defeated_clause_is_left_out(paragraphs, passed):
     [
         pytest.param([ONE, TWO, THREE, "One of the recommendations was lost."], id="no label"),
         pytest.param([ONE, TWO, THREE, "Recommendation 2 was lost."], id="perhaps renumbered"),
+        pytest.param(["Part (2) was lost.", ONE, TWO, THREE], id="above another clause"),
         pytest.param([ONE, TWO, THREE, "Recommendations 1, 2 and 3 were lost."], id="all"),
         pytest.param(["(a) To paint.", "(b) To sell.", "(c) To dredge.", "Recommendation 3 was lost."], id="letters"),
         pytest.param([ONE, "Recommendation 7 was not approved.", TWO, THREE], id="the report's number"),
@@ -113,3 +119,46 @@ def test_a_defeated_clause_gives_no_task():
 def test_a_note_below_a_stray_line_is_no_decision_of_its_own():
     decision, _ = read(ONE, TWO, "The Chair thanked the officers.", "Recommendation 3 was not approved:", THREE)
     assert decision.text == f"{ONE} {TWO}"
+
+
+CLAUSES = "RESOLVED: | (a) To paint the pier. | (b) To sell the ferry."
+
+
+@pytest.mark.parametrize("place", ["{note} | {clauses}", "{clauses} | The Chair thanked the officers. | {note}"])
+@pytest.mark.parametrize(
+    ("note", "is_flagged"),
+    [
+        ("Part (a) was lost.", True),
+        ("Part (a) was not approved.", True),
+        ("Part (d) was lost. Part (a) was lost.", True),
+        ("Part (b) was carried but part (a) was lost.", True),
+        ("A vote was taken on part (a), which was lost.", True),
+        ("The second recommendation was lost.", True),
+        ("Part (c) was lost.", False),
+        ("The amendment to part (a) was lost.", False),
+        ("The proposal was lost.", False),
+    ],
+)
+def test_a_note_elsewhere_in_the_minute_is_reported(place, note, is_flagged):
+    pack = parsed(place.format(note=note, clauses=CLAUSES))
+    [decision] = pack.minutes[0].decisions()
+    assert [clause.label for clause in decision.clauses] == ["a", "b"]
+    assert ("value-implausible" in pack.quality.reasons) == is_flagged
+
+
+@pytest.mark.parametrize(
+    "decision",
+    [
+        pytest.param("RESOLVED: | - To paint the pier. | - To sell the ferry.", id="bullets"),
+        pytest.param("Members agreed (a) to paint the pier and (b) to sell the ferry.", id="labels in a sentence"),
+    ],
+)
+def test_a_note_on_parts_that_are_no_labelled_clauses(decision):
+    assert "value-implausible" in parsed(f"Part (b) was lost. | {decision}").quality.reasons
+
+
+def test_a_note_below_a_cue_does_not_make_a_decision_of_the_next_paragraph():
+    [decision] = (
+        parsed("RESOLVED: | Part (b) was not approved. | The Chair thanked the officers.").minutes[0].decisions()
+    )
+    assert decision.text == "Part (b) was not approved."

@@ -13,7 +13,6 @@ from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.extractors.minutes.body.rows import with_rows_separated
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.debates.decision_kinds import introduces_clauses, is_lead_in, without_next_lead_in
-from agendaparse.grammar.debates.defeats import is_defeat_of_clause
 from agendaparse.grammar.numbers.labels import BULLET, Label
 from agendaparse.grammar.sentences import is_finished
 
@@ -92,9 +91,7 @@ def _group_by_clause(blocks: Sequence[Block], first: Label) -> list[tuple[Label,
 
 
 def _without_introduction(clause: Sequence[Block], next_clause: Block) -> list[Block]:
-    """Return the blocks of a clause without the lines that introduce the next. A note on its defeat must stay."""
-    if clause and is_defeat_of_clause(clause[-1].text):  # "Recommendation 3 was not approved:"
-        return list(clause)
+    """Return the blocks of a clause without the lines that introduce the next."""
     return without_subheadings(clause[:-1] if _ends_with_lead_in(clause, next_clause) else clause)
 
 

@@ -183,8 +183,8 @@ def with_clauses(decision: Decision, body: Sequence[Block]) -> Decision:
     decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     if not decision.clauses:
         return decision
-    next_paragraph = body[decision.end].text if decision.end < len(body) else ""
-    clauses, omitted = passed_clauses(decision.text, decision.clauses, next_paragraph)
+    below = body[decision.end].text if decision.end < len(body) else ""
+    clauses, omitted = passed_clauses(decision.text, decision.clauses, decision.continuation, below)
     return replace(decision, clauses=clauses, omitted=omitted) if omitted else decision
 
 

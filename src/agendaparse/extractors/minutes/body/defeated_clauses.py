@@ -1,19 +1,28 @@
-"""Take out of a decision the clauses that are printed in it, but were defeated.
+"""Find the notes which say that a clause was defeated, and take those clauses out of a decision.
 
-The note that says so must be next to the clause that it names. Elsewhere its number may be that of the report, whose
-other recommendations were then renumbered, so the clause stays and the checks warn.
+    RESOLVED:
+    (a) To paint the pier.
+    (b) To sell the ferry.
+    Part (b) was lost.
+
+`mark_defeats` gives such a note its role before anything else reads the minute, and `passed_clauses` applies it.
+To be applied, it must be inside the decision or directly below, and next to the clause that it names. Elsewhere its
+number may be that of the report, whose other recommendations were then renumbered, so the clause stays and
+`checks/completeness/defeats.py` warns.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.extractors.minutes.block_roles import DEFEAT_NOTE
 from agendaparse.extractors.minutes.body.clauses import DecisionClause
-from agendaparse.grammar.debates.defeats import Defeat, find_defeat, is_defeat_of_clause
-from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.debates.defeats import Defeat, find_defeat, find_defeats
+from agendaparse.grammar.sentences import ends_clause, first_sentence
 
 
 class PassedClauses(NamedTuple):
@@ -23,51 +32,105 @@ class PassedClauses(NamedTuple):
     omitted: list[str]
 
 
-def unlabel_defeats(body: Sequence[Block]) -> list[Block]:
-    """Return the blocks of a minute, with the label of "(c) was lost" back in its text, as it starts no clause."""
-    return [
-        replace(block, kind="paragraph", text=block.full_text, label=None, number=None)
-        if block.number is not None and block.text[:1].islower() and is_defeat_of_clause(block.full_text)
-        else block
-        for block in body
-    ]
+def mark_defeats(body: Sequence[Block]) -> list[Block]:
+    """Return the blocks of a minute, with the role `DEFEAT_NOTE` on each that only says which clauses were defeated."""
+    return [_marked(block) for block in body]
 
 
-def passed_clauses(text: str, clauses: Sequence[DecisionClause], next_paragraph: str) -> PassedClauses:
-    """Sort the clauses of the decision with this `text`. A note on the last one may be in the `next_paragraph`."""
+def notes_on_decisions(body: Sequence[Block], ends: Sequence[int]) -> Iterator[int]:
+    """Yield the index of each note on the decisions with clauses, which already record what was passed.
+
+    A note that names no clause counts only directly below one of them, at an index in `ends`.
+    """
+    if ends:
+        yield from (index for index, block in enumerate(body) if block.role is DEFEAT_NOTE)
+    for end in ends:
+        text = body[end].text if end < len(body) else ""
+        if find_defeat(text) is not None and first_sentence(text) == text:
+            yield end
+
+
+def passed_clauses(text: str, clauses: Sequence[DecisionClause], blocks: Sequence[Block], below: str) -> PassedClauses:
+    """Sort the clauses of a decision.
+
+    Args:
+        text: The text of the decision.
+        clauses: All its printed clauses.
+        blocks: The blocks that continue it.
+        below: The paragraph after it, which may start with a note on its last clause.
+    """
     labels = [clause.label.lower() for clause in clauses]
-    notes: dict[int, Defeat] = {}
+    applied: list[str] = []
     defeated: set[int] = set()
-    for index, clause in enumerate(clauses):
-        note = _closing_note(clause)
-        if note is not None and (named := _named_beside(note, labels, index)):
-            notes[index] = note
+    for note, above in _notes_among(text, clauses, blocks):
+        if named := _named_beside(note, labels, above):
+            applied.append(note.text)
             defeated.update(named)
-    if (note := find_defeat(next_paragraph)) is not None and note.start == 0:
-        defeated.update(_named_beside(note, labels, len(clauses) - 1))
-    if len(defeated) == len(clauses):  # they cannot all have fallen, so the numbers are of another list
+    if (last := find_defeat(below)) is not None and last.start == 0:
+        defeated.update(_named_beside(last, labels, len(clauses) - 1))
+    if len(defeated) in (0, len(clauses)):  # they cannot all have fallen, so the numbers are of another list
         return PassedClauses(list(clauses), [])
 
-    passed = PassedClauses([], [])
-    for index, clause in enumerate(clauses):
+    passed = PassedClauses([], applied.copy())
+    for index, printed in enumerate(clauses):
+        clause = _without_notes(printed, applied)
         if index in defeated:
             passed.omitted.append(_with_label(clause, text))
-        elif index in notes:
-            passed.omitted.append(clause.text[notes[index].start :])
-            passed.clauses.append(_without_note(clause, notes[index]))
         else:
             passed.clauses.append(clause)
     return passed
 
 
-def _closing_note(clause: DecisionClause) -> Defeat | None:
-    """The note after the words of a clause. It must be a paragraph, or a sentence that reports a vote."""
-    note = find_defeat(clause.text)
-    if note is None or note.start == 0 or not clause.text.endswith(note.text):
-        return None
-    is_paragraph = any(is_defeat_of_clause(block.text) for block in clause.blocks)
-    is_sentence = ends_clause(clause.text[: note.start].rstrip()) or note.text.startswith(("(", "["))
-    return note if is_paragraph or (is_sentence and note.mentions_vote) else None
+def _marked(block: Block) -> Block:
+    """A block with its role. The label of "(c) was lost" goes back into its text, as it starts no clause."""
+    names_own_label = block.number is not None and block.text[:1].islower()
+    if names_own_label and _is_only_note(block.full_text):
+        return replace(block, kind="paragraph", text=block.full_text, label=None, number=None, role=DEFEAT_NOTE)
+    if block.number is None and _is_only_note(block.text):
+        return replace(block, role=DEFEAT_NOTE)
+    return block
+
+
+def _is_only_note(paragraph: str) -> bool:
+    note = find_defeat(paragraph)
+    return note is not None and bool(note.labels) and note.text == paragraph
+
+
+def _notes_among(text: str, clauses: Sequence[DecisionClause], blocks: Sequence[Block]) -> Iterator[tuple[Defeat, int]]:
+    """Yield each note in the text of a decision, with the index of the clause above it; -1 if there is none.
+
+    A note must be a paragraph, or the last sentence of a clause that reports a vote.
+    """
+    paragraphs = [block.text for block in blocks if block.role is DEFEAT_NOTE]
+    starts = _starts_in(text, clauses) if paragraphs else []
+    offset = 0
+    for paragraph in paragraphs:
+        note = find_defeat(paragraph)
+        if note is not None and (start := text.find(paragraph, offset)) >= 0:
+            offset = start + len(paragraph)
+            yield note, bisect_right(starts, start) - 1
+    for index, clause in enumerate(clauses):
+        for note in find_defeats(clause.text):
+            if note.text not in paragraphs and _closes(note, clause.text):
+                yield note, index
+
+
+def _starts_in(text: str, clauses: Sequence[DecisionClause]) -> list[int]:
+    """The offset of each clause in the text of its decision."""
+    starts: list[int] = []
+    end = 0
+    for clause in clauses:
+        start = max(end, text.find(clause.text, end))
+        starts.append(start)
+        end = start + len(clause.text)
+    return starts
+
+
+def _closes(note: Defeat, clause: str) -> bool:
+    """Whether a note is a sentence of its own after the words of a clause, and reports a vote."""
+    if note.start == 0 or not clause.endswith(note.text) or not note.mentions_vote:
+        return False
+    return ends_clause(clause[: note.start].rstrip()) or note.text.startswith(("(", "["))
 
 
 def _named_beside(note: Defeat, labels: Sequence[str], above: int) -> range:
@@ -90,6 +153,8 @@ def _with_label(clause: DecisionClause, text: str) -> str:
     return clause.text
 
 
-def _without_note(clause: DecisionClause, note: Defeat) -> DecisionClause:
-    blocks = [block for block in clause.blocks if block.text != note.text]
-    return replace(clause, text=clause.text[: note.start].rstrip(), blocks=blocks)
+def _without_notes(clause: DecisionClause, notes: Sequence[str]) -> DecisionClause:
+    text = clause.text
+    for note in reversed(notes):
+        text = text.removesuffix(note).rstrip()
+    return replace(clause, text=text, blocks=[block for block in clause.blocks if block.text not in notes])

@@ -325,7 +325,7 @@ def _motion(
 
 def _loses_only_a_clause(rows: Sequence[_MotionRow], head: _MotionHead, end: int) -> bool:
     """Whether the vote at `end` is on a part of a resolution: "Recommendation 2 was lost" under "RESOLVED: (1) ..."."""
-    has_clauses = any(starts_list(row.block) for row in rows[head.end : end])
+    has_clauses = any(starts_list(row.block) for row in rows[head.end : end + 2])  # or directly below the vote
     has_own_number = any(has_digits(row.block.text) for row in rows[head.start : head.end])  # "Resolution 12"
     if not has_clauses or has_own_number or head.first(LinePart.CUE) is None:
         return False

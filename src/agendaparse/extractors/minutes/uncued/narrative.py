@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.extractors.minutes.body.decisions import Decision, continue_below, with_clauses
+from agendaparse.extractors.minutes.body.defeated_clauses import notes_on_decisions
 from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
 from agendaparse.extractors.minutes.body.quotations import inside_quotations, starts_quotation
 from agendaparse.extractors.minutes.outline import OutlineItem
@@ -28,12 +29,11 @@ from agendaparse.grammar.debates.decision_sentences import (
     proposes,
 )
 from agendaparse.grammar.debates.decisions import Cue
-from agendaparse.grammar.debates.defeats import find_defeat, is_defeat_of_clause
 from agendaparse.grammar.debates.motions import find_moves
 from agendaparse.grammar.debates.pairing import PrintedMotion, is_conduct_of_debate, repeats
 from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.sentences import first_sentence, is_finished, is_unfinished, refers_below
+from agendaparse.grammar.sentences import is_finished, is_unfinished, refers_below
 
 _FIGURES = regex.compile(r"\d+")
 
@@ -91,7 +91,7 @@ def _sentences(item: OutlineItem) -> Iterator[tuple[Decision, Evidence]]:
     skipped = reason_blocks(item) | inside_quotations(body)
     skipped.update(index for index in discussion if not may_have_other_matter(body[index], item))
     skipped.update(index for cued in item.decisions for index in range(cued.start + 1, cued.end))
-    skipped.update(_notes_on_defeated_clauses(item))
+    skipped.update(notes_on_decisions(body, [cued.end for cued in item.decisions if cued.clauses]))
     wording = " ".join(motion.text or "" for motion in item.motions)
     for index, block in enumerate(body):
         if index in skipped or block.table is not None or starts_quotation(block):
@@ -111,19 +111,6 @@ def _sentences(item: OutlineItem) -> Iterator[tuple[Decision, Evidence]]:
                 skipped.update(range(index, decision.end))
             if decision.continuation or names_business(text) or not is_unfinished(text):  # more than a lead-in
                 yield decision, evidence
-
-
-def _notes_on_defeated_clauses(item: OutlineItem) -> Iterator[int]:
-    """Yield the index of each "Clause 3 was not agreed" under a resolution, which already records what was passed."""
-    for cued in item.decisions:
-        if cued.clauses and cued.end < len(item.body):
-            text = item.body[cued.end].text
-            if find_defeat(text) is not None and first_sentence(text) == text:
-                yield cued.end
-    start = next((cued.end for cued in item.decisions if cued.clauses), len(item.body))
-    for index in range(start, len(item.body)):  # one that names its clause may be further down, as on the next page
-        if is_defeat_of_clause(item.body[index].text):
-            yield index
 
 
 def _unclaimed_sentences(item: OutlineItem, index: int, wording: str) -> Iterator[tuple[int, int, Evidence]]:
