@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST, LOST_WORDS
+from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED, LOST, LOST_WORDS
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
@@ -36,7 +36,7 @@ _DEFEAT = regex.compile(
 _PLAIN_ENDING = regex.compile(  # after "was lost": nothing, a count or a second clause, but not "by Cllr Ash"
     r"$|\s?[^\w\s]|\s(?:and|as|because)\b|\s(?:by\s)?\d|[\w\s'’]{1,40}\b(?:votes?|against)\b"
 )
-_KEY_WORDS = ("not ", *LOST_WORDS)
+_KEY_WORDS = ("not supported", *(f"not {word}" for word in CARRIED_WORDS), *LOST_WORDS)  # a cheap test for `_DEFEAT`
 _SINGLES_OUT = regex.compile(r"\b(?:one of|the (?:following|first|second|third|last))\b", regex.IGNORECASE)
 _REJECTS = regex.compile(rf"\b(?:{LOST}|fell|withdrawn|w(?:as|ere)\snot)\b", regex.IX)
 _VOTE = regex.compile(rf"\b(?:{DEFEATED}|fell|votes?|against)\b", regex.IGNORECASE)
