@@ -26,7 +26,7 @@ from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import forename_last, is_one_person
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
-from agendaparse.grammar.names.person import is_job_title, parse_role, post_kind
+from agendaparse.grammar.names.person import OFFICE_ALONE, PersonText, is_job_title, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end, without_brackets
@@ -308,9 +308,15 @@ def is_list(text: str) -> bool:
         return True  # the rest may be their departments
     covered = sum(len(person.raw) + 2 for person in people)
     covered += sum(len(person.position) for person in people if person.position and person.position not in person.raw)
-    covered += _lead_length(text)
+    covered += max(_lead_length(text), _office_length(text, people))
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:OFFICE_LABEL_CHARS]
     return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
+
+
+def _office_length(text: str, people: Sequence[PersonText]) -> int:
+    """How many characters at the start of a list are its first person's office: "The Deputy Mayor, Ann Ash"."""
+    before = text[: people[0].start] if people else ""
+    return len(before) if OFFICE_ALONE.fullmatch(before.rstrip(", ")) else 0
 
 
 def _lead_length(text: str) -> int:
