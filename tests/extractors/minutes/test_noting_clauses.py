@@ -145,6 +145,10 @@ def test_the_advice_of_another_body(lead_in, body, expected):
     assert kinds(f"RESOLVED {lead_in} | (a) The creek is narrow. | (b) {body} recommends a wider berth.") == expected
 
 
+def test_a_verb_inside_the_advice_is_no_act_of_the_meeting():
+    assert kinds("RESOLVED that the Quays Committee recommends that the Council agrees to pay.") == ("recommended", [])
+
+
 @pytest.mark.parametrize("body", ["The Working Party", "The Committee"])
 def test_advice_that_the_council_accepts(body):
     top = "Oxmere Parish Council\nMinutes of the meeting held on 5 March 2030\n\nPresent: Cllrs Ash and Elm\n\n"

@@ -183,7 +183,8 @@ def without_advice_of_others(lead_in: str, wording: str, is_own_name: Callable[[
     reported = _BODY_RECOMMENDS.sub(reworded, wording) if "recommend" in wording else wording
     if reported == wording:
         return wording
-    does_more = decides(lead_in) or decides(reported) or clause_kind(lead_in, reported) == "noted"
+    others = [statement for statement in split_statements(wording) if not _BODY_RECOMMENDS.search(statement)]
+    does_more = any(map(decides, [lead_in, *others])) or clause_kind(lead_in, reported) == "noted"
     return reported if does_more else wording
 
 

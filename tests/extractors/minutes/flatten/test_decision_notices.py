@@ -227,3 +227,20 @@ def test_a_decision_of_one_word_is_not_part_of_the_next_number():
     ]
     items = minutes_of("**Present**\nCllr Ash", table(["No.", "Subject", "Decision"], *rows)).items
     assert [(item.number, len(item.resolutions)) for item in items] == [("4/2031", 1), ("5/2031", 1)]
+
+
+@pytest.mark.parametrize(
+    ("decision", "expected"),
+    [
+        ("That we:\n1. Let the pier.\nPart 2 was not approved.\n2. Sell the ferry.", "1. Let the pier."),
+        ("Recommendation 2 was not approved.", "Recommendation 2 was not approved."),
+    ],
+    ids=["between clauses", "alone"],
+)
+def test_a_note_on_a_defeat_is_a_part_of_the_decision_in_a_form(decision: str, expected: str) -> None:
+    forms = [
+        table(["(a)", "Subject:", subject], ["(b)", f"Decision taken\n{text}", ""], ["(c)", "Reason:\nCost.", ""])
+        for subject, text in (("Pond", "That a fence be built."), ("Pier", decision))
+    ]
+    [found] = minutes_of("Committee Members present:\nCouncillor Ann Ash", *forms).items[1].resolutions
+    assert found.text.endswith(expected)

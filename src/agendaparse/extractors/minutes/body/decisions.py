@@ -9,7 +9,7 @@ from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.document.texts import text_of_blocks
-from agendaparse.extractors.minutes.block_roles import DECIDED
+from agendaparse.extractors.minutes.block_roles import DECIDED, DEFEAT_NOTE
 from agendaparse.extractors.minutes.blocks import cues_in, opening_cue_of
 from agendaparse.extractors.minutes.body.clauses import DecisionClause, find_clauses
 from agendaparse.extractors.minutes.body.continuation import Continuation
@@ -246,7 +246,7 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
 def _decision_field(body: Sequence[Block], index: int) -> Decision:
     """Read the "Decision" field of a notice. It needs no cue, but may start with one."""
     block = body[index]
-    continuation = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
+    continuation = list(takewhile(lambda below: below.role in (DECIDED, DEFEAT_NOTE), body[index + 1 :]))
     cue = opening_cue_of(block) if block.label is None else None
     if cue is None or not cue.formal or not (continuation or block.text[cue.end :]):
         cue = Cue("resolved", 0, 0)

@@ -19,7 +19,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.block_roles import DEFEAT_NOTE
+from agendaparse.extractors.minutes.block_roles import DECIDED, DEFEAT_NOTE
 from agendaparse.extractors.minutes.body.clauses import DecisionClause
 from agendaparse.grammar.debates.defeats import Defeat, find_defeat, find_defeats
 from agendaparse.grammar.sentences import ends_clause, first_sentence
@@ -34,7 +34,8 @@ class PassedClauses(NamedTuple):
 
 def mark_defeats(body: Sequence[Block]) -> list[Block]:
     """Return the blocks of a minute, with the role `DEFEAT_NOTE` on each that only says which clauses were defeated."""
-    return [_marked(block) for block in body]
+    opening = next((block for block in body if block.role is DECIDED), None)  # its role starts the decision of a form
+    return [block if block is opening else _marked(block) for block in body]
 
 
 def notes_on_decisions(body: Sequence[Block], ends: Sequence[int]) -> Iterator[int]:
