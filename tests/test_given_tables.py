@@ -120,6 +120,11 @@ def test_a_table_of_symbols_has_its_header_and_goes_on():
     assert values([first, grid("Light,Warden,🟠")], "status") == ["green", "red", "green", "amber"]
 
 
+def test_dates_may_follow_a_page_on_which_everything_is_ongoing():
+    first = grid("Action,Due,Status; Dredge,Ongoing,Red; Mend the pier,Ongoing,Green")
+    assert values([first, grid("Light the steps,May 2031,Red")], "due")[-1] == "May 2031"
+
+
 def test_two_columns_go_on():
     assert len(values([[row[1::2] for row in PLAN], [["Light the steps", "Red"]]], "title")) == 4
 
@@ -251,6 +256,18 @@ def test_the_rows_and_columns_that_shading_adds_are_joined(rows):
         ("Dredge", "On track for May"),
         ("Mend the pier", "Overdue"),
     ]
+
+
+def test_a_heading_across_wrapped_rows_is_a_group():
+    rows = grid("Action,Lead,Status; Safer moorings,~,~; Dredge the\nchannel,Pilot,Red; Mend the pier,Clerk,Green")
+    assert values(rows, "group") == ["Safer moorings"] * 2
+
+
+def test_a_small_table_inside_a_cell_adds_no_columns():
+    later = [["H4", "Light steps", "Lamps:", "", "Red"], ["", "", "North", "South", ""], ["", "", "4", "2", ""]]
+    spans = [((2, 0), (3, 0)), *(((column, 0), (column, 2)) for column in (0, 1, 4))]
+    with pdfplumber.open(drawn(later, spans)) as pdf:
+        assert values([PLAN, *pdf.pages[0].find_tables()], "lead", "status")[3:] == [("Lamps: North South 4 2", "red")]
 
 
 def test_a_further_line_is_no_row():

@@ -46,7 +46,7 @@ def with_given_names(found: RecordTuple[RagTable], tables: Sequence[GivenTable])
     renamed = []
     for table in found:
         columns = tuple(names.get(column, column) for column in table.columns)
-        rows = RecordTuple.of(RagRow, (_renamed_row(row, names) for row in table.rows))
+        rows: RecordTuple[RagRow] = RecordTuple.of(RagRow, (_renamed_row(row, names) for row in table.rows))
         renamed.append(table.model_copy(update={"columns": columns, "rows": rows}))
     return RecordTuple.of(RagTable, renamed)
 

@@ -119,9 +119,10 @@ class _Columns:
         header = list(map(own_text, rows[top]))
         body = rows[top + 1 : top + MAX_COMPARED_ROWS] + (table.later[-1] if table.later else [])
         self._texts = _texts_by_column(body, len(header))
-        self.statuses = [n for n, texts in enumerate(self._texts) if _are_statuses(texts)]
-        if table.first.header is not None:
-            self.statuses += [n for n, name in enumerate(header) if names_status(name)]
+        worded = [n for n, texts in enumerate(self._texts) if _are_statuses(texts)]
+        headed = [n for n, name in enumerate(header) if names_status(name) and table.first.header is not None]
+        is_headed = not set(headed).isdisjoint(worded)  # the others may be dates: "Ongoing"
+        self.statuses = headed if is_headed else sorted({*headed, *worded})
 
     def are_continued_by(self, part: Sequence[Row], *, needs_status: bool) -> bool:
         """Whether some rows of the same width clearly go on with the table."""

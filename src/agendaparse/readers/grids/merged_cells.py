@@ -11,11 +11,12 @@ This is one row of two cells.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from itertools import accumulate
 
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.headers import is_usual_header
 from agendaparse.grammar.text import join_lines
-from agendaparse.readers.grids.cells import Cover, Row, own_text, shape_of, texts_in
+from agendaparse.readers.grids.cells import Cover, Row, is_rating, own_text, shape_of, texts_in
 
 MIN_RECORD_TEXTS = 3  # in a row that is no heading with its label
 
@@ -63,20 +64,29 @@ def _with_lines_joined(rows: Sequence[Row]) -> list[Row]:
     """Join each row that only has further lines of the cells above it."""
     joined: list[Row] = []
     for row in rows:
-        if not joined or not _has_further_lines(row, joined[-1]):
+        above = joined[-1] if joined and isinstance(row[0], Cover) else []
+        if above and (outer := _outer_cell(row, above)):
+            above[outer] = " ".join(texts_in([above[outer], *row]))
+        elif above and _has_further_lines(row, above):
+            for column, cell in enumerate(map(own_text, row)):
+                if cell and not _is_repeated(cell, above, column):
+                    above[column] = join_lines([own_text(above[column]), cell])
+        else:
             joined.append(list(row))
-            continue
-        above = joined[-1]
-        for column, cell in enumerate(row):
-            if isinstance(cell, str) and cell and not _is_repeated(cell, above, column):
-                above[column] = join_lines([own_text(above[column]), cell])
     return joined
+
+
+def _outer_cell(row: Row, above: Row) -> int | None:
+    """The column of the wide cell in a rated row, if the next row belongs to a small table inside that cell."""
+    starts = list(accumulate((0 if cell is Cover.LEFT else column for column, cell in enumerate(above)), max))
+    outer = {starts[column] for column, cell in enumerate(row) if cell}
+    start = min(outer)
+    is_wide = len(outer) == 1 and starts.count(start) > 1
+    return start if is_wide and any(map(is_rating, texts_in(above))) else None
 
 
 def _has_further_lines(row: Row, above: Row) -> bool:
     """Whether a row's texts are all lines of shaded cells, or its only one goes on with a sentence."""
-    if not isinstance(row[0], Cover):
-        return False
     texts = {column: cell for column, cell in enumerate(row) if isinstance(cell, str) and cell}
     if len(texts) == 1 and "" not in row and all(text[0].islower() and above[n] for n, text in texts.items()):
         return True

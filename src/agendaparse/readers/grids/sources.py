@@ -121,11 +121,15 @@ def _has_plumber_form(table: object) -> bool:
 def _shows_covered_cells(table: Any) -> bool:
     """Whether None means a covered cell in some rows, as it does for pdfplumber. Elsewhere it means an empty one.
 
-    It does if empty cells are "", or if it is where merged cells usually are, which is in the first column.
+    It does if empty cells are "", or if None is where merged cells usually are: in the first column, or beside a
+    heading in a table with wrapped lines.
     """
     if not _has_plumber_form(table):
         return False
     if any("" in row for row in table):
+        return True
+    has_heading = any(len(row) > 2 and row[0] and set(row[1:]) == {None} for row in table)
+    if has_heading and any("\n" in cell for row in table for cell in row if cell):
         return True
     first_row = table[0]
     has_corner = bool(first_row) and first_row[0] is not None
