@@ -5,6 +5,8 @@ import datetime as dt
 import pytest
 
 from agendaparse import AgendaPack, MinuteItem, Minutes, RagRow, RagTable, Report, Resolution, Source, Table, Where
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.sheet_columns import sheet_columns
 
 pytestmark = pytest.mark.extended
 
@@ -56,7 +58,7 @@ def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
     sheet = book["resolutions"]
     assert list(visible_widths(sheet)) == ["kind", "text", "basis", "file", "minute_number", "minute_title"]
     assert [cell.value for cell in sheet[1]][-7:-3] == ["file", "first_line", "last_line", "page_file"]
-    assert [book[name][1][-1].value for name in ("resolutions", "votes")] == ["warning_codes"] * 2
+    assert sheet[1][-1].value == sheet_columns(TABLES["votes"], [])[-1].header == "warning_codes"
     assert "position" not in visible_widths(book["minutes"])
     assert "pounds" not in visible_widths(book["decisions"])  # its lists are empty
 
