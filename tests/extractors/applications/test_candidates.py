@@ -37,6 +37,7 @@ def subject(*paragraphs, title=TITLE):
         "The Planner described the application ({}).",
         "The application was for {} and was recommended for refusal.",
         "The application for {} had been called in.",
+        "The application was for {}; Ann Roe declined to vote.",
         "The Planner showed the application for {}, and drew attention to a late letter.",
         "Members had an application for {} with a recommendation to approve.",
         "Members had an application for {}, as set out in the report.",

@@ -82,7 +82,7 @@ _AFTER_DESCRIPTION = regex.compile(
          | ,?\ (?:(?:and|with)\ (?:an?|the)\ (?:officer\S*\ )?)?recommend     # "with a recommendation to approve"
          | ,?\ (?:as\ )?(?:set\ out|detailed|described|outlined)\ in\ the\b
          | \ (?:at|on)\ (?:the\ above|this)\b                                 # "at the above address"
-         | ,?\ {ANY_CLLR}\b
+         | ,?\ {ANY_CLLR}\b | ;\ (?=\p{{Lu}}\w*\ (?:\w+\ )?\w+ed\b)           # "; Ann Roe declared an interest"
     """,
     regex.VERBOSE,
 )
