@@ -214,7 +214,7 @@ class Resolved:
     Attributes:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
-        is_aside: Whether it is in the middle of a paragraph.
+        is_aside: Whether its paragraph reports something else first.
     """
 
     text: str

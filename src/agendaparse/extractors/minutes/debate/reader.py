@@ -56,7 +56,7 @@ from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
 from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after, rejects_request
 from agendaparse.grammar.debates.roll_calls import parse_division
@@ -68,7 +68,6 @@ from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.sentences import last_sentence, sentences
 from agendaparse.grammar.text import folded_words
 
-MAX_WORDS_BEFORE_CUE = 7  # that only lead into it: "Following a short debate, it was unanimously"
 MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 
@@ -76,6 +75,7 @@ _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|p
 _RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
     r"\bsecond\w+\b.{0,160}?\b(?:and|it\s+was)(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
 )
+_IT_WAS = regex.compile(r"(?i)\bit was (?:\w+ ){0,2}$")  # before the cue of a decision
 _REFERS_BACK = regex.compile(
     r"""(?: This | That | (?:The|This|That|His|Her)\ (?:proposal|suggestion)
           | It (?!\ was\ (?:\w+\ )?\w+ed\ (?:to|that)\b)  # not "It was agreed to adjourn"
@@ -290,7 +290,7 @@ class EventReader:
             decision = unread[-1]
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             sources = list(sources_of(self._body[max(0, index - 1) : index + 1]))
-            is_aside = len(self._body[index].text[: decision.cue.start].split()) > MAX_WORDS_BEFORE_CUE
+            is_aside = is_narrative(_IT_WAS.sub("", self._body[index].text[: decision.cue.start]))
             self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index, sources, is_aside))
 
     def _read_text(self, text: str, index: int) -> int:
