@@ -263,6 +263,19 @@ def test_words_that_the_answer_gives_to_a_group_are_no_members_declaration(tmp_p
     assert [one.who for one in pack.minutes[0].item(4).declarations] == ["the whole bench"]
 
 
+def test_an_omitted_amendment_without_a_mover_is_kept(tmp_path):
+    text = "Councillor Ash moved that it be let.\n\nAn amendment was put and was lost.\n\nThe motion was then carried."
+    motion = {"mover": "@Ash^Ash moved", "outcome": "carried", "outcome_words": "@then carried"}
+    found = with_minute(text, {"motions": [motion]}, tmp_path).minutes[0].item(4).motions
+    assert [(one.kind, one.outcome) for one in found] == [("original", "carried"), ("amendment", "lost")]
+
+
+def test_a_members_second_declaration_is_kept(tmp_path):
+    text = "Cllr Ash declared a personal interest in item 2.\n\nCllr Ash declared a pecuniary interest in item 3."
+    found = with_minute(text, {"declarations": [{"name": "@Ash^Ash declared"}]}, tmp_path).minutes[0].item(4)
+    assert [(one.kind, one.items) for one in found.declarations] == [("personal", ("2",)), ("pecuniary", ("3",))]
+
+
 def test_the_chair_is_kept_unless_the_answer_has_another(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     ash, elm, _ = answer["attendance"][0]["people"]

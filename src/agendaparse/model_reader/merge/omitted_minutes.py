@@ -122,8 +122,8 @@ def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
 
 def _is_repeated(ours: Placed[Any], rules: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> bool:
     """Whether the model's record may be this one, quoted from another place in its minute: it matches no other."""
-    if isinstance(ours.record, models.Declaration):
-        return has_same_declarer(ours.record, rules.record)
+    if isinstance(ours.record, models.Declaration) and not has_same_declarer(ours.record, rules.record):
+        return False
     return not _matches(ours, formal)
 
 

@@ -16,7 +16,7 @@ Motions = Sequence[Placed[models.Motion]]
 
 
 def with_omitted_motions(ours: Motions, rules: Motions) -> tuple[Motions, Motions]:
-    """Complete each motion that both readers have, and add the others that have a mover of their own.
+    """Complete each motion that both readers have, and add the others that are clearly separate.
 
     An amendment is printed between a motion and its result, so by its place alone it would be a part of that motion.
 
@@ -37,9 +37,19 @@ def with_omitted_motions(ours: Motions, rules: Motions) -> tuple[Motions, Motion
 
 
 def _is_separate(motion: models.Motion, rules: Motions, facts: Sequence[Fact]) -> bool:
-    """Whether a motion's mover moved no other, and the answer gives none of its values to another."""
-    moved = sum(is_same_person(motion.proposer, placed.record.proposer) for placed in rules)
-    return moved == 1 and without_reassigned(motion, models.Motion(), facts) == motion
+    """Whether a motion is no part of another, and the answer gives none of its values to another.
+
+    It has a mover of its own, or it has an outcome and is the only amendment, or the only motion beside amendments.
+    """
+    others = [placed.record for placed in rules if placed.record is not motion]
+    if motion.proposer is not None:
+        is_distinct = not any(is_same_person(motion.proposer, other.proposer) for other in others)
+    else:
+        is_amendment = motion.kind == "amendment"
+        is_distinct = motion.outcome is not None and all(
+            (other.kind == "amendment") != is_amendment for other in others
+        )
+    return is_distinct and without_reassigned(motion, models.Motion(), facts) == motion
 
 
 def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:
