@@ -403,6 +403,11 @@ def test_unknown_words_under_a_header_of_status_are_the_cause():
     assert "none of its words is a known one" in message
 
 
+def test_totals_that_were_read_give_no_warning():
+    [table], messages = read([grid("Red,Amber,Green; 1,0,2"), PLAN])
+    assert (table.summary["green"], messages) == (2, [])
+
+
 def test_a_long_list_of_tables_is_cut_short():
     assert "8, 9 and 3 more has" in read([OTHER] * 12)[1][0]
 

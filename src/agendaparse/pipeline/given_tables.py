@@ -65,6 +65,8 @@ def warnings_about_tables(pack: AgendaPack, tables: Sequence[GivenTable], *, is_
     """
     by_cause = group_pairs((_cause(table), table) for table in _unread(pack, tables))
     replaced = {"nothing-recognised", "table-unclaimed"} if by_cause.keys() - {_NO_WORDS} else {"nothing-recognised"}
+    if any(table.summary for table in pack.rag_tables):  # the totals were read after all
+        by_cause.pop(_rejected(Objection.TOTALS), None)
     found = [warning for warning in warnings_about(pack, "rag_tables") if warning.code not in replaced]
     for cause, unread in by_cause.items():
         subject = "The table has" if is_only else _subject(unread)
@@ -108,8 +110,12 @@ def _cause(table: GivenTable) -> str:
     cells = [cell for row in cells_by_row(table.rows, header) for cell in row]
     reason = reason_for(Table(cells, "source", given="start"))
     if reason not in (Objection.NO_COLUMN, Objection.HIGHLIGHTS):
-        return f"statuses but no RAG rows, because {reason.value}."
+        return _rejected(reason)
     return _NO_HEADER if header is None else _NO_COLUMN
+
+
+def _rejected(reason: Objection) -> str:
+    return f"statuses but no RAG rows, because {reason.value}."
 
 
 def _subject(tables: Sequence[GivenTable]) -> str:
