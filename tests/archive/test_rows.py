@@ -101,9 +101,7 @@ def test_every_column_is_filled_by_the_example(pack):
         m.RagTable(title="Detail", columns=("Target", "Actual"), rows=detailed),
     )
     tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]), *repeated)
-    warning = m.Diagnostic(code="vote-unclaimed", message="A vote is lost.", minutes_index=0, item_index=0)
-    changes = {"rag_tables": tables, "diagnostics": (*pack.diagnostics, warning)}
-    merged = from_file(pack.model_copy(update=changes), "front.pdf")
+    merged = from_file(pack.model_copy(update={"rag_tables": tables}), "front.pdf")
     rows = rows_of(map_evidence(merged, lambda where: where.model_copy(update={"lines": (4, 5)})))
     empty = {
         f"{name}.{column}"

@@ -340,9 +340,7 @@ def pack() -> m.AgendaPack:
         ),
         diagnostics=(
             m.Diagnostic(code="ref-repaired", message="P 1. was read as P 1.", value="P 1.", where=HERE),
-            m.Diagnostic(
-                code="struck-text-removed", message="A word is struck.", minutes_index=0, item_index=0, where=HERE
-            ),
+            m.Diagnostic(code="vote-unclaimed", message="A vote is lost.", minutes_index=0, item_index=0, where=HERE),
             m.Diagnostic(
                 code="unclaimed-text", severity="error", message="A line is lost.", counts={"words": 4}, where=HERE
             ),
