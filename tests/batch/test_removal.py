@@ -117,7 +117,13 @@ def synced(batch, archive, papers, tmp_path):
 def test_the_copies_that_a_sync_made_are_deleted(synced, name):
     for path in every_file(synced):
         shutil.copy(path, path.with_name(name.format(stem=path.stem, suffix=path.suffix)))
-    notes = [synced / "cache" / "search terms.sqlite", synced / "tables" / "files" / "mine.parquet"]
+    mine = (
+        "cache/search terms.sqlite",
+        "cache/research-1.sqlite",
+        "answers/search-2031.sqlite",
+        "tables/files/mine.parquet",
+    )
+    notes = [synced / name for name in mine]
     for path in notes:
         path.write_text("mine")
 
@@ -125,13 +131,24 @@ def test_the_copies_that_a_sync_made_are_deleted(synced, name):
 
     assert "sync tool's copy: recovery/" in result.output
     assert "Removed.\n" in result.output
-    assert [path.read_text() for path in notes] == ["mine", "mine"]
+    assert [path.read_text() for path in notes] == ["mine"] * len(notes)
     for path in notes:
         path.unlink()
     assert not [path for path in every_file(synced) if SECRET.encode() in path.read_bytes()]
     assert not folders_with_secret(synced)
     assert not [path for path in synced.glob("recovery/*") if not is_chunk_name(chunk_of(path.name))]
     assert rows_of(synced, "select distinct file from decisions") == ["other.md"]
+
+
+def test_notes_beside_the_corrections_are_named_and_kept(synced):
+    [corrections] = (synced / "corrections").iterdir()
+    notes = corrections.with_name(f"{corrections.stem} reasons.docx")
+    notes.write_text("mine")
+
+    removal = remove_papers(synced, "june.md")
+
+    assert removal.kept_copies == (f"corrections/{notes.name}",)
+    assert notes.exists()
 
 
 def test_copies_in_another_folder_are_named_and_kept(synced):

@@ -55,7 +55,7 @@ class Removal(Displayed):
         still_in: Files that stay and have some or all of the text, such as a pack that a report is bound into.
         descriptions: The meeting and title of each of all these files, by its `content`.
         stray_copies: A sync tool's copies of files that may quote the papers, as paths in the archive.
-        kept_copies: Such copies outside the archive's own subfolders. They stay, since they may be a backup.
+        kept_copies: Such copies in another subfolder or format. They stay, since they may be a backup or notes.
     """
 
     papers: tuple[ArchivedFile, ...]

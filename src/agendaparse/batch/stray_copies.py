@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection
+from pathlib import PurePosixPath
 from typing import Final, NamedTuple
 
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import CHUNK_NAME
 from agendaparse.model_reader.requests import HASH_CHARS
 
-_ABOUT_MANY_PAPERS: Final = re.compile(rf"{CHUNK_NAME}.*\.(?:parquet|zst)|search-\d.*\.sqlite")
+_ABOUT_MANY_PAPERS: Final = re.compile(rf"{CHUNK_NAME}.*\.(?:parquet|zst)|\bsearch-\d\d?(?!\d).*\.sqlite")
 _ORIGINAL: Final = re.compile(rf"tables/\w+/{CHUNK_NAME}\.parquet|recovery/{CHUNK_NAME}\.json\.zst")
 _OWN_FOLDER: Final = re.compile(r"tables/\w+|packs/\w\w|answers|cache|corrections|recovery|staging")
 _HASH: Final = re.compile(rf"(?<![-\w])[0-9a-f]{{{HASH_CHARS}}}")
@@ -25,7 +26,7 @@ class StrayCopies(NamedTuple):
 
     Attributes:
         beside_originals: Those in the archive's own folders. Nothing reads them, so they can be deleted.
-        elsewhere: Those in any other folder, which may be the user's backup.
+        elsewhere: Those in any other folder or format, which may be the user's backup or notes.
     """
 
     beside_originals: tuple[str, ...]
@@ -40,6 +41,7 @@ def find_stray_copies(store: Store, own_files: Collection[str]) -> StrayCopies:
         own_files: The paths of the files that are named after the papers, whether or not they still exist.
     """
     hashes = {path.rpartition("/")[2][:HASH_CHARS] for path in own_files}
+    formats = {(path.rpartition("/")[0], PurePosixPath(path).suffix) for path in own_files}
     originals = {*own_files, *store.names("cache")}
     beside_originals = []
     elsewhere = []
@@ -47,9 +49,13 @@ def find_stray_copies(store: Store, own_files: Collection[str]) -> StrayCopies:
         if path in originals or _ORIGINAL.fullmatch(path):
             continue
         folder, _, name = path.rpartition("/")
-        if not _ABOUT_MANY_PAPERS.search(name) and hashes.isdisjoint(_HASH.findall(name)):
+        if _ABOUT_MANY_PAPERS.search(name):
+            is_copy = True
+        elif hashes.intersection(_HASH.findall(name)):
+            is_copy = any(suffix in name for own_folder, suffix in formats if own_folder == folder)
+        else:
             continue
-        if _OWN_FOLDER.fullmatch(folder):
+        if is_copy and _OWN_FOLDER.fullmatch(folder):
             beside_originals.append(path)
         else:
             elsewhere.append(path)
