@@ -116,6 +116,23 @@ def test_the_mayor_of_a_principal_council_has_no_role_at_a_local_one(kind, entry
     assert [person.role for person in parse_text(text).minutes[0].attendance] == [None, None, None, role]
 
 
+@pytest.mark.parametrize("kind", ["Parish", "Community"])
+@pytest.mark.parametrize(
+    ("names", "roles"),
+    [
+        ("Cllr Ash (Mayor), Cllr Elm (Deputy Mayor)", ["chair", "vice_chair"]),
+        ("Cllr Elm (Deputy Mayor), Cllr Ash (Town Mayor)", ["vice_chair", "chair"]),
+        ("Cllr Ash (Town Mayor), Borough Cllr Elm (Deputy Mayor)", ["chair", None]),
+        ("Cllr Ash (Chair), Cllr Elm (Deputy Mayor)", ["chair", None]),
+        ("Cllr Elm (Deputy Mayor), Cllr Ash", [None, None]),
+        ("Cllr Elm (Deputy Mayor), Cllr Ash (Mayor) (Chair)", ["vice_chair", "chair"]),
+    ],
+)
+def test_a_parish_with_its_own_mayor_has_its_own_deputy(kind, names, roles):
+    text = MINUTES.replace("Borough", kind).format("Council", names)
+    assert [person.role for person in parse_text(text).minutes[0].attendance] == roles
+
+
 def test_a_welsh_town_has_its_own_mayor():
     listed = [PostHolder((), "Cllr", None), PostHolder(("Mayor",), "Cllr", None)]
     assert with_civic_roles("Cyngor Tref Harnwell", "Full Council", listed) == [None, "chair"]

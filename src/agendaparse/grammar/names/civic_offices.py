@@ -75,6 +75,8 @@ def _presiding_offices(council: str, listed: Sequence[PostHolder]) -> dict[int, 
         for office in map(_OFFICE.fullmatch, member.posts)
         if office is not None and _is_own_office(council, member, office)
     }
+    if is_local_council(council) and not _has_own_mayor(council, listed, offices):
+        return {}
     speakers = {index: office for index, office in offices.items() if office["speaker"]}
     return speakers if speakers or _has_executive_mayor(listed) else offices
 
@@ -87,9 +89,17 @@ def _is_own_office(council: str, member: PostHolder, office: regex.Match[str]) -
     words = folded_words(office.group())
     if not is_local_council(council) or "town" in words:
         return True
-    if name.isdisjoint(("town", "tref")) and not office["place"]:  # a parish has a mayor only if it is a town
-        return False
     return set(PRINCIPAL_COUNCILS).isdisjoint([*words, *folded_words(member.office or "")])
+
+
+def _has_own_mayor(council: str, listed: Sequence[PostHolder], offices: dict[int, regex.Match[str]]) -> bool:
+    """Whether a local council has a mayor: it is a town, or the mayor leads its list or has its name."""
+    for index, office in offices.items():
+        is_town = not {"town", "tref"}.isdisjoint(folded_words(f"{council} {office.group()}"))
+        leads = listed[index].role == "chair" or (index == 0 and not office["deputy"])
+        if is_town or leads or office["place"]:
+            return True
+    return False
 
 
 def _has_executive_mayor(listed: Sequence[PostHolder]) -> bool:
