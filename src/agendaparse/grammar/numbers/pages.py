@@ -89,7 +89,7 @@ _SPANS = rf"(?P<spans>{_SPAN}(?:\s*(?:,|;|&|and|a)\s*{_SPAN})*){_ONWARDS}"
 _FOLLOW = "|".join(word.replace(" ", r"\s+") for word in sorted(TO_FOLLOW_WORDS, key=len, reverse=True))
 _BRACKETED = regex.compile(rf"[(\[]\s*{RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
 _CODE = regex.compile(r".P\d+.")
-_SENTENCE_GOES_ON = regex.compile(r"[,;]|[\s:–—-]*\p{Ll}")
+_SENTENCE_GOES_ON = regex.compile(r"[,;]?\s\p{Ll}")
 _UNBRACKETED = regex.compile(rf"(?:^\s*|\n\s*|\s\s){RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
 _ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24", "Budget Pages 5 - 8"
     rf"(?:\s[-–—]\s*|,\s+|(?<!\b(?:at|from|in|of|on|see|to))\s(?=(?-i:P)ages\s*\d+\s*[-–—]))"
@@ -166,7 +166,8 @@ def _is_code(match: regex.Match[str]) -> bool:
     if _CODE.fullmatch(match.group()) is None:
         return False
     before = match.string[max(match.start() - _MAX_SENTENCE_CHARS, 0) : match.start()]
-    return _SENTENCE_GOES_ON.match(match.string, match.end()) is not None or has_finite_verb(before)
+    main_clause = before.partition(" that ")[0]  # "To note that it is late" is a title
+    return _SENTENCE_GOES_ON.match(match.string, match.end()) is not None or has_finite_verb(main_clause)
 
 
 def without_page_range(text: str) -> str:
