@@ -43,7 +43,7 @@ from agendaparse.grammar.text import folded_words
 MAX_SERIES_ITEMS = 80  # that are looked at, above and below a block
 _MAX_LINES_ABOVE_CLAUSE = 4
 _WORD = regex.compile(r"\p{L}{2}")
-_ASKS_BODY = regex.compile(r"(?i)^that\b|\b(?:ask|recommend|request|invite)(?:s|e?d)?\b")
+_ASKS_BODY = regex.compile(r"(?i)^that\b|\b(?:advise|ask|invite|recommend|request)(?:s|e?d)?\b")
 _SUBJECTS = (None, "topic", "implication", "implications")  # the kinds of heading that may also group clauses
 
 
