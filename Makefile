@@ -67,6 +67,7 @@ test-windows:
 # What to run before a commit.
 precommit: check test-cases
 
+# Its earlier name.
 quick: precommit
 
 lint: $(VENV)/installed-check
