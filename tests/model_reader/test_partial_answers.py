@@ -276,6 +276,34 @@ def test_a_members_second_declaration_is_kept(tmp_path):
     assert [(one.kind, one.items) for one in found.declarations] == [("personal", ("2",)), ("pecuniary", ("3",))]
 
 
+def test_a_minute_whose_title_is_read_differently_keeps_its_number(tmp_path):
+    answer = business_answer()
+    answer["items"][0] |= {"number": None, "title": "@interest^Declarations"}
+    first = parse(BUSINESS, answer, tmp_path).minutes[0].items[0]
+    assert (first.number, first.title) == ("1", "interest")
+
+
+def test_a_substantive_motion_may_repeat_the_wording_of_an_amendment(tmp_path):
+    answer = business_answer()
+    motions = answer["items"][1]["motions"]
+    motions.append({"kind": "substantive", "text": motions[1].pop("text")})
+    found = parse(BUSINESS, answer, tmp_path).minutes[0].item(2).motions
+    assert [motion.text for motion in found[1:]] == ["that the ferry stay free."] * 2
+
+
+def test_a_motion_that_is_quoted_from_its_resolution_keeps_its_mover(tmp_path):
+    text = "Cllr Elm moved that it be sold. This was lost.\n\nMoved by Cllr Ash.\n\nRESOLVED that it be let."
+    motions = [{"mover": "@Elm^be sold"}, {"outcome": "carried", "outcome_words": "@RESOLVED^D that it"}]
+    found = with_minute(text, {"motions": motions}, tmp_path).minutes[0].item(4).motions
+    assert [motion.proposer.name for motion in found] == ["Elm", "Ash"]
+
+
+def test_a_motion_that_is_kept_keeps_its_decision(tmp_path):
+    text = "Cllr Ash proposed that the pier be let. The committee voted unanimously in favour of the proposal."
+    item = with_minute(text, {"narrative_decisions": []}, tmp_path).minutes[0].item(4)
+    assert [decision.motion_index for decision in item.resolutions] == [0]
+
+
 def test_the_chair_is_kept_unless_the_answer_has_another(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     ash, elm, _ = answer["attendance"][0]["people"]
@@ -332,6 +360,7 @@ def test_a_record_cites_the_values_that_it_keeps():
         ([Motion(where=at(4))], [Motion(where=at(1)), Motion(where=at(7))], {}),
         ([Motion(proposer=ELM, where=at(4))], [Motion(where=at(4)), Motion(proposer=ELM, where=at(7))], {0: 1}),
         ([Motion(text="Let the pier")], [Motion(text="Close the lido"), Motion(text="to let the pier")], {0: 1}),
+        ([Motion(text="Councillor Bo Elm")], [Motion(text="Cllr Ash"), Motion(text="Cllr Elm")], {0: 1}),
         ([Motion(outcome="lost")], [Motion(outcome="carried"), Motion(outcome="lost")], {0: 1}),
         ([Motion(outcome="lost")], [Motion(outcome="lost"), Motion(outcome="lost")], {}),
         ([Motion(), Motion()], [Motion(), Motion()], {0: 0, 1: 1}),

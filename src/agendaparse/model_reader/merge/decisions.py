@@ -70,6 +70,8 @@ def merged_decisions(
     else:
         found += _unless_among(_rules_narrative(rules, motions, has_rules_motions), found)
     if has_rules_motions:
+        if not found:  # a sentence may be the rules' only record of a carried motion
+            found = [decision for decision in _with_basis(own, "narrative") if decision.record.motion_index is not None]
         found += _unless_among(_with_basis(own, "motion"), found)
         found = list(_with_rules_links(found, own))
     else:

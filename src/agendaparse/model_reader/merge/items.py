@@ -41,19 +41,27 @@ from agendaparse.utils.grouping import group_pairs
 _HEADING_FIELDS = ("number", "title", "level")
 
 
-def with_rules_titles(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
-    """Give the rules' title to each minute of which the answer has only the number. Minutes are matched by title."""
-    headings = {minute.heading.start: minute.heading for minute in rules if minute.heading.start < minute.heading.end}
-    titled = []
+def with_rules_headings(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
+    """Complete each heading from the rules' in the same place. Minutes are later matched by their titles."""
+    headings = {
+        entry: heading
+        for heading, _ in rules
+        if heading.start < heading.end
+        for entry in (heading.start.entry, heading.end.entry)
+    }
+    completed = []
     for draft in drafts:
-        same = headings.get(draft.start)
-        if same is None or draft.heading is None or "title" in draft.heading.model_fields_set:
-            titled.append(draft)
-        else:
-            titled.append(
-                replace(draft, heading=draft.heading.model_copy(update={"title": same.record.title}), end=same.end)
-            )
-    return titled
+        same = headings.get(draft.start.entry)
+        if (
+            draft.heading is not None
+            and same is not None
+            and same.overlaps(Placed(draft.heading, draft.start, draft.end))
+        ):
+            merged = merged_record(draft.heading, same.record)
+            heading = draft.heading.model_copy(update={name: getattr(merged, name) for name in _HEADING_FIELDS})
+            draft = replace(draft, heading=heading, end=draft.end if draft.heading.title else same.end)
+        completed.append(draft)
+    return completed
 
 
 def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[models.MinuteItem]) -> dict[int, int]:

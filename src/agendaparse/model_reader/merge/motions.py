@@ -6,10 +6,12 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 
 from agendaparse.grammar.debates.pairing import repeats
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.merge.evidence import by_page, may_overlap
 from agendaparse.model_reader.merge.fields import merged_record
-from agendaparse.model_reader.merge.reassigned import is_same_person, new_facts, without_reassigned
+from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 from agendaparse.models import Motion, Resolution, Vote
 
 IDENTITY_WEIGHT = 3  # of a mover or a wording, against 1 for what many motions share, such as an outcome
@@ -69,6 +71,8 @@ def _compare(value: object, other: object) -> int:
 def _compare_texts(ours: Motion, rules: Motion) -> int:
     if ours.text is None or rules.text is None:
         return 0
+    if is_person_name(ours.text) and same_person(ours.text, rules.text):  # a candidate
+        return 1
     return 1 if repeats(ours.text, rules.text) or repeats(rules.text, ours.text) else -1
 
 
@@ -91,24 +95,34 @@ def merged_motions(
         rules: The rules' motions that are printed in the minute.
         decisions: The rules' decision on each motion that has one. They may have its outcome from there.
     """
-    partners = same_motions([placed.record for placed in ours], [placed.record for placed in rules])
+    with_decisions = [_citing(placed.record, decisions.get(placed.record)) for placed in rules]
+    partners = same_motions([placed.record for placed in ours], with_decisions)
     facts = [
-        new_facts(placed.record, rules[partners[index]].record if index in partners else None)
+        _exclusive_facts(placed.record, rules[partners[index]].record if index in partners else None)
         for index, placed in enumerate(ours)
     ]
     merged = list(ours)
     for index, partner in partners.items():
         motion, start, end = ours[index]
         theirs = rules[partner]
-        decision = decisions.get(theirs.record)
-        with_decision = theirs.changed(where=by_page(theirs.record.where, decision.where if decision else ())).record
         elsewhere = [fact for other, new in enumerate(facts) if other != index for fact in new]
-        own = without_reassigned(with_decision, motion, elsewhere).model_copy(update={"where": theirs.record.where})
+        own = without_reassigned(with_decisions[partner], motion, elsewhere).model_copy(
+            update={"where": theirs.record.where}
+        )
         record = merged_record(motion, own)
         if record.text and not motion.text and theirs.start < theirs.end:
             start, end = min(start, theirs.start), max(end, theirs.end)
         merged[index] = Placed(record, start, end)
     return [placed.changed(vote=None) if _is_empty(placed.record.vote) else placed for placed in merged]
+
+
+def _citing(motion: Motion, decision: Resolution | None) -> Motion:
+    return motion.model_copy(update={"where": by_page(motion.where, decision.where)}) if decision else motion
+
+
+def _exclusive_facts(ours: Motion, rules: Motion | None) -> list[Fact]:
+    """The new values that no other motion can have. A substantive motion may repeat the wording of another."""
+    return [fact for fact in new_facts(ours, rules) if fact.group != "text" or ours.kind != "substantive"]
 
 
 def _is_empty(vote: Vote | None) -> bool:

@@ -31,7 +31,8 @@ def with_omitted_motions(ours: Motions, rules: Motions) -> tuple[Motions, Motion
         completed[index] = _completed_motion(ours[index], rules[partner].record)
     kept = set(partners.values())
     if ours and len(partners) == len(ours):  # an unmatched motion may be the omitted one, read differently
-        kept |= {index for index, placed in enumerate(rules) if _is_separate(placed.record, rules, facts)}
+        found = (index for index, placed in enumerate(rules) if placed.start < placed.end)
+        kept |= {index for index in found if _is_separate(rules[index].record, rules, facts)}
     answered = {partner: index for index, partner in partners.items()}
     return interleaved(completed, rules, answered, kept), [rules[index] for index in kept]
 
