@@ -7,7 +7,7 @@ seconder. The merge gives every other field the rules' value, if they have one.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from agendaparse.model_reader.ground.values import Choice, Grounder
 from agendaparse.model_reader.text import Span
@@ -56,7 +56,7 @@ class RecordBuilder:
         """Return the record, and report the fields that the printed words contradict."""
         record = kind(**(self.inferred | self.stated), where=self._ground.where(*self.spans))
         if self.inferred:
-            record = kind.model_construct({*self.stated, "where"}, **dict(record))
+            record = cast("R", kind.model_construct({*self.stated, "where"}, **dict(record)))
         self._ground.conflicts += filter(
             None, (choice.conflict(record, name) for name, choice in self._choices.items())
         )

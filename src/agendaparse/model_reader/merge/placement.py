@@ -56,7 +56,7 @@ def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> lis
 def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, Sequence[str | None]]]:
     yield from (("resolutions", resolution, [resolution.text]) for resolution in item.resolutions)
     for declaration in item.declarations:
-        yield "declarations", declaration, [declaration.who, declaration.person and declaration.person.name]
+        yield "declarations", declaration, [declaration.who, declaration.person.name if declaration.person else None]
     yield from (("applications", case, [case.reference, case.site]) for case in item.applications)
     yield from (("actions", action, [action.text]) for action in item.actions)
     for motion in item.motions:
