@@ -57,6 +57,17 @@ def test_a_task_that_recurs_in_a_timetable_keeps_each_row():
     assert len(read_one(table(["Month", "Task", "RAG"], *rows)).rows) == 4
 
 
+def test_a_check_at_another_site_keeps_its_row():
+    rows = [
+        ["May 2031", "Fire drill", "North pier", "60%", "Red"],
+        ["May 2031", "Lamp test", "Slipway", "99%", "Green"],
+        ["June 2031", "Fire drill", "Boat shed", "100%", "Green"],
+        ["June 2031", "Lamp test", "South pier", "90%", "Amber"],
+    ]
+    found = read_one(table(["Month", "Description", "Site", "Result", "RAG"], *rows))
+    assert [row.status for row in found.rows] == ["red", "green", "green", "amber"]
+
+
 def test_references_are_no_periods_and_indicators_need_no_results():
     measures = [["H1", "Berths let"], ["H2", "Lamps lit"]]
     rows = ([*measure, *result] for result in (["Q1", "Red"], ["Q2", "Green"]) for measure in measures)

@@ -19,6 +19,7 @@ from agendaparse.utils.grouping import group_by, group_consecutive
 
 MAX_PERIOD_CHARS = 40
 PERIOD_SHARE = 0.7  # of the rows name a period; the others may be "Year to date" or "Total"
+_RESULT_ROLES = ("actual", "target", "previous", "status", "direction", "commentary")
 
 
 def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[BodyRow] | None:
@@ -40,12 +41,15 @@ def _mostly_recur(measures: Sequence[Sequence[BodyRow]]) -> bool:
 
 
 def _scattered_measures(header: TableHeader, rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
-    """The rows of each measure in a scorecard that is sorted by period: all those of Q1, and then those of Q2."""
+    """The rows of each measure in a scorecard that is sorted by period: all those of Q1, and then those of Q2.
+
+    They agree in every column but those of a period's results, because one check at two sites is two measures.
+    """
     roles = list(map(column_role, header.columns))
     is_scorecard = "actual" in roles or any(map(names_indicators, header.columns))
     if not is_scorecard or "title" not in roles or not all(row.text(roles.index("title")) for row in rows):
         return []
-    names = [n for n, role in enumerate(roles) if n != period and (n < period or role in ("ref", "group", "title"))]
+    names = [n for n, role in enumerate(roles) if n < period or (n > period and role not in _RESULT_ROLES)]
     return list(group_by(rows, lambda row: (row.group, *map(row.text, names))).values())
 
 
