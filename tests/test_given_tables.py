@@ -67,6 +67,7 @@ def test_words_of_progress_give_rows_although_a_log_in_a_paper_does_not(header, 
     ("header", "words"),
     [
         ("Status", ["Pending", "Granted", "Withdrawn"]),
+        ("Status", ["Paid", "Outstanding", "Paid"]),
         ("Gate", ["Open", "Closed", "Open"]),
         ("Progress", ["Done", "Parts ordered", "Quotes sought", "Parts ordered", "Quotes sought"]),
     ],
@@ -238,8 +239,23 @@ def test_the_side_from_which_pdfplumber_covers_a_cell(row, expected):
 
 
 def test_none_is_an_empty_cell_in_the_rows_of_a_workbook():
-    for rows in (list(map(tuple, MERGED)), [[*row, 1] for row in MERGED]):
+    for rows in (list(map(tuple, MERGED)), [[*row, 1] for row in MERGED], [*MERGED, [None] * 4]):
         assert values(rows, "title", "lead")[-1] == ("Light", None)
+
+
+def test_a_missing_reference_gives_no_other_row_the_status_above_it():
+    rows = [*PLAN, *grid("~,Light steps,Warden,Red; H5,Let kiosk,Surveyor,~")]
+    assert values(rows, "title", "status")[-1] == ("Let kiosk", None)
+
+
+def test_a_warning_quotes_no_title_for_a_table_without_one():
+    with pytest.warns(AgendaParseWarning, match="2 of 5 rows of a RAG table have no status"):
+        extract_rag_tables([*PLAN, *grid("H4,Light steps,Warden,; H5,Let kiosk,Surveyor,")])
+
+
+def test_a_header_of_two_levels_is_merged_although_no_cell_is_empty():
+    rows = grid("Measure,Quarter 3,~,RAG; ~,Actual,Target,~; Berths let,41,50,Red; Lamps lit,9,8,Green")
+    assert read(rows)[0][0].columns == ("Measure", "Quarter 3 Actual", "Quarter 3 Target", "RAG")
 
 
 @pytest.mark.parametrize(
@@ -337,12 +353,23 @@ def test_the_upper_level_of_a_header_is_no_label():
 
 
 @pytest.mark.parametrize("library", ["pandas", "polars"])
-def test_names_with_underscores_are_read_and_kept(library):
-    names = ["ref", "action", "lead_officer", "rag_status"]
+@pytest.mark.parametrize("joined", ["lead_officer rag_status", "LeadOfficer RAGStatus", "leadOfficer currentRAG"])
+def test_names_without_spaces_are_read_and_kept(library, joined):
+    names = ["ref", "action", *joined.split()]
     frame = pytest.importorskip(library).DataFrame(dict(zip(names, zip(*PLAN[1:], strict=True), strict=True)))
     [table], _ = read(frame)
     assert (table.rows[0].lead, table.rows[0].status) == ("Port Engineer", "red")
     assert table.columns == tuple(table.rows[0].cells) == tuple(names)
+
+
+def test_an_abbreviation_is_one_word():
+    rows = grid("KPIs,DoT,RAG; Berths let,Improving,Red; Lamps lit,Worsening,Green")
+    assert values(rows, "title", "direction")[0] == ("Berths let", "improving")
+
+
+def test_a_lazy_frame_is_collected():
+    frame = pytest.importorskip("polars").LazyFrame(PLAN[1:], schema=HEADER, orient="row")
+    assert values(frame, "ref") == values({"Harbour": frame}, "ref") == REFS
 
 
 def test_a_profile_may_name_a_header_with_underscores():

@@ -48,9 +48,10 @@ def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
     if table.aspects:
         yield _no_overall_status(table)
     elif without_status > MAX_SHARE_WITHOUT_STATUS * len(rows):
+        name = repr(table.title) if table.title else "a RAG table"
         yield Diagnostic(
             code="status-missing",
-            message=f"{without_status} of {len(rows)} rows of {table.title or 'a RAG table'!r} have no status.",
+            message=f"{without_status} of {len(rows)} rows of {name} have no status.",
             where=table.where,
             counts={"unrated": without_status, "rows": len(rows)},
         )

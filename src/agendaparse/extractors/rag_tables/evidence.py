@@ -30,7 +30,7 @@ _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
 )
 _NEUTRAL_HEADER = regex.compile(r"(?i)^$|\b(?:position|view|state|stage|level|key|symbol|update|latest|now)\b")
 _UNDER_WAY = regex.compile(r"(?i)in progress|under ?way|part(?:ial)?ly (?:implemented|completed?)")
-_GOING_ON = regex.compile(rf"{_UNDER_WAY.pattern}|on-? ?going|started|delayed|outstanding")
+_GOING_ON = regex.compile(rf"{_UNDER_WAY.pattern}|on-? ?going|started|delayed")
 _VERDICT = regex.compile(
     r"""(?ix) \b(?: high | medium | low | major | moderate | minor | severe | significant           # of a risk
                   | substantial | reasonable | limited | assurance | compliant | full | part(?:ial|ly)\w*  # of an audit
@@ -238,7 +238,10 @@ def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | Non
 
 
 def _states_progress(column: RagColumn) -> bool:
-    """Whether a column of status or progress has words such as "Completed". "Pending" alone may be an application."""
+    """Whether a column of status or progress has words such as "Completed".
+
+    "Pending" alone may be an application, and "Outstanding" an invoice.
+    """
     if not names_status(column.header):
         return False
     stated = [reading for reading in column.readings if reading.named]

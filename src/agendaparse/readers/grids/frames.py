@@ -18,11 +18,19 @@ _NUMBER = regex.compile(r"(?!20\d\d$)[-£]?[\d,.]+|.* v?\d+(?<!20\d\d|(?i:quarte
 
 def is_frame(source: object) -> bool:
     """Whether something is a frame of either library."""
+    if _is_lazy(source):
+        return True
     return hasattr(source, "itertuples") or (hasattr(source, "iter_rows") and hasattr(source, "schema"))
+
+
+def _is_lazy(source: object) -> bool:
+    return hasattr(source, "collect_schema") and hasattr(source, "collect")
 
 
 def rows_of_frame(frame: Any) -> list[Sequence[object]]:
     """The header and body of a frame. Its index is a column too, unless it only numbers the rows."""
+    if _is_lazy(frame):
+        frame = frame.collect()
     if not hasattr(frame, "itertuples"):
         return [_header_row(frame.columns), *frame.iter_rows()]
     if any(frame.index.names) or frame.index.inferred_type not in ("integer", "empty"):

@@ -12,6 +12,7 @@ from agendaparse.grammar.tables.status import STATUS_SYMBOLS, is_status
 from agendaparse.readers.grids.cells import Cover, Row, is_rating, own_text, texts_in
 
 _IDENTIFIER = regex.compile(r"[^\W_]+(?:_[^\W_]+)+")  # "rag_status"
+_WORD_JOINT = regex.compile(r"(?<=\p{Ll}{2})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})")  # not "DoT" or "KPIs"
 MAX_ROWS_ABOVE = 20
 MAX_HEADER_WORDS = 3  # of a header that is not a usual one
 
@@ -24,7 +25,7 @@ class HeadedGrid(NamedTuple):
         header: The index of the row that names its columns; None if it has none that is known.
         titles: The lines of title above it.
         labels: The other lines above it, such as "Lead officer: Ann Ash".
-        renamed: Each header whose underscores were replaced, with the name that it had.
+        renamed: Each header whose words were separated, with the name that it had.
     """
 
     rows: list[Row]
@@ -35,8 +36,12 @@ class HeadedGrid(NamedTuple):
 
 
 def spaced(name: str) -> str:
-    """A name from a program as a header would print it: "rag_status" gives "rag status". A profile's stays as it is."""
-    return name.replace("_", " ") if _IDENTIFIER.fullmatch(name) and ADDED_HEADERS.get(name) is None else name
+    """A name from a program as a header would print it: "rag_status", "RAGStatus". A profile's stays as it is."""
+    if ADDED_HEADERS.get(name) is not None:
+        return name
+    if _IDENTIFIER.fullmatch(name):
+        return name.replace("_", " ")
+    return _WORD_JOINT.sub(" ", name) if name.isalnum() else name
 
 
 def find_header(rows: list[Row]) -> HeadedGrid:

@@ -30,6 +30,13 @@ class PolarsFrame(Protocol):
         """Yield the rows."""
 
 
+class LazyFrame(Protocol):
+    """A polars query, such as the result of `scan_csv`."""
+
+    def collect_schema(self) -> object:
+        """Return its columns."""
+
+
 class CamelotTable(Protocol):
     """One of the tables that `camelot.read_pdf` returns."""
 
@@ -45,7 +52,7 @@ class PlumberTable(Protocol):
         """Return its rows."""
 
 
-TableLike = Frame | PolarsFrame | CamelotTable | PlumberTable | Sequence[Sequence[object]]
+TableLike = Frame | PolarsFrame | LazyFrame | CamelotTable | PlumberTable | Sequence[Sequence[object]]
 TablesLike = TableLike | Iterable[TableLike] | Mapping[Any, TableLike]
 
 
@@ -112,8 +119,13 @@ def _is_plumber_table(source: object) -> bool:
 
 
 def _has_plumber_form(table: object) -> bool:
-    """Whether a table is like the rows that pdfplumber extracts: lists of one length, with only strings and None."""
+    """Whether a table is like the rows that pdfplumber extracts: lists of one length, with only strings and None.
+
+    Each of its rows starts a cell, whereas the blank row of a sheet has only None.
+    """
     if not isinstance(table, list) or not all(isinstance(row, list) and len(row) == len(table[0]) for row in table):
+        return False
+    if any(all(cell is None for cell in row) for row in table):
         return False
     return all(cell is None or isinstance(cell, str) for row in table for cell in row)
 
@@ -121,26 +133,33 @@ def _has_plumber_form(table: object) -> bool:
 def _shows_covered_cells(table: Any) -> bool:
     """Whether None means a covered cell in some rows, as it does for pdfplumber. Elsewhere it means an empty one.
 
-    It does if empty cells are "", or if None is where merged cells usually are: in the first column, or beside a
-    heading in a table with wrapped lines.
+    It does if empty cells are "", or if None is beside a heading in a table with wrapped lines.
     """
     if not _has_plumber_form(table):
         return False
     if any("" in row for row in table):
         return True
     has_heading = any(len(row) > 2 and row[0] and set(row[1:]) == {None} for row in table)
-    if has_heading and any("\n" in cell for row in table for cell in row if cell):
-        return True
-    first_row = table[0]
-    has_corner = bool(first_row) and first_row[0] is not None
-    return has_corner and any(row[0] is None for row in table)
+    return has_heading and any("\n" in cell for row in table for cell in row if cell)
+
+
+def _with_covers(rows: Values, *, none_is_covered: bool) -> Values:
+    """Mark the covered cells in rows like pdfplumber's.
+
+    If nothing else shows that None means one, a None in the first column does, but only for its own row and the header.
+    """
+    header, *body = rows
+    has_merged_start = header[0] is not None and any(row[0] is None for row in body)
+    marked: list[Sequence[object]] = []
+    for row in rows:
+        is_merged = none_is_covered or (has_merged_start and (row is header or row[0] is None))
+        marked.append([Cover.UNKNOWN if is_merged and cell is None else cell for cell in row])
+    return marked
 
 
 def _values_of(table: Any, *, none_is_covered: bool) -> Values:
     if isinstance(table, list | tuple):
-        if none_is_covered and _has_plumber_form(table):
-            return [[Cover.UNKNOWN if cell is None else cell for cell in row] for row in table]
-        return table
+        return _with_covers(table, none_is_covered=none_is_covered) if _has_plumber_form(table) else table
     if is_frame(table):
         return rows_of_frame(table)
     if _is_plumber_table(table):
