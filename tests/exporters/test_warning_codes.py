@@ -112,22 +112,52 @@ def older(text):
         lambda pack: pack.to_frame("decisions", brief=True),
         lambda pack: pack.minutes.to_frame(brief=True),
         lambda pack: pack.minutes[0].decisions().to_frame(tidy=True),
-        lambda pack: pack.minutes[0].diagnostics_for(12).to_frame(),
+        lambda pack: pack.to_frame("decisions", tidy=True),
+        lambda pack: pack.to_frame("decisions"),
     ],
 )
-def test_an_older_result_says_that_it_cannot_know_if_it_is_flagged(call):
+def test_a_flagged_older_result_has_no_column_and_its_released_calls_do_not_warn(call):
+    flagged = call(older(TEXT))
+    clean = call(older(TEXT.replace("(4)", "(3)")))
+    assert len(flagged)
+    assert [*flagged.columns, "warning_codes"] == list(clean.columns)
+
+
+def test_a_flagged_older_result_says_that_it_cannot_know_the_diagnostics_of_a_minute():
     with pytest.warns(AgendaParseWarning, match="Parse it again"):
-        call(older(TEXT))
-    call(older(TEXT.replace("(4)", "(3)")))
+        assert older(TEXT).minutes[0].diagnostics_for(12) == ()
+    assert older(TEXT.replace("(4)", "(3)")).minutes[0].diagnostics_for(12) == ()
+
+
+@pytest.fixture
+def older_archive(tmp_path):
+    with tarfile.open(STORED / "2d67e37e.tar.xz") as packed:
+        packed.extractall(tmp_path, filter="data")
+    return tmp_path / "archive"
 
 
 @pytest.mark.extended
-def test_an_older_archive_says_so_too(tmp_path):
-    with tarfile.open(STORED / "2d67e37e.tar.xz") as packed:
-        packed.extractall(tmp_path, filter="data")
-    with agendaparse.open_archive(tmp_path / "archive") as archive:
+def test_an_older_archive_warns_only_a_caller_who_names_the_column(older_archive):
+    with agendaparse.open_archive(older_archive) as archive:
+        decisions = archive.tables.decisions
+        for frame in (decisions.to_frame(), decisions.to_frame(tidy=True), decisions.to_frame(brief=True)):
+            assert len(frame) == len(archive.sql("select * from decisions").fetchall()) > 0
+            assert "warning_codes" not in frame
+        for call in (
+            lambda: decisions.to_frame("warning_codes"),
+            lambda: decisions.to_polars("warning_codes"),
+            lambda: decisions.where(warning_codes=None),
+            lambda: archive.sql("select WARNING_CODES from decisions").fetchall(),
+        ):
+            with pytest.warns(AgendaParseWarning, match="before version 0.19"):
+                assert len(call()) == len(decisions)
+
+
+@pytest.mark.extended
+def test_a_new_paper_in_an_older_archive_has_its_codes(older_archive, tmp_path):
+    (tmp_path / "may.txt").write_text(TEXT, "utf8")
+    agendaparse.run_batch([tmp_path / "may.txt"], older_archive, workers=0)
+    with agendaparse.open_archive(older_archive) as archive:
+        assert set(archive.tables.decisions.to_frame(brief=True).warning_codes.dropna()) == {CODE}
         with pytest.warns(AgendaParseWarning, match="before version 0.19"):
-            frame = archive.tables.decisions.to_frame(brief=True)
-        assert len(frame)
-        assert frame.warning_codes.isna().all()
-        assert len(archive.tables.decisions.to_frame("text")) == len(frame)
+            archive.tables.decisions.to_frame("warning_codes")

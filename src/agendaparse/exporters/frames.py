@@ -13,7 +13,7 @@ from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import AgendaParseWarning, UsageError
 from agendaparse.exporters.brief import brief_frame
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
-from agendaparse.models.minute_warnings import WARNING_CODES, warn_if_unlinked
+from agendaparse.models.minute_warnings import WARNING_CODES, are_warnings_known
 from agendaparse.models.navigation import meeting_date
 from agendaparse.models.pack import minor_version
 from agendaparse.models.parents import parent_pack
@@ -41,14 +41,12 @@ _FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
 
 def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
     """See `AgendaPack.to_frame`."""
-    pandas = import_pandas()
+    import_pandas()  # if it is missing, say so first
     if name in _FIELDS_WITHOUT_TABLE:
         if brief:
             return _brief_field_frame(pack, name)
         return frame_in_released_order(name, _field_frame(pack, name, tidy=tidy), tidy=tidy)
     with archive_needed():
-        import pyarrow as pa
-
         from agendaparse.archive.definitions.schema import TABLE_OF_FIELD, TABLES
         from agendaparse.archive.query.brief import brief_table
         from agendaparse.archive.query.table_notes import warn_about_table
@@ -63,18 +61,25 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
     if name == "agenda_applications" and pack.agenda and minor_version(pack.schema_version) < _LISTED_SINCE:
         message = "This result was stored before version 0.15, so its agenda lists no applications. Parse it again."
         warnings.warn(AgendaParseWarning(message), stacklevel=_CALLER)
-    if WARNING_CODES in reader.columns:
-        warn_if_unlinked(pack.minutes)
     if brief:
-        return brief_table(reader)
-    if tidy:
-        return tidy_table(reader)
+        frame = brief_table(reader)
+    elif tidy:
+        frame = tidy_table(reader)
+    else:
+        frame = _flat_frame(reader)
+    return frame if are_warnings_known(pack.minutes) else frame.drop(columns=WARNING_CODES, errors="ignore")
+
+
+def _flat_frame(reader: TableReader) -> pd.DataFrame:
+    """Every column of a table, with nested values as text."""
+    import pyarrow as pa
+
     table = reader.to_arrow()
     columns = [
         pa.array(map(flat, column.to_pylist()), pa.string()) if pa.types.is_nested(column.type) else column
         for column in table.columns
     ]
-    return pa.table(columns, names=table.column_names).to_pandas(types_mapper=pandas.ArrowDtype)
+    return pa.table(columns, names=table.column_names).to_pandas(types_mapper=import_pandas().ArrowDtype)
 
 
 def _tables_of(pack: AgendaPack) -> dict[str, TableReader]:

@@ -6,18 +6,12 @@ from collections.abc import Iterable
 from typing import Final
 
 from agendaparse.models.parents import origin_of
-from agendaparse.utils.advice import warn_caller
 
 WARNING_CODES: Final = "warning_codes"
 """The name of the column."""
 
 LINKED_SINCE: Final = 14
 """The minor version of the JSON that linked diagnostics to their minutes."""
-
-UNLINKED_WARNINGS: Final = (
-    "This result has warnings, but was stored before version 0.19, so it does not say which minutes they are about. "
-    "Parse it again."
-)
 
 
 def warning_codes(*records: object) -> str | None:
@@ -30,7 +24,6 @@ def warning_codes(*records: object) -> str | None:
     return "; ".join(sorted(codes)) or None
 
 
-def warn_if_unlinked(records: Iterable[object]) -> None:
-    """Warn if some records are from an older result, in which a minute without diagnostics may have a warning."""
-    if any(origin.has_unlinked_warnings for origin in filter(None, map(origin_of, records))):
-        warn_caller(UNLINKED_WARNINGS)
+def are_warnings_known(records: Iterable[object]) -> bool:
+    """False if a record is in no pack, or in an older result whose warnings do not name their minutes."""
+    return all(origin and not origin.has_unlinked_warnings for origin in map(origin_of, records))

@@ -8,10 +8,11 @@ from collections.abc import Mapping
 from typing import Final
 
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.archive.query.table_notes import warn_about_table
+from agendaparse.archive.query.table_notes import warn_about_older_minutes, warn_about_table
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.extras import how_to_install
 
 try:
@@ -89,6 +90,8 @@ class SqlConnection:
             raise UsageError("The statement returns no result.", remedy=_HELP)
         for name in sorted({match.lower() for match in _TABLE_READ.findall(query)}):
             warn_about_table(name, self._tables.catalogue, stacklevel=_CALLER)
+        if WARNING_CODES in query.lower():
+            warn_about_older_minutes(self._tables.catalogue)
         return relation
 
     def close(self) -> None:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import warnings
+from collections.abc import Iterator
+from typing import Any
 
 from agendaparse.archive.query.stored_files import has_agenda_applications, has_minute_links
 from agendaparse.archive.storage.manifest import Catalogue
@@ -33,22 +35,35 @@ def note_on_table(name: str, catalogue: Catalogue) -> str | None:
 
 
 def warn_about_older_minutes(catalogue: Catalogue) -> None:
-    """Warn if an empty `warning_codes` may hide a warning, because flagged minutes were stored without their links."""
-    columns = ("pack", "status", "version", "needs_review")
-    files = (row for part in read_parts(catalogue, "files", columns) for row in part.to_pylist())
-    flagged = (row for row in files if row["status"] == "parsed" and row["needs_review"] is not False)
-    older = {row["pack"] for row in flagged if not has_minute_links(row["version"])}
-    if count := _count_with_rows(older, "minutes", catalogue):
+    """Warn a caller who names `warning_codes` if an empty value may hide a warning."""
+    if count := _flagged_older_minutes(catalogue):
         warn_caller(
             f"`warning_codes` is empty for the flagged files that were stored before version 0.19: {count:,}. "
             "Run `agendaparse batch` on them again, with this archive as --out."
         )
 
 
+def has_only_unlinked_warnings(catalogue: Catalogue) -> bool:
+    """Whether an archive has flagged minutes, and no file that is new enough to give `warning_codes` a value."""
+    if any(has_minute_links(row["version"]) for row in _parsed_files(catalogue)):
+        return False
+    return _flagged_older_minutes(catalogue) > 0
+
+
+def _flagged_older_minutes(catalogue: Catalogue) -> int:
+    flagged = (row for row in _parsed_files(catalogue) if row["needs_review"] is not False)
+    older = {row["pack"] for row in flagged if not has_minute_links(row["version"])}
+    return _count_with_rows(older, "minutes", catalogue)
+
+
 def _older_agendas(catalogue: Catalogue) -> int:
-    files = (row for part in read_parts(catalogue, "files", ("pack", "status", "version")) for row in part.to_pylist())
-    older = {row["pack"] for row in files if row["status"] == "parsed" and not has_agenda_applications(row["version"])}
+    older = {row["pack"] for row in _parsed_files(catalogue) if not has_agenda_applications(row["version"])}
     return _count_with_rows(older, "agenda_items", catalogue)
+
+
+def _parsed_files(catalogue: Catalogue) -> Iterator[dict[str, Any]]:
+    parts = read_parts(catalogue, "files", ("pack", "status", "version", "needs_review"))
+    return (row for part in parts for row in part.to_pylist() if row["status"] == "parsed")
 
 
 def _count_with_rows(packs: set[str], table: str, catalogue: Catalogue) -> int:

@@ -25,7 +25,7 @@ from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
-from agendaparse.archive.query.table_notes import warn_about_older_minutes, warn_about_table
+from agendaparse.archive.query.table_notes import has_only_unlinked_warnings, warn_about_older_minutes, warn_about_table
 from agendaparse.archive.query.tidy import frame_of, tidy_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
@@ -151,6 +151,8 @@ class TableReader(ArchiveResult):
                 self._warn_of_unknown_name(column, value)
             elif isinstance(value, str) and column.endswith(_NORMALISED_COLUMNS):
                 self._warn_of_wrong_case(column, value)
+            elif column == WARNING_CODES:
+                warn_about_older_minutes(self.catalogue)
             field = pc.field(column)
             narrowed = narrowed.filter(field.is_null() if value is None else field == value)
         return narrowed
@@ -226,18 +228,25 @@ class TableReader(ArchiveResult):
 
         Raises:
             UsageError: Columns are named for a brief frame.
+
+        Warns:
+            AgendaParseWarning: `warning_codes` is named, and flagged minutes were stored before version 0.19.
         """
         if self.name == "applications":  # not in `to_arrow`, which the views also read it with
             warn_about_table(self.name, self.catalogue, stacklevel=3)
         if brief and columns:
             raise UsageError("A brief frame has fixed columns.", remedy="To choose your own, pass tidy=True instead.")
-        if WARNING_CODES in (columns or self.columns):
-            warn_about_older_minutes(self.catalogue)
         if brief:
-            return brief_table(self)
-        if tidy:
-            return tidy_table(self, columns)
-        return frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
+            frame = brief_table(self)
+        elif tidy:
+            frame = tidy_table(self, columns)
+        else:
+            frame = frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
+        if WARNING_CODES in columns:
+            warn_about_older_minutes(self.catalogue)
+        elif WARNING_CODES in frame and has_only_unlinked_warnings(self.catalogue):
+            return frame.drop(columns=WARNING_CODES)  # empty, it would say that no row needs a check
+        return frame
 
     to_pandas = to_frame
 
@@ -252,6 +261,8 @@ class TableReader(ArchiveResult):
             import polars as pl
         except ImportError as error:
             raise MissingExtraError("polars is not installed.", remedy="Run: pip install polars") from error
+        if WARNING_CODES in columns:
+            warn_about_older_minutes(self.catalogue)
         frame = pl.from_arrow(self.to_arrow(*columns))
         assert isinstance(frame, pl.DataFrame)
         return frame
