@@ -37,6 +37,11 @@ def subject(*paragraphs, title=TITLE):
         "The Planner described the application ({}).",
         "The application was for {} and was recommended for refusal.",
         "The application for {} had been called in.",
+        "The Planner said that the application was for {} and that nobody had objected.",
+        "The application was for {} and the Parish Council had objected.",
+        "The application was for {} and there were no objections.",
+        "The application was for {} where a shed had stood.",
+        "The application was for {}, of which half was built.",
         "The application was for {}; Ann Roe declined to vote.",
         "The Planner showed the application for {}, and drew attention to a late letter.",
         "Members had an application for {} with a recommendation to approve.",
@@ -60,6 +65,9 @@ def test_a_proposal_in_a_sentence(sentence):
         "a hut that is to replace a caravan",
         "the keeping of alpacas",
         "a barn (which is listed)",
+        "approval of reserved matters for 30 homes",
+        "approval of reserved matters for starter homes",
+        "Approval of Reserved Matters for 30 Homes",
     ],
 )
 def test_works_in_unusual_words(works):
@@ -89,6 +97,11 @@ def test_a_proposal_below_several_notes():
         "The applicant thanked members for the provision of advice.",
         "Councillors felt the scheme proposed a danger to traffic.",
         "Members had an application for planning permission under the usual terms.",
+        "The application was submitted for the second time.",
+        "The application sought to answer the earlier criticism.",
+        "Members asked about the scheme for parking permits.",
+        "Members considered the installation of solar panels to be essential.",
+        "Members considered the construction of the access would be dangerous.",
         "Site visit held on Monday",
         "Further papers handed out at the meeting",
         "Proposal: To approve the application as advised",
@@ -98,6 +111,17 @@ def test_a_proposal_below_several_notes():
 )
 def test_other_words_are_no_proposal(paragraph):
     assert subject(paragraph) == (SITE, None)
+
+
+@pytest.mark.parametrize(
+    "works", ["Proposed by Mr Roe: two storey extension", "That the application site be used as a car wash"]
+)
+def test_works_that_start_like_a_motion(works):
+    assert subject(f"Proposal: {works}") == (SITE, works)
+
+
+def test_for_inside_the_name_of_a_site():
+    assert subject(title="31/0412/FUL - Unit 4, Centre for Marine Arts") == ("Unit 4, Centre for Marine Arts", None)
 
 
 def test_a_note_is_no_site():
@@ -159,6 +183,7 @@ def test_an_address_ends_a_title(proposal, gap, site):
         "Erection of a Barn, Stable Yard, Store",
         "Conversion of a barn to form 2 Holiday Cottages",
         "Erection of a fence adjoining 4 Mill Lane",
+        "New access to serve 4 Mill Lane, Overton",
     ],
 )
 def test_capitals_inside_the_works(works):
@@ -196,11 +221,30 @@ def test_a_reference_far_below_a_full_title():
         "That the application be refused.|Moved by Councillor Oak.|LOST",
         "Proposal|That the application be refused.|On a vote the proposal was declared lost.",
         "Councillor Oak moved that the application be refused. There was no seconder.|The next motion was carried.",
+        "The proposal that the application be approved was not agreed.",
+        "Members voted to approve the application, which was lost.",
+        "Members voted to refuse the application. This was narrowly defeated.",
+        "Members voted to approve the application.|Three were in favour.|The vote was lost.",
+        "It was recommended for approval. Members voted to accept the recommendation. The vote was not carried.",
+        "Councillor Oak moved approval. A survey would be carried out.",
     ],
 )
 def test_a_failed_motion_decides_nothing(debate):
     [found] = applications(*debate.split("|"))
     assert (found.proposal, found.outcome) == (None, None)
+
+
+@pytest.mark.parametrize(
+    "debate",
+    [
+        "Members voted to refuse the application following an amendment, which was lost.",
+        "Members voted to refuse the application. Councillor Oak moved a further reason. This was lost.",
+        "Members voted to refuse the application. The site once had a hedge, which was lost.",
+        "Councillor Oak moved refusal. The Committee refused the application as it failed to protect trees.",
+    ],
+)
+def test_the_failure_of_something_else_leaves_the_outcome(debate):
+    assert applications(debate)[0].outcome == "refused"
 
 
 def test_a_failed_motion_among_several_applications():

@@ -19,7 +19,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_proposal,
     starts_site,
 )
-from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.applications.works import names_building_works, starts_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import first_sentence, sentences, without_brackets
 from agendaparse.grammar.tables.payments import has_money
@@ -65,7 +65,7 @@ _MOTION = regex.compile(
          | {ANY_CLLR}\b[^.;:]{{1,60}}\ (?:moved|proposed|seconded)\b                   # "Councillor Ash moved"
          | (?:\w+\ ){{0,3}} (?:moved|proposed|proposal|motion):?\ that\b            # "Ann Ash moved that"
          | \W?(?:that|to\ (?:approve|grant|refuse|defer|accept))\ (?:the\ |this\ |planning\ )?
-           (?:application|permission|officer|recommendation)                       # "To approve the application"
+           (?:application(?!\ site)|permission|officer|recommendation)             # "To approve the application"
     """,
     regex.IX,
 )
@@ -199,7 +199,9 @@ def is_prose(text: str) -> bool:
 
 def is_motion(text: str) -> bool:
     """Whether a text starts as a motion does. The label "Proposal" may head one, as well as the works."""
-    return _MOTION.match(text) is not None
+    if _MOTION.match(text) is None:
+        return False
+    return not starts_building_works(text.partition(": ")[2])  # "Proposed by Mr Roe: two storey extension"
 
 
 def is_on_proceedings(text: str) -> bool:

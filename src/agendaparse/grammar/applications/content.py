@@ -14,6 +14,7 @@ from agendaparse.grammar.applications.subjects import (
 )
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.sentences import without_brackets
+from agendaparse.grammar.streets import STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
 
 _NOTE = regex.compile(  # on the handling of an application, to the end of the text
@@ -35,7 +36,8 @@ _AFTER_ADDRESS = regex.compile(
     rf"""  {POSTCODE.pattern}\K.+
          | \ \((?:[Rr]etrospective|\p{{Ll}}+ed\ to\ [^()]{{1,40}})\)$   # "(emailed to members)"
          | \ (?i:planning\ appeal|(?:planning\ )?application)$
-         | (?<=,\ \p{{Lu}}\p{{Ll}}{{2,20}})\ for\ \p{{Lu}}[^,]{{1,60}}$             # ", Overton| for Quay Estates"
+         | (?<=\b(?i:{regex.any_of(STREET_WORDS)}|farm)\b.{{0,60}},\ \p{{Lu}}\p{{Ll}}{{2,20}})
+           \ for\ \p{{Lu}}[^,]{{1,60}}$                                  # "Mill Lane, Overton| for Quay Estates"
          | ,\ {COMMON_HONORIFIC}\b.+""",
     regex.VERBOSE,
 )

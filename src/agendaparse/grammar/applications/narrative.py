@@ -27,7 +27,9 @@ MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
 MAX_CANDIDATES = 4  # in one sentence
 NO_PROPOSAL, OTHER_WORDS, NAMES_WORKS = range(3)  # the ranks of a candidate
 
-_CASE = r"""(?: \b(?:application|proposal|scheme)\b(?!\ site\b|['’])
+_FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|would|will|(?<!\bto\ )be)\b"
+# "The scheme for drainage" is only a part of the case.
+_CASE = r"""(?: \b(?:application|proposal|scheme(?!\ for\b))\b(?!\ site\b|['’])
              | \b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested) )"""
 # Words that only identify the case. Whatever follows them and "for" is the proposal.
 _IDENTITY = r"""
@@ -50,17 +52,20 @@ _ACTION = r"""(?:
     | an?\ proposed
     | to\ (?:erect|construct|demolish|convert|install|redevelop|build|change\ the\ use|renew|vary|review|transfer)
 )\b"""
+# "considered| the siting of the barn to be poor"
+_IS_OPINION = rf"(?:\ (?!(?:which|that|and)\b)[^\s,;]++){{1,20}}\ (?:to\ be\b|{_FINITE_VERB})"
 _STARTS_ACTION = regex.compile(_ACTION, regex.IX)
 _BEFORE_DESCRIPTION = regex.compile(
     rf"""{_CASE} (?: {_IDENTITY}
                    (?: (?:\ was|\ is|,)? \ for\b:?\ ?                  # "application by Quay Ltd for| a porch"
-                     | \ (?:sought|seek(?:s|ing))\ (?:(?:\w+\ ){{0,3}}for\ )?
+                     | \ (?:sought|seek(?:s|ing))\ (?:(?P<works>(?=to\ ))|(?:\w+\ ){{0,3}}for\ )?
                      | (?P<works>\ (?:propos|involv|compris)(?:ed|es|ing)\ (?=(?:the|an?|\d+)\ ))
                      | (?P<dash>(?<=/\w+)\ [-–—]\ )                    # "application 31/0412/F - Porch - 4 Mill Lane"
                    )
                  | {_LINK} (?::\ |,?\ \(?)(?={_ACTION})                # "application to convert a barn"
                  )
-       | \b(?: applicants?\ (?:sought|seeks|propose[ds]) | considered
+       | \b(?: applicants?\ (?:sought|seeks|propose[ds])
+             | considered(?!{_IS_OPINION})
              | report\b{_LINK}\ (?:on|regarding|concerning|(?:respect|relation|relating|related)\ \w\w) )
          \ (?={_ACTION})                                               # "a report on| the erection of a porch"
     """,
@@ -71,12 +76,13 @@ _TYPE_OF_CONSENT = regex.compile(  # "outline planning permission for| a porch"
         (?:permission|consent|approval)(?:\ in\ principle)?\ (?:for\ |(?=to\ ))""",
     regex.IX,
 )
-_FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|would|will|(?<!\bto\ )be)\b"
 _AFTER_DESCRIPTION = regex.compile(
     rf"""  \([^()]{{1,200}}+\)(*SKIP)(*FAIL)
          | (?<!,)\ (?:that|which)\ (?:is|are|would|will)\ (?!recommended)(*SKIP)(*FAIL)  # "a wall that is unsafe"
          | \)                                                                 # the end of a bracket around it
-         | [,;]?\ (?:(?:and|but|which|that)\ )?(?:(?:it|this|the\ \w+)\ (?<=(?:and|but|that|[,;])\ .{{1,20}}))?
+         | ,?\ (?:(?:and|but)\ that|(?<=,\ )of\ which|where|because|although)\b  # "and that nobody had objected"
+         | [,;]?\ (?:(?:and|but|which|that)\ )?
+           (?:(?:it|this|there|(?:the|no)\ (?:\p{{Lu}}\w+\ )?\w+)\ (?<=(?:and|but|that|[,;])\ .{{1,30}}))?
            {_FINITE_VERB}                                                     # "and was recommended for refusal"
          | ,?\ and\ (?:\w+ed|drew|gave|said)\ (?:that|the|an?|to|for|[Mm]embers|attention|approval|refusal)\b
          | ,?\ (?:(?:and|with)\ (?:an?|the)\ (?:officer\S*\ )?)?recommend     # "with a recommendation to approve"
@@ -97,7 +103,7 @@ _WAS_DECIDED = regex.compile(
 _PROCEDURE = regex.compile(  # what a case may be "for" in a meeting: "for determination", "for the reasons given"
     r"""(?:\S+\ ){0,2}
         (?: reasons? | visit | inspection | decision | deferral | determination | consideration | approval | refusal
-          | debate | discussion | information | members | committee | views | comments? | permission )
+          | debate | discussion | information | members | committee | views | comments? | permission | time )
         (?: \W*$ | , | \ (?:of|by|at|to|in|on|as|under|and|set|given|because|subject)\b )""",
     regex.IX,
 )
@@ -129,7 +135,7 @@ def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subjec
                 break
             words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
             subject = split_subject(words, named=True) if lead_in["dash"] else _split_at_site(words, site)
-            least = NAMES_WORKS if lead_in["works"] else OTHER_WORDS
+            least = OTHER_WORDS if lead_in["works"] is None else NAMES_WORKS
             if rank_as_works(subject.proposal) >= least and (subject.site or not lead_in["dash"]):
                 yield offset + lead_in.start(), subject
 

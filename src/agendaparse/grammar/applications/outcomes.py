@@ -167,10 +167,22 @@ _THIS_APPLICATION = regex.compile(  # as the subject of a narrative
 _HISTORY = regex.compile(
     r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", regex.IX
 )
-MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
+MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal (?:to|that))\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(
-    rf"\b(?:(?P<lost>{DEFEATED}|fell|failed|(?:motion|amendment) was {LOST}|no seconder|not seconded)|carried)\b",
-    regex.IGNORECASE,
+    rf"""  \b(?:as|because|since)\ (?:it|they)\ (?:fell|failed)(*SKIP)(*FAIL)  # "refused as it failed to comply"
+         | \b(?: (?P<lost> {DEFEATED} | fell | failed | no\ seconder | not\ seconded
+                         | (?:motion|amendment)\ was\ {LOST}
+                         | (?=was\ )(?<=\b(?:motion|proposal)\ that\ (?:(?!\ and\ )[^,;]){{1,200}})was\ {LOST} )
+               | carried(?!\ out\b) )\b
+    """,
+    regex.IX,
+)
+_VOTED = regex.compile(r"\bvoted\b", regex.IGNORECASE)
+_AFTER_VOTE = regex.compile(  # the defeat of what was voted on, or else another question
+    rf"""\b(?: (?P<lost> (?: this | it | (?<=\bvoted\b.{{1,300}})which | (?:the|this)\ (?:vote|motion|proposal) )
+                         \ was\ (?:declared\ |\w+ly\ )?{DEFEATED} )
+             | moved | proposed(?=\ (?:by|that|to)\b) | motion | amendment | carried )\b""",
+    regex.IX,
 )
 _DETAIL = regex.compile(
     r"""
@@ -335,7 +347,7 @@ def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | Non
     void = [clause for wording in failed for clause in decision_sentences(wording)]
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
-    for sentence in decision_sentences(text):
+    for sentence in _without_lost_votes(text):
         if (cue := MOVED.search(sentence)) is not None:
             proposed = read_decision(sentence[cue.end() :]) or read_decision(sentence)
             moved = proposed._replace(raw=sentence) if proposed else moved
@@ -351,6 +363,21 @@ def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | Non
                 stated = None if contains_any(sentence, void) else stated
             found = stated or found
     return found
+
+
+def _without_lost_votes(text: str) -> list[str]:
+    """The sentences of a narrative, except one like "Members voted to approve it" if "This was lost" follows."""
+    kept: list[str] = []
+    put: int | None = None  # the position of the vote that awaits its result
+    for sentence in decision_sentences(text):
+        if vote := _VOTED.search(sentence):
+            put = len(kept)
+        kept.append(sentence)
+        if put is not None and (after := _AFTER_VOTE.search(sentence, vote.end() if vote else 0)):
+            if after["lost"]:
+                del kept[put]
+            put = None
+    return kept
 
 
 def _rejects_motion(sentence: str) -> bool:
@@ -393,7 +420,7 @@ def _decides_application(verb: Predicate, sentence: str) -> bool:
 
 def accepts_recommendation(text: str) -> str | None:
     """The sentence of a narrative in which the meeting accepts the officers' recommendation."""
-    for sentence in filter(follows_officers, decision_sentences(text) if "recommend" in text.lower() else ()):
+    for sentence in filter(follows_officers, _without_lost_votes(text) if "recommend" in text.lower() else ()):
         for verb in find_predicates(sentence, past_only=True):
             is_own = verb.status == "stated" and verb.form in ("active", "passive") and verb.agent != "other"
             if is_own and verb.verb in ("accept", "adopt", "approve", "endorse", *_VERBS_OF_RESOLVING):

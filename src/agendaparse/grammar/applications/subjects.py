@@ -116,7 +116,7 @@ _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word be
 _BEFORE_FULL_ADDRESS = regex.compile(  # a whole address needs less: "A PORCH, HILL FARM, MILL LANE"
     r"""(?: [,.] | (?<=\))
           | (?<=\b\p{Ll}{4,20})(?<!\b(?:from|onto|into|with|along|near|opposite|behind|between|\w+(?:ing|ed|side|nt)))
-            (?=\ \d)                                            # "a porch| 4 Mill Lane"
+            (?<!\bto\ \w{4,20})(?=\ \d)                         # "a porch| 4 Mill Lane", but not "to serve| 4"
         )\ (?=[\p{Lu}\d])""",
     regex.VERBOSE,
 )
@@ -166,7 +166,9 @@ _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
       | ,?\ (?:on\ behalf\ of|submitted\ by)\ (?:(?!\ (?:at|for)\ )[^-–—:;]){{1,80}}+$
-      | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:{COMPANY_SUFFIX}|Homes)\b\.?$""",
+      | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.*
+      | \ for\ (?:[\w&]+\ ){{1,4}}(?:{COMPANY_SUFFIX}|(?<!\d\ (?:\w+\ )?)(?-i:H)omes)\b\.?$  # not "for 30 homes"
+    """,
     regex.IX,
 )
 _APPLICANT_BEFORE_SITE = regex.compile(

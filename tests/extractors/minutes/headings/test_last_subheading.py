@@ -90,6 +90,7 @@ GRANTED = "Resolved: That the application be approved.|"
         pytest.param(f"{REPORT}{CASE}## Updates|{CASE}{GRANTED}", ["Updates"], id="its own application"),
         pytest.param(f"{REPORT}{CASE}## 9 Ash Road, Overton{NOTE}{GRANTED}", ["Ash Road, Overton"], id="numbered"),
         pytest.param(f"{REPORT}{CASE}## Land at Ash Road{NOTE}{GRANTED}", ["Land at Ash Road"], id="address"),
+        pytest.param(f"{REPORT}{CASE}## Grant Applications{NOTE}{GRANTED}", ["Grant Applications"], id="other list"),
         pytest.param(f"{REPORT}{CASE}## Any Other Business{NOTE}{GRANTED}", ["Any Other Business"], id="late item"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}## 10. Buoys|", ["Updates", "Buoys"], id="lost number"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}## 9. Buoys|{GRANTED}", ["Updates", "Buoys"], id="next minute's"),

@@ -56,10 +56,10 @@ def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[Headin
     parts: set[int] = set()
     for start, end in pairwise([*numbered, len(headings)]):
         is_last = end == len(headings)
-        if end == start + 1 or not (
-            is_last or _is_next(headings[start], headings[end])
-        ):  # one may have lost its number
+        if end == start + 1:
             continue
+        if not (is_last or _is_next(headings[start], headings[end])):
+            continue  # a heading between them may be a minute that lost its number
         heard = _in_hearings(blocks, headings[start].index, len(blocks) if is_last else headings[end].index)
         for heading in headings[start + 1 : end]:
             if OTHER_BUSINESS_TITLE.match(heading.title) or is_address(heading.title):
@@ -79,6 +79,8 @@ def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
             opened = None
         elif _heads_application(blocks[index].full_text):
             opened = index
+        elif _heads_other_applications(blocks[index].full_text):
+            opened = None
     return heard
 
 
@@ -95,6 +97,11 @@ def _heads_application(text: str) -> bool:
     if is_narrative(text):
         return False
     return mentions_permission(text) or any(reference.certain for reference in find_references(text))
+
+
+def _heads_other_applications(text: str) -> bool:
+    """Whether a line is like "Grant Applications", so that the next decision is not on the application above it."""
+    return text.lower().endswith(" applications") and not is_narrative(text)
 
 
 def _is_part_of_title(line: str, title: str) -> bool:
