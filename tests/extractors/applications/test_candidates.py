@@ -40,6 +40,10 @@ def subject(*paragraphs, title=TITLE):
         "The Planner said that the application was for {} and that nobody had objected.",
         "The application was for {} and the Parish Council had objected.",
         "The application was for {} and there were no objections.",
+        "Ann Roe said that the application for {} could harm the wood.",
+        "The application for {} refused by the district.",
+        "The application was for {}, however few details were given.",
+        "The application was for works. The proposal was for {}.",
         "The application was for {} where a shed had stood.",
         "The application was for {}, of which half was built.",
         "The application was for {}; Ann Roe declined to vote.",
@@ -102,6 +106,7 @@ def test_a_proposal_below_several_notes():
         "Members asked about the scheme for parking permits.",
         "Members considered the installation of solar panels to be essential.",
         "Members considered the construction of the access would be dangerous.",
+        "Members had an application for various items.",
         "Site visit held on Monday",
         "Further papers handed out at the meeting",
         "Proposal: To approve the application as advised",
@@ -146,6 +151,15 @@ def test_works_may_have_a_word_of_the_proceedings(works):
 @pytest.mark.parametrize("title", ["Application 31/0412/FUL", "31/0412/FUL - Overton"])
 def test_a_site_in_a_sentence(title):
     assert subject(f"Members had an application for {WORKS} at {SITE} for Roe Estates.", title=title) == (SITE, WORKS)
+
+
+def test_a_site_ends_before_more_works():
+    sentence = f"Members had an application for {WORKS} at Hill Farm, Overton and a new shop at Low Farm, Overton."
+    assert subject(sentence, title="Application 31/0412/FUL") == ("Hill Farm, Overton", WORKS)
+
+
+def test_a_letter_is_no_site():
+    assert subject(title="31/0412/FUL - Letter from Quay Estates about Mill Lane")[0] is None
 
 
 def test_a_sentence_does_not_replace_another_site():

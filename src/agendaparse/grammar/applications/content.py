@@ -44,6 +44,7 @@ _AFTER_ADDRESS = regex.compile(
 _NO_ADDRESS = regex.compile(
     r"""
     \b (?: appeal | application (?!\ site) | committee | was | were  # the case: "the appeal was lodged"
+         | (?:letter|e-?mail) \ from                                 # its source: "Letter from Quay Ltd"
          | (?:erection|use|construction) \ of                        # the works: "erection of a porch"
        ) \b
     """,

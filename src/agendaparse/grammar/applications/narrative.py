@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from itertools import islice
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.content import checked_proposal
 from agendaparse.grammar.applications.labels import is_form_wording
 from agendaparse.grammar.applications.subjects import (
     Subject,
@@ -27,7 +28,7 @@ MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
 MAX_CANDIDATES = 4  # in one sentence
 NO_PROPOSAL, OTHER_WORDS, NAMES_WORKS = range(3)  # the ranks of a candidate
 
-_FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|would|will|(?<!\bto\ )be)\b"
+_FINITE_VERB = r"(?:was|were|is|are|ha[sd]|have|[cw]ould|should|might|will|(?<!\bto\ )be)\b"
 # "The scheme for drainage" is only a part of the case.
 _CASE = r"""(?: \b(?:application|proposal|scheme(?!\ for\b))\b(?!\ site\b|['’])
              | \b(?:permission|consent|approval)\ (?:was|is)(?:\ \w+)?\ (?:sought|requested) )"""
@@ -80,7 +81,8 @@ _AFTER_DESCRIPTION = regex.compile(
     rf"""  \([^()]{{1,200}}+\)(*SKIP)(*FAIL)
          | (?<!,)\ (?:that|which)\ (?:is|are|would|will)\ (?!recommended)(*SKIP)(*FAIL)  # "a wall that is unsafe"
          | \)                                                                 # the end of a bracket around it
-         | ,?\ (?:(?:and|but)\ that|(?<=,\ )of\ which|where|because|although)\b  # "and that nobody had objected"
+         | ,?\ (?:(?:and|but)\ that|(?<=,\ )of\ which|where|because|although|however)\b  # "and that nobody objected"
+         | \ (?:refused|approved|granted|withdrawn)\ by\b                     # notes leave out "was"
          | [,;]?\ (?:(?:and|but|which|that)\ )?
            (?:(?:it|this|there|(?:the|no)\ (?:\p{{Lu}}\w+\ )?\w+)\ (?<=(?:and|but|that|[,;])\ .{{1,30}}))?
            {_FINITE_VERB}                                                     # "and was recommended for refusal"
@@ -92,6 +94,7 @@ _AFTER_DESCRIPTION = regex.compile(
     """,
     regex.VERBOSE,
 )
+_MORE_WORKS = regex.compile(r",? and an? \p{Ll}.*")  # "at Hill Farm| and a shop at Low Farm"
 _OTHER_CASE = regex.compile(
     r"""\b(?:previous|earlier|original|extant|another|other|separate|similar|future|further)\ (?:\w+\ ){0,2}
         (?:application|proposal|scheme)\b""",
@@ -135,6 +138,8 @@ def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subjec
                 break
             words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
             subject = split_subject(words, named=True) if lead_in["dash"] else _split_at_site(words, site)
+            if subject.site:
+                subject = subject._replace(site=_MORE_WORKS.sub("", subject.site))
             least = OTHER_WORDS if lead_in["works"] is None else NAMES_WORKS
             if rank_as_works(subject.proposal) >= least and (subject.site or not lead_in["dash"]):
                 yield offset + lead_in.start(), subject
@@ -142,7 +147,7 @@ def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subjec
 
 def rank_as_works(proposal: str | None) -> int:
     """How well some words describe a proposal. A type of consent, a step of the meeting or a place does not."""
-    if not proposal or is_form_wording(proposal):
+    if not proposal or is_form_wording(proposal) or checked_proposal(proposal) is None:
         return NO_PROPOSAL
     if starts_proposal(proposal) or _STARTS_ACTION.match(proposal):
         return NAMES_WORKS
