@@ -166,6 +166,11 @@ def test_a_sentence_does_not_replace_another_site():
     assert subject(f"The application was for {WORKS} at {SITE}.", title="31/0412/FUL - Fernlea") == ("Fernlea", WORKS)
 
 
+def test_a_sentence_does_not_replace_a_house_and_its_village():
+    sentence = f"The application was for {WORKS} at the rear of Fernlea, Overton."
+    assert subject(sentence, title="31/0412/FUL - Fernlea, Overton") == ("Fernlea, Overton", WORKS)
+
+
 def test_a_heading_inside_a_sentence():
     sentence = f"On application 31/0412/FUL - Three eco lodges - {SITE}, Councillor Roe asked about parking."
     assert subject(sentence, title="Planning Applications") == (SITE, "Three eco lodges")
