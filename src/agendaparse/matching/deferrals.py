@@ -14,6 +14,7 @@ from agendaparse.grammar.debates.deferrals import (
     heading_of_matter,
     mentions_deferral,
     names_one_matter,
+    names_works,
     reschedules,
     settles_a_part,
     without_terms,
@@ -129,11 +130,13 @@ def _leaves_undecided(item: MinuteItem, deferral: str, decisions: Sequence[str])
 
 
 def _defers_a_detail(item: MinuteItem, deferral: str) -> bool:
-    """Whether a sentence decides something, and then puts off what is not simply the subject of the title."""
+    """Whether a sentence decides something, and then puts off one person's share, or works that the title lacks."""
     subject = deferred_after_decision(deferral)
     if subject is None:
         return False
-    return belongs_to_somebody(subject) or bool(terms_of(subject) - terms_of(item.title))
+    if belongs_to_somebody(subject):
+        return True
+    return names_works(subject) and bool(terms_of(subject) - terms_of(item.title))
 
 
 def _defers_under_subheading(item: MinuteItem) -> bool:

@@ -119,6 +119,7 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
     regex.IX,
 )
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
+_NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
 _DECIDES_NOTHING = regex.compile(  # verbs of putting off, taking note and finding out
     r"""defer | postpon | adjourn | withdr | not(?:e|ed)$ | receiv | thank | ask | request | invit | instruct | seek
       | obtain | get$ | investigat | check | consult | contact | writ | circulat | review | consider | discuss | refer
@@ -204,8 +205,13 @@ def deferred_after_decision(deferral: str) -> str | None:
 
 
 def belongs_to_somebody(subject: str) -> bool:
-    """Whether something is one person's share of a matter: "his rent"."""
-    return _POSSESSIVE.search(subject) is not None
+    """Whether something is one person's share of a matter: "his rent", but not "his application"."""
+    return _POSSESSIVE.search(subject) is not None and not _NAMES_BUSINESS.search(subject)
+
+
+def names_works(subject: str) -> bool:
+    """Whether something is a job to be done, such as "the painting", and not a decision to be taken."""
+    return _WORKS.search(subject.strip(" .;")) is not None
 
 
 def heading_of_matter(paragraph: str) -> str | None:
