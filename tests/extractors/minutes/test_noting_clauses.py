@@ -137,9 +137,10 @@ def test_an_approval_in_a_list_of_things_to_note():
         ("that the mooring be refused because:", "The River Authority", ("resolved", ["resolved", "resolved"])),
         ("to note:", "The River Authority", ("noted", ["noted", "noted"])),
         ("that the mooring be refused because:", "The Harbour Committee", ("recommended", ["resolved", "recommended"])),
+        ("that the mooring be refused because:", "This Committee", ("recommended", ["resolved", "recommended"])),
         ("that:", "The Quays Committee", ("recommended", ["resolved", "recommended"])),
     ],
-    ids=["a reason", "noted", "its own advice", "perhaps its own name"],
+    ids=["a reason", "noted", "its own advice", "this body", "perhaps its own name"],
 )
 def test_the_advice_of_another_body(lead_in, body, expected):
     assert kinds(f"RESOLVED {lead_in} | (a) The creek is narrow. | (b) {body} recommends a wider berth.") == expected
@@ -154,3 +155,8 @@ def test_advice_that_the_council_accepts(body):
     top = "Oxmere Parish Council\nMinutes of the meeting held on 5 March 2030\n\nPresent: Cllrs Ash and Elm\n\n"
     minutes = parse_text(f"{top}1. Apologies\nNone.\n\n2. Gate\n{body} recommended an oak gate. The Council agreed.")
     assert [decision.kind for decision in minutes.minutes[0].decisions()] == ["resolved"]
+
+
+@pytest.mark.parametrize("subject", ["the reasons behind it", "the plan supporting it", "the work put into it"])
+def test_it_at_the_end_of_what_is_noted_starts_no_clause(subject):
+    assert kinds(f"RESOLVED that the policy and {subject} be noted.") == ("noted", [])

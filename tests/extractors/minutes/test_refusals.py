@@ -157,6 +157,7 @@ def test_a_refusal_in_a_list_does_not_hide_that_the_other_clauses_are_in_no_reco
         ("Kiosk", "Late applications were not accepted.", 0),
         ("Kiosk", "The late applications were not accepted.", 1),
         ("Kiosk", "Payments were not approved.", 1),
+        ("Kiosk", "Standing orders were not adopted.", 1),
     ],
 )
 def test_a_refusal_that_may_be_news_or_a_general_fact_is_only_reported(title, text, count):

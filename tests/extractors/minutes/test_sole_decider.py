@@ -61,6 +61,7 @@ def test_no_decision(sentence):
         pytest.param("Cabinet Member for Piers", "Piers Cabinet Member", 1, id="remit first in the sentence"),
         pytest.param("Piers Portfolio Holder Decision Session", "Arts Portfolio Holder", 0, id="other remit first"),
         pytest.param("Cabinet Member Decision Session", "Shadow Cabinet Member", 0, id="shadow"),
+        pytest.param("Cabinet Member Decision Session", "Previous Cabinet Member", 0, id="predecessor"),
         pytest.param("Recent Cabinet Member Decisions", "Cabinet Member", 0, id="no remit but an adjective"),
         pytest.param("Director of Place Decision Meeting", "Director", 1, id="officer"),
         pytest.param("Leader's Decision Meeting", "Leader of the Council", 1, id="leader"),

@@ -105,7 +105,7 @@ _ADDRESSEES = (
 )
 _IS_RECOMMENDED = regex.compile(rf"\b(?P<body>{PARENT_BODY}) is (?i:recommended)(?= to\b|:)")
 _BODY_RECOMMENDS = regex.compile(
-    rf"\b(?:[Tt]hat\s)?+(?:[Tt]he\s)?+(?P<name>{NAMED_DECIDER})\s(?:has\s)?recommend(?:s|ed)\b", regex.VERBOSE
+    rf"\b(?:[Tt]hat\s)?+(?:[Tt]h(?:e|is)\s)?+(?P<name>{NAMED_DECIDER})\s(?:has\s)?recommend(?:s|ed)\b", regex.VERBOSE
 )
 _AGREES_TO = regex.compile(r"(?r)\b(?:agree|resolve|decide|vote)[sd]?\s(?:\w+ly\s)?to\s", regex.IGNORECASE)
 _LEADS_TO_MORE = regex.compile(r"(?r)\band(?:\s(?:that|to))?[\s:;,–—-]*", regex.IGNORECASE)

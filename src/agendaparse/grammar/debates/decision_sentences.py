@@ -383,7 +383,7 @@ def _may_be_reported_refusal(verb: Predicate, before: str, context: ItemContext)
         return False
     if context.is_title(verb.subject):
         return False
-    if verb.verb not in {"agree", *_DISPOSE} and _BARE_PLURAL.fullmatch(verb.subject):
+    if verb.verb not in {"agree", *_DISPOSE, *_ACT} and _BARE_PLURAL.fullmatch(verb.subject):
         return True
     if mentions_request(f"{last_sentence(before)} {verb.subject} {verb.rest}"):
         return False

@@ -18,7 +18,8 @@ _NOUN = r"(?: recommendation | resolution | proposal | clause | part | paragraph
 _DEFEAT = regex.compile(
     rf"""
     (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}}))  # not "to note that"
-      | (?<=\b(?:and|but|(?:vote|taken)\son)\s|,\s) (?={_NOUN}\s\(?{_LABEL}\b) ) [(\[]?   # "and part (c)"
+      | (?<= \b (?: and | but | (?:vote|taken)\son | (?:announced|declared)\sthat ) \s | ,\s )
+        (?={_NOUN}\s\(?{_LABEL}\b) ) [(\[]?                             # "and part (c)"
     (?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )?        # "On being put to the vote,"
     (?: (?:the|this|these|one|two|a)\s (?P<qualifier>\w+\s){{0,2}} )?   # "the last", "one of the"
     (?: {_NOUN}

@@ -160,8 +160,8 @@ _JOINED = regex.compile(  # "and [approve]", "and, subject to costs, to [approve
     (?:not\s)? (?:to\s)? (?:not\s)? {_ADVERBS}""",
     regex.IX,
 )
-_LATER_IT = regex.compile(  # "Budget agreed as it [was noted]", but not "the risks in it [be noted]"
-    r"(?r) \S \s \S+ (?<!\b(?:about|for|from|[io]n|of|to|with)) \s it \s", regex.VERBOSE
+_LATER_IT = regex.compile(  # "Budget agreed as it [was noted]", but not "the risks behind it [be noted]"
+    r"(?r) \S (?: , | \s(?:and|as|because|but|however|since|so|that|(?:al)?though|whil(?:e|st)) ) \s it \s", regex.IX
 )
 _PROPOSAL_THAT = regex.compile(  # only these take a subjunctive: "the advice of the Panel that"
     r"""(?r) \b (?: (?:recommend|propos|request|suggest|requir|advi[cs]|deci[ds]|resol|inten|ask|agree)\w{0,8}

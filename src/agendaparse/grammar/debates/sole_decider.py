@@ -21,7 +21,8 @@ _POST = rf"""(?i:
 )"""
 _SESSION = r"(?: (?:delegated\s)? (?:decisions?|signing) (?:[\s-]making)? (?:\s(?:session|day|meeting))? )"
 _REMIT_BEFORE_POST = rf"""(?-i:
-    (?! The\b | Shadow | Opposition | Former ) \p{{Lu}}[\w'’-]*+ (?: ,?\s(?:and\s|&\s)? \p{{Lu}}[\w'’-]*+ ){{0,5}}?
+    (?! The\b | Shadow | Opposition | Former | Previous )
+    \p{{Lu}}[\w'’-]*+ (?: ,?\s(?:and\s|&\s)? \p{{Lu}}[\w'’-]*+ ){{0,5}}?
 ) (?= \s (?i:{CABINET_MEMBER}) )"""
 _MEETING_NAME = regex.compile(
     rf"""

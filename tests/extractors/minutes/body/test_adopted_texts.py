@@ -38,6 +38,11 @@ def joined(text):
         pytest.param(f"That the views below be sent.\n{POINTS}\nThat the lido be reopened.", THANKS, id="list below"),
         pytest.param(f"That the Clerk reply as follows.\n{POINTS}", THANKS, id="as follows"),
         pytest.param("That the ferry be sold in the following financial year.", POINTS, id="a time"),
+        pytest.param("That the ferry be sold the following spring.", POINTS, id="a season"),
+        pytest.param("That the ferry be sold at the following Harbour Board meeting.", POINTS, id="a named meeting"),
+        pytest.param("That the public be excluded for the following items.", POINTS, id="later business"),
+        pytest.param(f"That the following advice be sent.\n{POINTS}", THANKS, id="singular subject"),
+        pytest.param(f"To send the views listed below.\n{POINTS}", THANKS, id="listed below"),
         pytest.param("That the following be appointed: Ann Ash and Bo Elm.", POINTS, id="already listed"),
         pytest.param("That the policy keep fares below the cap.", POINTS, id="another sense of below"),
         pytest.param("That the ferry be sold for the reasons set out below.", POINTS, id="reasons"),
@@ -67,3 +72,8 @@ def test_reasons_under_conditions(kept, after):
 def test_announced_reasons_are_kept():
     text = "That it be refused for these reasons:\nReasons:\n(a) It is too tall."
     assert decided(f"RESOLVED: {text}") == [joined(text)]
+
+
+@pytest.mark.parametrize("text", ["that the fare be £2 or below.", "that the fare be considered under item 9 below."])
+def test_a_limit_or_a_reference_announces_no_list(text):
+    assert decided(f"RESOLVED {text}\n{POINTS}") == [text]

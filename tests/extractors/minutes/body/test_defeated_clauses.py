@@ -134,6 +134,7 @@ CLAUSES = "RESOLVED: | (a) To paint the pier. | (b) To sell the ferry."
         ("Part (b) was carried but part (a) was lost.", True),
         ("A vote was taken on part (a), which was lost.", True),
         ("The second recommendation was lost.", True),
+        ("The Mayor declared that part (a) was lost.", True),
         ("Part (c) was lost.", False),
         ("The amendment to part (a) was lost.", False),
         ("The proposal was lost.", False),
