@@ -158,8 +158,9 @@ def test_a_site_ends_before_more_works():
     assert subject(sentence, title="Application 31/0412/FUL") == ("Hill Farm, Overton", WORKS)
 
 
-def test_a_letter_is_no_site():
-    assert subject(title="31/0412/FUL - Letter from Quay Estates about Mill Lane")[0] is None
+@pytest.mark.parametrize("title", ["Letter from Quay Estates about Mill Lane", "Presentation - Rear extension"])
+def test_the_source_of_the_news_is_no_site(title):
+    assert subject(title=f"31/0412/FUL - {title}")[0] is None
 
 
 def test_a_sentence_does_not_replace_another_site():

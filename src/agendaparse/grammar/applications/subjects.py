@@ -180,7 +180,8 @@ _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
     r"|\b(?:appeal|awaiting|comments?|conditions?|consultation|deadline|decisions?|notification|pending|received"
     r"|required|status|validated)\b"
-    r"|^(?:details?|description|enforcement|housing|notes?|numbers?|subject|summary|type|update|works?)$"  # a label
+    r"|^(?:details?|description|enforcement|housing|notes?|numbers?|presentation|subject|summary|type|update"
+    r"|works?)$"  # a label
     rf"|{_BEFORE_WORKS}works$"
     r"|\b(?:approval|consent|permission|plans|refusal|request|resubmission)$"  # "Approval| for a barn"
     r"|\b(?:plan|order)$"  # a document
