@@ -52,6 +52,7 @@ _SPEECH = regex.compile(rf"\b{SPEECH_VERB}\b(?!\s{_DEFINITE}\s{_QUESTION})", reg
 _OTHER_LIST = regex.compile(  # "the following comments", "for these reasons"
     r"\b(?:following\s(?!(?:a|the|debate|wording|terms|recommendations?|proposals?)\b)\w|reasons?\b)", regex.IGNORECASE
 )
+_DECIDED = regex.compile(r"(?i)\b(?:resolved|decided)\b")
 _EDIT = regex.compile(  # "Delete all after ...", "In paragraph 2, replace ..."
     r"""(?: (?:in|at|after|before) \s [^.]{3,60}? \s )?
         (?: add | amend | change | delete | insert | omit | remove | replace | substitute ) \b""",
@@ -116,10 +117,16 @@ def _with_following(text: str, following: regex.Match[str]) -> Announcement | No
 
 
 def _reports_question(sentence: str) -> bool:
-    """Return whether a moving or a result ends in a colon: "... seconded a motion, which was carried:"."""
+    """Return whether a moving or a result ends in a colon: "... seconded a motion, which was carried:".
+
+    What follows a defeat, or the word "resolved", is the decision that was taken instead.
+    """
     if not _leads_in(sentence) or reference_in(sentence).kind is None:
         return False
-    return mentions_move(sentence) or bool(find_results(sentence))
+    results = find_results(sentence)
+    if _DECIDED.search(sentence) or any(result.outcome not in (None, "carried") for result in results):
+        return False
+    return mentions_move(sentence) or bool(results)
 
 
 def _leads_in(sentence: str) -> bool:

@@ -309,7 +309,8 @@ def opening_cue(text: str, *, emphasised: bool = False) -> Cue | None:
     elif (match := VERBS.extend(_WITH_SUBJECT).match(text)) is None:
         return None
     elif _verb(match) == "noted" and not (match["verb"].isupper() and ":" in match["after"]):
-        return Cue("noted", 0, 0, in_text=True) if _notes_a_paper(match) else None
+        is_present = _printed_verb(match) in _PRESENT_TENSE
+        return Cue("noted", 0, 0, in_text=True, present_tense=is_present) if _notes_a_paper(match) else None
     else:
         accepted = _is_cue_with_subject(match)
     return _cue(match, match.start("verb"), _decision_start(match), starts_paragraph=True) if accepted else None

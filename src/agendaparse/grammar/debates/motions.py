@@ -117,6 +117,7 @@ _WORDING = regex.compile(
     (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal|resolution)s?\b[^:“"]{{0,120}}?)?
     (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=[“"]|\b[fb]od\b|\by\s+dyl)
+      | (?=\b(?:delet|omit+|remov|replac)(?:e|ing)?\s[^:“"]{{0,40}}[“"])   # the quoted words are to go
       | (?=\bthat\b)(?!(?<=\w\s)that\s(?:was|were|had)\s)                # not "the motion that was circulated"
       | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s)            # not "put to the vote", "by 4 to 2"
         (?!to\s{_NOUN_PHRASE}) )                                         # not "an amendment to the recommendation"
@@ -211,6 +212,7 @@ class Move:
         subject: The words before a passive cue, which may name a nominee: "Cllr Ash was".
         is_appended: Whether it names nothing that is moved, and so may refer to the statement before it.
         statement: The words that say who or what is put forward: "Cllr Ash was nominated as Mayor".
+        is_of_advice: Whether it calls what is moved a recommendation.
     """
 
     start: int
@@ -229,6 +231,7 @@ class Move:
     subject: str = ""
     is_appended: bool = False
     statement: str | None = None
+    is_of_advice: bool = False
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -369,6 +372,7 @@ def _with_question(
     group = group_in(f"{before}{text[move.start : move.end]}{rest[:OBJECT_WINDOW]}")
     kind = "amendment" if group and not wording else _kind(named, before, wording or f"{between} {rest}".strip())
     is_appended = not (wording or follows or subject or _QUESTION_NEXT.match(between or rest))
+    move = replace(move, is_of_advice="recommend" in f"{called} {rest[:OBJECT_WINDOW]}".lower())
     if wording is None and move.statement is None:
         move = replace(move, statement=_nominee_beside(before, rest))
     return replace(move, kind=kind, text=wording, follows=follows, aim=aim, group=group, is_appended=is_appended)

@@ -22,7 +22,9 @@ STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
 _ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
 _REFERS_TO_PROPOSAL = regex.compile(
-    r"\b(?:recommend|report|motion|propos|resolution|amend|accordingly|above|this\b|so\b)", regex.IGNORECASE
+    r"""\b(?: recommend | report | motion | propos | resolution | amend | advice | option | request | quot
+            | accordingly | above | this\b | so\b )""",
+    regex.IX,
 )
 # "that the question be now put", "to suspend standing orders", "that the motion be debated", "to adjourn". But not
 # putting business off: "that the motion be debated at Cabinet", "to adjourn the application".

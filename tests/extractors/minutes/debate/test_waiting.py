@@ -20,7 +20,11 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{SWAP}{LOST}The scheme was put to the vote and carried.", "amendment Fir lost; original carried"),
         (f"{MOTION}{LOST}RESOLVED that the rents rise.", "amendment Ash lost"),
         (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\n{LOST}", "amendment Fir lost"),
+        (f"{SWAP}Cllr Yew spoke against it.\n{LOST}", "amendment Fir lost"),
         # It is another question
+        (f"{MOTION}Cllr Fir wanted a shorter lease.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
+        (f"{SWAP}The amendment was approved.\nRESOLVED that the scheme be amended.", "original Fir carried"),
+        (f"Cllr Ash moved, seconded by Cllr Elm, that the boiler be replaced.\n{LOST}The motion was carried.", "original Ash; amendment lost"),
         (f"{MOTION}Cllr Fir suggested an amendment.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}Cllr Fir suggested an amendment. {LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}{LOST}RESOLVED that the pier be let.", "original Ash carried; amendment lost"),
@@ -36,8 +40,8 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         # The business that is left after a defeat
         (f"{MOTION}{DEFEAT}Members were asked to vote on the original recommendation, which was agreed.", "original Ash lost 2-4; original carried"),
         (f"{MOTION}{DEFEAT}The recommendation was then put and carried.", "original Ash lost 2-4; original carried"),
-        # A carried motion leaves an earlier one to be put
-        (f"{ADVICE}{EXTRA}This was carried.\nThe recommendations were then put and carried.", "original Ash carried; original Fir carried"),
+        # A later result on a carried motion is not that of its rival
+        (f"{ADVICE}{EXTRA}This was put and carried.\nThe motion was put to a recorded vote, and carried by 5 votes to 2.", "original Ash; original Fir carried 5-2"),
         (f"{ADVICE}{EXTRA}This was carried.\nThe Chair declared the motion carried.", "original Ash; original Fir carried"),
         # A request for a recorded vote is no motion
         (f"{MOTION}It was agreed that a named vote be taken and the voting was as follows:\nFor: Cllr Oak\nAgainst: Cllrs Ash, Elm and Fir", "original Ash lost"),
@@ -45,6 +49,9 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         # Movers who are not named
         (f"{ADVICE}Having been duly proposed and seconded, the Council RESOLVED to let the pier.", "original Ash carried"),
         (f"{MOTION}The motion was moved and seconded, and was carried.", "original Ash carried"),
+        (f"{MOTION}Another proposal was moved and seconded, and was lost.\nThe original motion was carried.", "original Ash carried; original lost"),
+        (f"{MOTION}The recommendation was then moved and seconded, and was carried.", "original Ash; original carried"),
+        (f"{ADVICE}The recommendations were moved and seconded, and were carried.", "original Ash carried"),
         ("The motion was moved, seconded and, after a debate, it was RESOLVED that the pier be let.", "original carried"),
         # "Carried" makes a motion of a suggestion
         ("Cllr Elm proposed painting it. Carried.", "original Elm carried"),
@@ -63,6 +70,7 @@ def test_a_result_goes_to_its_own_question(text, expected):
         ("the pier be let", "RESOLVED that the pier be leased.", "carried"),
         ("the pier be let", "RESOLVED that the proposal go ahead at once.", "carried"),
         ("the pier be let", "RESOLVED to proceed.", "carried"),
+        ("the second option be chosen", "RESOLVED that the pier be let.", "carried"),
         ("the recommendation be followed", "RESOLVED that the pier be let.", "carried"),
         ("the application be refused", "RESOLVED to object to the new flats.", "carried"),
     ],
@@ -92,6 +100,7 @@ def test_a_decision_directly_below_a_motion_may_have_other_words(decision, outco
     [
         ("the accounts of 4 May, 2030 are not complete", "the accounts be approved", None),
         ("the accounts are not complete", "the motion on the accounts be approved", "carried"),
+        ("the precept is not raised", "a precept of £900 be approved", "carried"),
         ("the fees are not raised", "a grant be made to the choir from the fees, which stay the same", "carried"),
     ],
 )

@@ -35,6 +35,9 @@ _CHANGES_TEXT = regex.compile(r"\b(?:amend|add|alter|chang|correct|delet|insert|
 _CHANGES_MOTION = regex.compile(
     rf"(?i)that (?:\w+ ){{0,2}}(?:motion|recommendation)s? (?:\S+ ){{0,3}}?be {_CHANGES_TEXT.pattern}"
 )
+_AMENDS = regex.compile(r"(?i)\b(?:be amended|to amend)\b")
+_DENIES_QUALITY = regex.compile(r"\b(?:is|are|was|were) not (?!\w+ed\b|to\b)")  # "is not sound", unlike "is not raised"
+_THE_QUESTION = regex.compile(r"(?i)\b(?:the|this) (?:motion|amendment|proposal|proposition|(?P<advice>recommend\w+)) ")
 _DECIDES_APPLICATION = regex.compile(  # the one under debate, and not one with a number or an address of its own
     r"that\s(?:the\s)?(?:planning\s)?(?:application|permission)\sbe\s(?P<verb>\w+)", regex.IGNORECASE
 )
@@ -158,7 +161,8 @@ def shows_motion(ballot: Ballot, question: Question) -> bool:
 def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
 
-    "The amendment" may be what was moved without that word, and "the motion" may be an amendment.
+    "The motion" may be an amendment. "The amendment" may be what was moved without that word, unless a member has
+    spoken since, who may have put one forward.
     """
     if not question.formal or question.proposer is None or not is_consistent(question, ballot):
         return False
@@ -167,16 +171,32 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
         return ballot.reference.kind == "motion" and is_not_final and not _opposes(question, ballot.reference.aim)
     if not ballot.is_first_mention or question.text is None:
         return False
+    if not (ballot.put or ballot.has_term_of_voting):  # "The amendment was agreed" may be said of a document
+        return False
     if ballot.result == "lost" and ballot.resolution and repeats(question.text, ballot.resolution):
         return False
-    return _CHANGES_TEXT.search(question.text) is not None or not question.adopts_advice
+    return _amends(question) or not (question.adopts_advice or ballot.follows_speech)
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
-    """Return whether the vote after one on "the amendment" may be on a motion, whose wording changes no text."""
+    """Return whether the vote after one on "the amendment" may be on a motion, whose wording amends nothing."""
     if question.kind == "amendment" or ballot.next_question is None:
         return False
-    return _CHANGES_TEXT.search(question.text or "") is None
+    return not _amends(question)
+
+
+def _amends(question: Question) -> bool:
+    """Return whether a question is like "that the scheme be amended", and not "that the boiler be replaced"."""
+    wording = question.text or ""
+    return bool(_AMENDS.search(wording) or _CHANGES_MOTION.match(wording))
+
+
+def only_names(unnamed: Question, earlier: Question) -> bool:
+    """Return whether "The motion was moved and seconded" means an earlier one, unlike "A further motion was"."""
+    named = _THE_QUESTION.search(unnamed.subject)
+    if named is None or unnamed.text is not None or not earlier.formal or earlier.proposer is None:
+        return False
+    return named["advice"] is None or earlier.moves_advice or earlier.adopts_advice
 
 
 def restates(question: Question, ballot: Ballot) -> bool:
@@ -226,7 +246,7 @@ def decides_otherwise(decision: str, question: Question) -> bool:
         return True
     if question.text is None or question.text in decision:
         return False
-    if aim == "grant" and declines(question.text, decision) and not refers_to_proposal(decision):
+    if aim == "grant" and _DENIES_QUALITY.search(question.text) and not refers_to_proposal(decision):
         return is_related(question.text, decision)  # "that the plan is not sound" and "that the plan be approved"
     return declines(decision, question.text) or (aim == "defer" and question.aim is None)
 

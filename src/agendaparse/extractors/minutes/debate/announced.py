@@ -38,7 +38,7 @@ class AnnouncedWordings:
     def give_to(self, question: Question) -> None:
         """Give a question that is moved or decided the wording that waits for its kind, unless there are several."""
         waiting = self._waiting.pop(question.kind, [])
-        has_own_words = question.text or question.statement or question.stated_aim
+        has_own_words = question.text or question.statement or question.stated_aim or question.moves_advice
         if len(waiting) == 1 and not has_own_words:
             _copy_wording(waiting[0], question)
 

@@ -33,6 +33,7 @@ class Question:
         unrelated: The blocks with a decision that follows it, but is on another subject.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
+        moves_advice: Whether its movers call it a recommendation, so that it is not a member's own motion.
         called: What its result calls it, if nobody is reported to have moved it.
         resolved_at: The index of the block with the resolution that shows that it was carried.
     """
@@ -60,6 +61,7 @@ class Question:
     unrelated: list[Block] = field(default_factory=list)
     contradicted: Outcome | None = None
     statement: str | None = None
+    moves_advice: bool = False
     called: QuestionReference | None = None
     resolved_at: int | None = None
 
@@ -150,6 +152,7 @@ class Ballot:
         next_question: What the next event calls its question, if that is another result.
         has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
         is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
+        follows_speech: Whether a paragraph about a member stands between the last moving and it.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
 
@@ -171,6 +174,7 @@ class Ballot:
     next_question: QuestionReference | None = None
     has_term_of_voting: bool = False
     is_first_mention: bool = False
+    follows_speech: bool = False
     unmoved: UnmovedMotion | None = None
 
     @property

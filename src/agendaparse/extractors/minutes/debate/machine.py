@@ -31,6 +31,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     may_be_worded,
     may_have_own_vote,
     names_none_of,
+    only_names,
     outcome_of_decision,
     recalls_another,
     rejects,
@@ -89,7 +90,6 @@ class Debate:
         self._last_named: Question | None = None  # whose movers were named last, also if only to refer to it
         self._last_put: Question | None = None
         self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
-        self._overtaken: list[Question] = []  # left undecided by the motion just carried, which need not be a rival
         self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
         self._round: list[Question] = []  # the nominations in the latest counted round of an election
         self._wordings = AnnouncedWordings()
@@ -167,7 +167,6 @@ class Debate:
         self._last_moved = None if event.recalled else question
         self._last_put = self._last_resolved = None
         self._round = []
-        self._overtaken = []
 
     def _on_seconded(self, event: Seconded) -> None:
         """Give the seconder to the last motion that has none. If there is none, the minutes left out the moving."""
@@ -310,7 +309,6 @@ class Debate:
         else:
             self._resolve_pending(event)
         self._round = []
-        self._overtaken = []
 
     def _resolve_pending(self, event: Resolved) -> None:
         """A resolution shows that the pending motion was carried, unless it decides the opposite."""
@@ -381,7 +379,6 @@ class Debate:
             self._amend_main_motion(question)
         self._pending.remove(question)
         if outcome == "carried" and question.kind in _MAIN and question.formal:  # rival motions are now moot
-            self._overtaken = [other for other in below if other.formal and other.kind in _MAIN and not other.nominee]
             self._pending.clear()
         elif outcome == "carried" and below and question.kind == "procedural" and is_deferral(question.text or ""):
             self._decide(below[-1], "deferred")
@@ -546,9 +543,6 @@ class Debate:
         yield from (question for question in self._pending_that_fit(ballot.reference) if question is not voted_on_next)
         if voted_on_next in self._pending and matches_reference(voted_on_next, ballot.reference):
             yield voted_on_next
-        if ballot.put and self._last_put is not None and not self._last_put.inferred:  # so this is another vote
-            overtaken = (question for question in reversed(self._overtaken) if question.outcome is None)
-            yield from (question for question in overtaken if matches_reference(question, ballot.reference))
 
     def _voted_on_next(self, ballot: Ballot) -> Question | None:
         """Return the amendment that the next result names, and that "the amendment" therefore does not mean."""
@@ -663,7 +657,7 @@ class Debate:
         new = event.question
         if new.proposer is None and new.seconder is None:  # "The motion, having been moved and seconded, was put"
             adds_words = old.text is not None and not words_of(old).issuperset(folded_words(new.text or ""))
-            refers_back = event.recalled or (new.text is None and old.formal and old.proposer is not None)
+            refers_back = event.recalled or only_names(new, old)
             return refers_back and old in self._pending and old.kind == new.kind and not adds_words
         if not is_same_person(old.proposer, new.proposer):
             return False

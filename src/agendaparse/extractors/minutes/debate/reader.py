@@ -42,6 +42,7 @@ from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
 from agendaparse.extractors.minutes.debate.wording import (
     announced_wording,
     approved_before,
+    describes_application,
     listed_above,
     statement_before,
     states_resolution,
@@ -127,6 +128,7 @@ class EventReader:
         self._last_event = -1  # the index of the last block with a move or a vote
         self._announced_end = 0  # the index after the last wording that was announced
         self._last_move: int | None = None
+        self._last_speech = -1  # the index of the last block that starts with a member, and has no move or vote
         self._moved_in_heading = False
         self._heading: Block | None = None
 
@@ -259,6 +261,8 @@ class EventReader:
         moved = any(isinstance(event, Moved) for event in self._events[count:])
         if len(self._events) > count:
             self._last_event = end - 1
+        elif self._last_move is not None and starts_with_person(block.text):
+            self._last_speech = index
         self._last_move = end - 1 if moved else self._last_move
         if end == index + 1:
             self._read_announcement(index)
@@ -375,6 +379,7 @@ class EventReader:
             group=move.group,
             formal=move.formal,
             statement=move.statement,
+            moves_advice=move.is_of_advice,
         )
 
     def _add_wording_above(self, question: Question, index: int) -> None:
@@ -384,7 +389,7 @@ class EventReader:
             question.sources[:0] = sources_of([decision.first, *decision.continuation])
         elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
             question.kind = motion.kind if motion.kind == "amendment" else question.kind
-            if question.text is None:
+            if question.text is None and not describes_application(motion.wording):
                 _add_wording(question, until_debate(motion.wording))
 
     def _add_statement(self, question: Question, before: str, index: int) -> None:
@@ -477,6 +482,7 @@ class EventReader:
                     sources=list(sources),
                     has_term_of_voting=has_term_of_voting(sentence),
                     is_first_mention=self._is_first_mention(result, text, index),
+                    follows_speech=self._last_move is not None and self._last_speech > self._last_move,
                     unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )

@@ -10,6 +10,7 @@ from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import MAX_CAPTION_WORDS, Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import split_labelled
 from agendaparse.grammar.debates.announcements import Announcement, is_caption_with_owner, is_edit
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import find_moves, has_move
@@ -161,7 +162,15 @@ def _is_title(block: Block) -> bool:
 
 def until_debate(blocks: Sequence[Block]) -> list[Block]:
     """Return the blocks between a caption and the movers, without any speeches that follow the wording."""
-    return [*blocks[:1], *takewhile(lambda block: not is_proceedings(block.text), blocks[1:])]
+    operative = (at for at, block in enumerate(blocks) if not block.bullet and is_operative(block.text))
+    end = max(operative, default=0) + 1
+    return [*blocks[:end], *takewhile(lambda block: not is_proceedings(block.text), blocks[end:])]
+
+
+def describes_application(blocks: Sequence[Block]) -> bool:
+    """Return whether the blocks below "Proposal:" are the fields of a planning application, and so no motion."""
+    fields = (field for block in blocks for field, _ in split_labelled(block.text))
+    return not any(is_operative(block.text) for block in blocks[:1]) and not {"site", "applicant"}.isdisjoint(fields)
 
 
 def announced_wording(body: Sequence[Block], index: int, starts: Set[int], announcement: Announcement) -> list[Block]:
