@@ -30,6 +30,7 @@ def wordings(text):
         (f"Members had before them a motion from Councillor Ash in these terms:\n{LET}\n{MOVERS}{CARRIED}", [LET]),
         (f"Amendment\n{SOLD}\n{SPEECH}{BARE_AMENDMENT}{LOST}", [SOLD]),
         (f"Motion\nThis Council notes that rust spreads.\nCouncillor Yew reported it in May.\n{LET}\n{SPEECH}{MOVERS}", [f"This Council notes that rust spreads. Councillor Yew reported it in May. {LET}"]),
+        (f"Members had before them a motion in these terms:\n“{LET}” {MOVERS}{CARRIED}", [LET]),
         # Below them
         (f"Councillor Ash moved the following motion, seconded by Councillor Elm:\nThis Council notes the rust.\nThis Council resolves to let the pier.\n{CARRIED}", ["This Council notes the rust. This Council resolves to let the pier."]),
         (f"{MOVERS}{SPEECH}The motion read:\n{LET}\n{CARRIED}", [LET]),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
+from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Block
@@ -178,7 +179,15 @@ def announced_wording(body: Sequence[Block], index: int, starts: Set[int], annou
     if index + 2 < len(body) and _only_names_movers(body[index + 1].text):
         index += 1
     blocks = wording_below(body, index, starts, announced=True)
-    return blocks if announcement.is_explicit or any(map(_reads_as_motion, blocks)) else []
+    if not (blocks and (announcement.is_explicit or any(map(_reads_as_motion, blocks)))):
+        return []
+    return [*blocks[:-1], _without_movers(blocks[-1])]
+
+
+def _without_movers(block: Block) -> Block:
+    """Return a block up to the end of its quotation, if the movers follow in the same paragraph."""
+    quoted, mark, rest = block.text.rpartition("”")
+    return replace(block, text=quoted + mark) if mark and has_move(rest) else block
 
 
 def _only_names_movers(text: str) -> bool:
