@@ -18,7 +18,7 @@ _NOUN = r"(?: recommendation | resolution | proposal | clause | part | paragraph
 _DEFEAT = regex.compile(
     rf"""
     (?: ^ | (?<=[.;:)]\s|;\sand\s) | (?=[(\[]) | (?<!that\s)(?-i:\m(?=\p{{Lu}}))  # not "to note that"
-      | (?<= \b (?: and | but | (?:vote|taken)\son | (?:announced|declared)\sthat ) \s | ,\s )
+      | (?<= \b (?: and | but | (?:vote|taken)\son | (?:announced|confirmed|declared|said)\sthat ) \s | ,\s )
         (?={_NOUN}\s\(?{_LABEL}\b) ) [(\[]?                             # "and part (c)"
     (?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )?        # "On being put to the vote,"
     (?: (?:the|this|these|one|two|a)\s (?P<qualifier>\w+\s){{0,2}} )?   # "the last", "one of the"
@@ -27,7 +27,8 @@ _DEFEAT = regex.compile(
     (?: (?:,|\sand|\s&)? \s \(? (?P<label>{_LABEL}) \b \)? ){{0,9}}     # "2, 3 and 5"
     (?: (?<=\d\)?) (?:\sto\s|\s?[-–]\s?) \(? (?P<last>[0-9]{{1,2}}) \)? )?   # "3 to 5"
     (?: \s(?:above|below) | ,\sas\samended, | ,\swhich | \sof\sthe\s(?:motion|recommendations?|resolution|proposal) )?
-    \s (?: (?:was|were)\s (?:put\sto\s\w+\svote\sand\s(?:was\s)?)? (?:{LOST}|not\ssupported) | fell(?!\s(?:with|out)) )
+    \s (?: (?:was|were|having\sbeen)\s (?:put\sto\s\w+\svote\sand\s(?:was\s)?)? (?:{LOST}|not\ssupported)
+         | fell(?!\s(?:with|out)) )
     \b
     | [(\[] (?:{DEFEATED}|not\s(?:approved|agreed)) (?=[)\],:])         # "(Lost)"
     | [-–]\s (?:{DEFEATED}|not\s(?:approved|agreed)) (?=$|\.|\s[(\d])   # "- not agreed"

@@ -152,6 +152,8 @@ _UNLISTED_VERB = regex.compile(
       | (?(to) (?<!s) | (?<=\b(?:increase|raise|reduce|freeze|waive|set)) \s (?!(?:in|of|to|out)\b) ) )""",
     regex.IX,
 )
+_INFINITIVE_AFTER_COMMA = regex.compile(rf",\sto\s{_MAY_BE_VERB}\p{{L}}++{_OBJECT}", regex.IX)  # ", to make the order"
+_BEFORE_DOING = regex.compile(rf"\sbefore\s{_ADVERBS}(?P<stem>\p{{Ll}}+)ing{_OBJECT}")
 _INFINITIVE = regex.compile(rf"\b(?:will|would|can|could|may|must)\s|\bto\s(?:\p{{Ll}}++{_OBJECT}|be\b)")
 
 # These match backwards, with (?r), from the start of a verb. In the examples, that verb is in brackets.
@@ -241,9 +243,24 @@ def _has_act_after(noting: regex.Match[str] | None, statement: str) -> bool:
         return True  # "be noted and that the Clerk reply", "be noted and the rent raised"
     if _DIRECTS.search(statement, start) or _has_unlisted_act(statement, start):
         return True
+    if noting and _is_before_deciding(noting):
+        return True
     if any(not _ONLY_HEARS.fullmatch(found["verb"]) for found in own_subjunctives(statement, start)):
         return True
     return any(_is_act(verb, statement, noting) for verb in find_predicates(statement) if verb.start >= start)
+
+
+def _is_before_deciding(noting: regex.Match[str]) -> bool:
+    """Whether an account goes on like "noted the objections before approving the plan"."""
+    statement = noting.string
+    later = _BEFORE_DOING.search(statement, noting.end())
+    if later is None or not noting[0].lower().endswith("ed") or noting[0].lower().startswith("be "):
+        return False
+    between = statement[noting.start() : later.start()]
+    if _SUBORDINATOR.search(between) or _INFINITIVE.search(between):  # "noted that officers consult before approving"
+        return False
+    verbs = (later["stem"], f"{later['stem']}e")
+    return any(_OPERATIVE_VERB.fullmatch(verb) and not _ONLY_HEARS.fullmatch(verb) for verb in verbs)
 
 
 def _is_main_noting(verb: regex.Match[str]) -> bool:
@@ -253,7 +270,9 @@ def _is_main_noting(verb: regex.Match[str]) -> bool:
     if not is_first_verb(statement, verb.end("auxiliary") if verb["auxiliary"] else verb.start()):
         return bool(verb["auxiliary"]) and _is_main_passive(verb)
     if verb[0].lower() == "noting":  # not "Subject to a survey, sell it, noting", or "Noting this we approved it"
-        return "," not in before and not _has_act_after(None, statement)
+        if "," in before or _INFINITIVE_AFTER_COMMA.search(statement, verb.end()):
+            return False
+        return not _has_act_after(None, statement)
     aside = _AGREES_TO_NOTE.sub("", before)
     return not (starts_with_act(aside) or any(own_subjunctives(aside)) or _has_deciding_clause(aside))
 

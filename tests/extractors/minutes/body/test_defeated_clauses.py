@@ -135,6 +135,8 @@ CLAUSES = "RESOLVED: | (a) To paint the pier. | (b) To sell the ferry."
         ("A vote was taken on part (a), which was lost.", True),
         ("The second recommendation was lost.", True),
         ("The Mayor declared that part (a) was lost.", True),
+        ("The Mayor said that part (a) was lost.", True),
+        ("The rest was put to the vote (part (a) having been lost).", True),
         ("Part (c) was lost.", False),
         ("The amendment to part (a) was lost.", False),
         ("The proposal was lost.", False),
