@@ -276,3 +276,16 @@ def test_a_failed_motion_among_several_applications():
 def test_a_decision_after_a_failed_motion():
     lost = "Councillor Oak moved that the application be refused. The motion was lost."
     assert applications(lost, "The Committee approved the application.")[0].outcome == "granted"
+
+
+MENTIONED = ["31/0412/FUL", "The Committee asked about the application to construct a building on the site."]
+LISTED = ["31/0412/FUL", f"Erection of a hay barn at {SITE}"]
+
+
+@pytest.mark.parametrize("entries", [(MENTIONED, LISTED), (LISTED, MENTIONED)])
+def test_a_listed_proposal_outranks_a_mention_of_the_same_application(entries):
+    first, last = entries
+    found = applications(
+        *first, "31/0500/FUL", "Erection of a porch at 9 Ash Road", *last, title="Planning Applications"
+    )
+    assert (found[0].reference, found[0].proposal) == ("31/0412/FUL", "Erection of a hay barn")

@@ -549,9 +549,11 @@ def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[Applicati
         key = application.reference or number
         if (first := merged.get(key)) is not None:
             decided = application if application.outcome_raw else first
+            described = application if first.is_narrated and not application.is_narrated else first
             application = decided._replace(
                 site=max(first.site or application.site, application.site, key=lambda site: is_address(site or "")),
-                proposal=first.proposal or application.proposal,
+                proposal=described.proposal or application.proposal,
+                is_narrated=described.is_narrated,
                 applicant=first.applicant or application.applicant,
                 sources=[*first.sources, *application.sources],
             )
