@@ -230,6 +230,41 @@ def test_a_like_result_elsewhere_takes_nothing_away(tmp_path):
     assert [motion.outcome for motion in found] == ["carried", "carried"]
 
 
+@pytest.mark.parametrize("given", [{}, {"text": "@a kiosk"}, {"text": "@a kiosk", "mover": "@Ash^floated"}])
+def test_a_motion_that_only_the_model_reads_takes_nothing_from_one_that_it_omits(tmp_path, given):
+    text = (
+        "Councillor Ash moved, seconded by Councillor Fir, that the pier be let. This was lost by 1 vote to 2.\n\n"
+        "Then Ash floated a kiosk, which went through."
+    )
+    pack = with_minute(text, {"motions": [given | {"outcome": "carried", "outcome_words": "@went through"}]}, tmp_path)
+    pier, kiosk = sorted(pack.minutes[0].item(4).motions, key=lambda motion: motion.where[0].lines)
+    assert (pier.seconder.name, pier.outcome, pier.vote.noes.count) == ("Fir", "lost", 2)
+    assert (kiosk.seconder, kiosk.outcome, kiosk.vote) == (None, "carried", None)
+    assert pack.minutes[0].item(4).motions == (pier, kiosk)
+    assert not any("and the rules read lost" in one.message for one in pack.diagnostics)
+
+
+def test_a_motion_that_is_worded_as_its_resolution_is_not_given_twice(tmp_path):
+    text = "Cllr Ash moved that the pier be let.\n\nRESOLVED that the pier be let, and a kiosk built beside it."
+    motion = {"text": "@a kiosk built beside it", "outcome": "carried", "outcome_words": "@RESOLVED^kiosk"}
+    (found,) = with_minute(text, {"motions": [motion]}, tmp_path).minutes[0].item(4).motions
+    assert found.proposer.name == "Ash"
+
+
+def test_another_outcome_that_is_quoted_from_the_resolution_is_a_disagreement(tmp_path):
+    text = "Cllr Ash moved that it lie on the table.\n\nRESOLVED that it lie on the table."
+    motion = {"outcome": "deferred", "outcome_words": "@lie on the table^RESOLVED that it"}
+    pack = with_minute(text, {"motions": [motion]}, tmp_path)
+    assert any("reads deferred, and the rules read carried" in one.message for one in pack.diagnostics)
+
+
+def test_an_omitted_heading_takes_no_record_from_beyond_the_next(tmp_path):
+    text = "Two leases.\n\n## 5. Kiosk\n\nNo news.\n\n## 6. Pier\n\nBoth were floated by Ash, and went through."
+    motion = {"mover": "@Ash^floated", "outcome": "carried", "outcome_words": "@went through"}
+    pack = with_minute(text, {"motions": [motion]}, tmp_path, {"number": "@6^6. Pier", "title": "@Pier"})
+    assert [(item.number, len(item.motions)) for item in pack.minutes[0].items[3:]] == [("4", 1), ("5", 0), ("6", 0)]
+
+
 def test_a_vote_without_wording_or_mover_is_kept(tmp_path):
     text = "On a vote, there were 3 for and 0 against.\n\nRESOLVED that it be let."
     (motion,) = with_minute(text, {"motions": []}, tmp_path).minutes[0].item(4).motions
@@ -365,6 +400,14 @@ def test_a_record_cites_the_values_that_it_keeps():
         ([Motion(outcome="lost")], [Motion(outcome="lost"), Motion(outcome="lost")], {}),
         ([Motion(), Motion()], [Motion(), Motion()], {0: 0, 1: 1}),
         ([Motion(where=at(4))], [Motion(where=at(1))], {0: 0}),
+        ([Motion(outcome="lost", where=at(4))], [Motion(outcome="carried", where=at(1))], {}),
+        ([Motion(outcome="lost", where=at(4))], [Motion(outcome="carried", where=at(1, 4))], {0: 0}),
+        (
+            [Motion(text="Let", outcome="lost", where=at(4))],
+            [Motion(text="Let", outcome="carried", where=at(1))],
+            {0: 0},
+        ),
+        ([Motion(text="Let", outcome="lost", where=at(4))], [Motion(text="Sell", outcome="lost", where=at(1))], {}),
         ([Motion(proposer=ELM)], [Motion(proposer=ASH)], {}),
         ([Motion(proposer=ELM)], [Motion(proposer=ASH, seconder=ELM)], {0: 0}),
         ([Motion(kind="amendment")], [Motion(kind="original", seconder=OAK)], {}),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -84,15 +84,20 @@ def file_records(
     )
 
 
-def _with_merged_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Iterator[ItemDraft]:
-    """Complete the motions first, because a carried one may be a decision."""
-    motions = file_records("motions", rules, drafts)
-    decisions = {
+def decisions_on_motions(rules: Iterable[models.MinuteItem]) -> dict[models.Motion, models.Resolution]:
+    """The rules' decision on each motion that has one."""
+    return {
         item.motions[decision.motion_index]: decision
-        for item in (minute.heading.record for minute in rules)
+        for item in rules
         for decision in item.resolutions
         if decision.motion_index is not None
     }
+
+
+def _with_merged_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Iterator[ItemDraft]:
+    """Complete the motions first, because a carried one may be a decision."""
+    motions = file_records("motions", rules, drafts)
+    decisions = decisions_on_motions(minute.heading.record for minute in rules)
     for index, draft in enumerate(drafts):
         if "motions" in draft.records:
             merged = merged_motions(draft.records["motions"], motions.get(index, ()), decisions)

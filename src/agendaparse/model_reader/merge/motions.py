@@ -37,8 +37,21 @@ def same_motions(ours: Sequence[Motion], rules: Sequence[Motion]) -> dict[int, i
     return dict(sorted(partners.items()))
 
 
+def is_other_motion(ours: Motion, rules: Motion) -> bool:
+    """Whether each of two motions has a result in its own place, and they differ in their wording or in that result.
+
+    One member may move both: "Ash moved that it be let, which was lost. ... Ash then moved that it be sold. Carried."
+    """
+    outcomes = _compare(_stated(ours, "outcome"), rules.outcome)
+    if outcomes == 0 or may_overlap(ours.where, rules.where):
+        return False
+    return (_compare_texts(ours, rules) or outcomes) == -1
+
+
 def _likeness(ours: Motion, rules: Motion, *, is_only: bool) -> int | None:
     """Count what two motions agree on, less what they differ in. Return None if they are not one motion."""
+    if is_other_motion(ours, rules):
+        return None
     identity = [_compare_texts(ours, rules), _compare_movers(ours, rules)]
     is_near = may_overlap(ours.where, rules.where)
     if not (is_near or is_only or 1 in identity):
@@ -95,7 +108,7 @@ def merged_motions(
         rules: The rules' motions that are printed in the minute.
         decisions: The rules' decision on each motion that has one. They may have its outcome from there.
     """
-    with_decisions = [_citing(placed.record, decisions.get(placed.record)) for placed in rules]
+    with_decisions = [citing(placed.record, decisions.get(placed.record)) for placed in rules]
     partners = same_motions([placed.record for placed in ours], with_decisions)
     facts = [
         _exclusive_facts(placed.record, rules[partners[index]].record if index in partners else None)
@@ -116,7 +129,8 @@ def merged_motions(
     return [placed.changed(vote=None) if _is_empty(placed.record.vote) else placed for placed in merged]
 
 
-def _citing(motion: Motion, decision: Resolution | None) -> Motion:
+def citing(motion: Motion, decision: Resolution | None) -> Motion:
+    """A motion that also cites the decision on it, from which an answer may quote its wording or outcome."""
     return motion.model_copy(update={"where": by_page(motion.where, decision.where)}) if decision else motion
 
 

@@ -10,10 +10,11 @@ from agendaparse import models
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
 from agendaparse.model_reader.merge.interests import has_same_declarer
-from agendaparse.model_reader.merge.items import file_records, same_items
+from agendaparse.model_reader.merge.items import decisions_on_motions, file_records, same_items
 from agendaparse.model_reader.merge.omissions import supported_items
 from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
 from agendaparse.model_reader.merge.placement import PlacedMinute
+from agendaparse.model_reader.text import Position
 
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
@@ -25,9 +26,10 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
     formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
     unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
     settled: list[Placed[Any]] = []
+    decisions = decisions_on_motions(heading.record for heading in headings)
     for index, theirs in file_records("motions", rules, merged).items():
         if ours := merged[index].records.get("motions"):
-            ours[:], accounted_for = with_omitted_motions(ours, theirs)
+            ours[:], accounted_for = with_omitted_motions(ours, theirs, decisions)
             settled += accounted_for
     answered = {name: _records_in_role(merged, name) for name in dict(formal)}
     for name, record in formal:
@@ -42,23 +44,32 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
 def _with_headings(drafts: Sequence[ItemDraft], omitted: Sequence[ItemDraft]) -> list[ItemDraft]:
     """Insert the omitted headings. Each takes the records below it that the answer gives no heading of their own."""
     merged: list[ItemDraft] = []
+    starts = [draft.start for draft in drafts if _has_heading(draft)]
     for draft in sorted([*drafts, *omitted], key=lambda draft: draft.start):
-        has_heading = draft.heading is not None and bool(draft.heading.number or draft.heading.title)
-        if merged and not has_heading and any(merged[-1].start == heading.start for heading in omitted):
-            _move_records(_copy(draft), merged[-1])
+        if merged and not _has_heading(draft) and any(merged[-1].start == heading.start for heading in omitted):
+            _move_records(_copy(draft), merged[-1], until=None)
         else:
             merged.append(_copy(draft))
             if len(merged) > 1 and draft in omitted:
-                _move_records(merged[-2], merged[-1])
+                until = min((start for start in starts if start > draft.start), default=None)
+                _move_records(merged[-2], merged[-1], until=until)
     return merged
 
 
-def _move_records(source: ItemDraft, target: ItemDraft) -> None:
-    """Move the records that are printed below the target's heading."""
+def _has_heading(draft: ItemDraft) -> bool:
+    return draft.heading is not None and bool(draft.heading.number or draft.heading.title)
+
+
+def _move_records(source: ItemDraft, target: ItemDraft, *, until: Position | None) -> None:
+    """Move the records that are printed between the target's heading and the next one that the answer has.
+
+    An answer may file under item 6 a vote that is printed after 6a and 6b. If it omits 6a, the vote stays under 6.
+    """
     for name, records in source.records.items():
-        if below := [placed for placed in records if placed.start >= target.start]:
-            target.records.setdefault(name, []).extend(below)
-            records[:] = [placed for placed in records if placed.start < target.start]
+        below = [placed for placed in records if placed.start >= target.start]
+        if moved := [placed for placed in below if until is None or placed.start < until]:
+            target.records.setdefault(name, []).extend(moved)
+            records[:] = [placed for placed in records if placed not in moved]
 
 
 def _copy(draft: ItemDraft) -> ItemDraft:

@@ -2,37 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from agendaparse import models
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.motions import SIDES
 from agendaparse.model_reader.merge.fields import rules_voter
-from agendaparse.model_reader.merge.motions import same_motions
+from agendaparse.model_reader.merge.motions import citing, is_other_motion, same_motions
 from agendaparse.model_reader.merge.omissions import interleaved, with_omitted
 from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 
 Motions = Sequence[Placed[models.Motion]]
 
 
-def with_omitted_motions(ours: Motions, rules: Motions) -> tuple[Motions, Motions]:
+def with_omitted_motions(
+    ours: Motions, rules: Motions, decisions: Mapping[models.Motion, models.Resolution]
+) -> tuple[Motions, Motions]:
     """Complete each motion that both readers have, and add the others that are clearly separate.
 
     An amendment is printed between a motion and its result, so by its place alone it would be a part of that motion.
 
+    Args:
+        ours: The model's motions of a minute.
+        rules: The rules' motions that are printed in it.
+        decisions: The rules' decision on each motion that has one.
+
     Returns:
         The motions, and those of the rules that they account for.
     """
-    partners = same_motions([placed.record for placed in ours], [placed.record for placed in rules])
+    cited = [citing(placed.record, decisions.get(placed.record)) for placed in rules]
+    partners = same_motions([placed.record for placed in ours], cited)
     completed = list(ours)
     facts: list[Fact] = []
     for index, partner in partners.items():
         facts += new_facts(ours[index].record, rules[partner].record)
         completed[index] = _completed_motion(ours[index], rules[partner].record)
     kept = set(partners.values())
-    if ours and len(partners) == len(ours):  # an unmatched motion may be the omitted one, read differently
-        found = (index for index, placed in enumerate(rules) if placed.start < placed.end)
-        kept |= {index for index in found if _is_separate(rules[index].record, rules, facts)}
+    unmatched = [placed.record for index, placed in enumerate(ours) if index not in partners]
+    for index, placed in enumerate(rules):
+        may_be_answered = not all(is_other_motion(motion, cited[index]) for motion in unmatched)
+        if placed.start < placed.end and not may_be_answered and _is_separate(placed.record, rules, facts):
+            kept.add(index)
     answered = {partner: index for index, partner in partners.items()}
     return interleaved(completed, rules, answered, kept), [rules[index] for index in kept]
 
