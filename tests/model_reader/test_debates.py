@@ -74,6 +74,44 @@ def test_a_mover_may_be_named_by_office(tmp_path, office):
     assert pack.minutes[0].item(4).motions[0].proposer.name == office
 
 
+def test_the_attendance_names_an_office_that_only_the_model_reads(tmp_path):
+    text = "Then the Chair floated a kiosk. Hands up: the Chair, Elm.\n\nThe Chair owned up to a stake in it."
+    motion = {"mover": "@the Chair", "ayes": {"names": ["@the Chair^Hands", "@Elm^Hands"]}}
+    fields = {"motions": [motion], "declarations": [{"name": "@The Chair^owned", "interest": "@a stake in it"}]}
+    item = with_minute(text, fields, tmp_path).minutes[0].item(4)
+    mover = item.motions[0].proposer
+    assert (mover.name, mover.office, mover.raw) == ("Ann Ash", "Councillor", "the Chair")
+    assert [voter.name for voter in item.motions[0].vote.ayes.people] == ["Ann Ash", "Elm"]
+    assert item.declarations[0].person.name == "Ann Ash"
+
+
+@pytest.mark.parametrize(
+    ("before", "office"),
+    [
+        ("Councillor Elm took the chair.", "the Chair"),
+        ("No news.\n\n## 5. Election of Chair\n\nIt fell to Elm.", "the Chair"),
+        ("No news.", "the Chair of Finance"),
+        ("No news.", "the Vice-Chair"),
+    ],
+)
+def test_an_office_whose_holder_is_uncertain_gets_no_name(tmp_path, before, office):
+    fields = {"motions": [{"mover": f"@{office}^floated"}]}
+    pack = with_minute(f"{before}\n\nThen {office} floated a kiosk.", fields, tmp_path)
+    assert [motion.proposer.name for item in pack.minutes[0].items[3:] for motion in item.motions] == [office]
+
+
+def test_the_mayors_interest_is_not_given_to_the_chair(tmp_path):
+    pack = with_minute("The Mayor owned up to a stake.", {"declarations": [{"name": "@The Mayor"}]}, tmp_path)
+    assert pack.minutes[0].item(4).declarations[0].person.name == "The Mayor"
+
+
+def test_an_absent_holder_of_an_office_is_not_taken_for_the_mover(tmp_path):
+    text = MINUTES.replace("Di Oak", "Di Oak (Leader)") + "\nThen the Leader floated a kiosk.\n"
+    *items, last = MINUTES_ANSWER["items"]
+    pack = parse(text, MINUTES_ANSWER | {"items": [*items, last | {"motions": [{"mover": "@the Leader"}]}]}, tmp_path)
+    assert pack.minutes[0].item(3).motions[0].proposer.name == "the Leader"
+
+
 def test_the_details_of_a_declaration_may_be_printed_apart(tmp_path):
     text = "All of these are non-financial, and each left the room.\n\nUnder 2 & 3\n\nUp spoke Ed Yew, a tenant."
     declaration = {

@@ -7,20 +7,13 @@ from dataclasses import replace
 
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.chair_changes import CHANGE_OF_CHAIR, ELECTION_TITLE
 from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.movers import person_at, subject_at
-from agendaparse.grammar.debates.voters import OFFICE
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.meetings.nouns import COMMITTEE, OWN_BODY
 from agendaparse.grammar.names.known import find_same
 from agendaparse.grammar.names.parse import PersonText
 
-_ELECTION_TITLE = regex.compile(  # of this meeting's own chair, not that of another body
-    rf"""\b(?:elect|appoint)\w*\s(?:of\s)?(?:an?\s|the\s)?(?:new\s)?(?:town\s|council\s)?(?i:{OFFICE})
-    (?:\s(?:of|for|to)\s(?:th(?:e|is)\s)?(?:(?:parish|town|community)\s)?{OWN_BODY}\b
-      | (?!\s(?:of|to)\b|.*\b(?:{COMMITTEE}|group)) )""",
-    regex.IX,
-)
 _ELECTED = regex.compile(
     r"""
     \b (?:be|was|is) \s
@@ -31,15 +24,6 @@ _ELECTED = regex.compile(
 )
 _DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", regex.IX)
 _AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", regex.IX)
-# "Cllr Ash took the chair", "the chair was taken by Cllr Ash", "Cllr Ash vacated the chair". "Cllr Ash in the chair"
-# must end the text, unlike "noted in the Chair's report".
-_CHANGE_OF_CHAIR = regex.compile(
-    r"""\b(?: (?:took(?:\sover)?|assumed|resumed|returned\sto|(?<=\s)in(?=\sthe\schair\W*$))\sthe\schair\b
-            | took\sover\sas\schair | chaired\s(?:this|the\s(?:rest|remainder))\b
-            | (?P<before_name> chair\swas\staken\sby\s | handed\s(?:over\s|back\s)?the\schair\s(?:over\s|back\s)?to\s )
-            | (?P<vacated> vacated\sthe\schair\b ) )""",
-    regex.IX,
-)
 _FOR_ONE_ITEM = regex.compile(
     r"\b(?:for|during|chaired)\s(?:this|the\s(?:duration|consideration))\b(?!\smeeting)", regex.IX
 )
@@ -56,7 +40,7 @@ class Presiding:
     def through(self, item: OutlineItem) -> dict[int, Sequence[PersonText]]:
         """Return the attendees with their roles, by the index of the block of an item from which these hold."""
         changes = {0: self._now}
-        title = _ELECTION_TITLE.search(item.title or "")
+        title = ELECTION_TITLE.search(item.title or "")
         is_election = title is not None and not (title["vice"] or title["leader"])
         for index, block in enumerate(item.body):
             text = block.text
@@ -68,7 +52,7 @@ class Presiding:
                 self._in_office = self._now = changes[index + 1] = _with_chair(self._in_office, elected)
             if "chair" not in text.lower():
                 continue
-            for change in _CHANGE_OF_CHAIR.finditer(text):
+            for change in CHANGE_OF_CHAIR.finditer(text):
                 if (now := self._after(change, changes[max(changes)])) is not None:
                     is_after_motion = any(cue.start < change.start() for cue in find_move_cues(text))
                     changes[index + 1 if is_after_motion else index] = now
