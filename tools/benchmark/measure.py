@@ -27,10 +27,12 @@ STAGES = {
     "layout": ("lay_out_pack",),
     "split": ("index_agenda", "cut_papers", "link_papers", "decide_kinds"),
     "label": ("label_front", "label_reports", "label_pack"),
-    "extract": ("build_pack", "extract_pack"),  # the second is its name before 0.19
+    "extract": ("build_pack",),
     "check": ("checked",),
 }
 """The functions that make up each stage."""
+EARLIER_NAMES = {"extract": ("extract_pack",)}
+"""Their names before 0.19, for a comparison with such a version."""
 STAGE_MODULES = (
     "agendaparse.api",
     "agendaparse.pipeline.split",
@@ -170,7 +172,7 @@ def time_stages(clock: Clock, costs: Counter[str]) -> None:
         return wrapper
 
     for stage, names in STAGES.items():
-        for module, name in product(stage_modules(), names):
+        for module, name in product(stage_modules(), names + EARLIER_NAMES.get(stage, ())):
             if hasattr(module, name):
                 setattr(module, name, timed(stage, getattr(module, name)))
 

@@ -37,7 +37,7 @@ from agendaparse.grammar.reports.nil_values import names_nobody
 
 SUBJECT = Role(RoleName.ITEM, "the subject of a form")
 DECIDED = Role(RoleName.DECISION, "the decision of a form")
-DEFEAT_NOTE = Role(RoleName.VOTE, "says only which clauses of a decision were defeated")
+DEFEAT_NOTE = Role(RoleName.VOTE, "says only which clauses of a decision did not pass")
 SIGNING = Role(RoleName.CLOSING, "part of a signature, or the closing time above it")
 MAX_HEADING_CHARS = 260  # of a heading, or of the words that close a meeting
 RIGHT_MARGIN_START = 400.0  # points from the left edge: body text never starts this far right
