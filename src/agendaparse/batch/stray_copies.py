@@ -15,7 +15,7 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import CHUNK_NAME
 from agendaparse.model_reader.requests import HASH_CHARS
 
-_ABOUT_MANY_PAPERS: Final = re.compile(rf"{CHUNK_NAME}.*\.(?:parquet|zst)|\bsearch-\d\d?(?!\d).*\.sqlite")
+_ABOUT_MANY_PAPERS: Final = re.compile(rf"(?<![a-z]){CHUNK_NAME}.*\.(?:parquet|zst)|\bsearch-\d\d?(?!\d).*\.sqlite")
 _ORIGINAL: Final = re.compile(rf"tables/\w+/{CHUNK_NAME}\.parquet|recovery/{CHUNK_NAME}\.json\.zst")
 _OWN_FOLDER: Final = re.compile(r"tables/\w+|packs/\w\w|answers|cache|corrections|recovery|staging")
 _HASH: Final = re.compile(rf"(?<![-\w])[0-9a-f]{{{HASH_CHARS}}}")
