@@ -333,6 +333,26 @@ def test_a_motion_that_is_quoted_from_its_resolution_keeps_its_mover(tmp_path):
     assert [motion.proposer.name for motion in found] == ["Elm", "Ash"]
 
 
+@pytest.mark.parametrize(("quoted", "mover"), [("@that a lease of the pier be granted", "Ash"), ("@a kiosk", None)])
+def test_only_the_words_of_its_resolution_stand_for_a_motion(tmp_path, quoted, mover):
+    text = (
+        "Cllr Ash moved that the pier be let. Others wanted a kiosk.\n\nRESOLVED that a lease of the pier be granted."
+    )
+    found = with_minute(text, {"motions": [{"text": quoted}]}, tmp_path).minutes[0].item(4).motions
+    (answered,) = (motion for motion in found if motion.text.startswith(quoted[1:]))
+    assert (answered.proposer and answered.proposer.name) == mover
+
+
+def test_two_omitted_motions_of_one_member_are_kept(tmp_path):
+    text = (
+        "Cllr Elm moved that it be sold. This was lost.\n\nCllr Ash moved that it be let.\n\n"
+        "Cllr Elm moved an amendment that the rent be doubled. It was lost.\n\nRESOLVED that it be let."
+    )
+    answer = {"motions": [{"outcome": "carried", "outcome_words": "@RESOLVED^D that it"}]}
+    found = with_minute(text, answer, tmp_path).minutes[0].item(4).motions
+    assert [(one.proposer.name, one.outcome) for one in found] == [("Elm", "lost"), ("Ash", "carried"), ("Elm", "lost")]
+
+
 def test_a_motion_that_is_kept_keeps_its_decision(tmp_path):
     text = "Cllr Ash proposed that the pier be let. The committee voted unanimously in favour of the proposal."
     item = with_minute(text, {"narrative_decisions": []}, tmp_path).minutes[0].item(4)

@@ -17,15 +17,20 @@ from agendaparse.models import Motion, Resolution, Vote
 IDENTITY_WEIGHT = 3  # of a mover or a wording, against 1 for what many motions share, such as an outcome
 
 
-def same_motions(ours: Sequence[Motion], rules: Sequence[Motion]) -> dict[int, int]:
+def same_motions(
+    ours: Sequence[Motion], rules: Sequence[Motion], decisions: Mapping[Motion, Resolution] | None = None
+) -> dict[int, int]:
     """Return the index of the rules' motion for each of the model's that has one. The likeliest pairs go first.
 
     A motion that fits two equally well gets neither, unless both readers have as many, so that their order decides.
+    `decisions` has the rules' decision on each motion that has one, from which an answer may quote instead.
     """
+    decisions = decisions or {}
+    is_only = len(ours) == len(rules) == 1
     scores = {
         (index, partner): score
         for (index, motion), (partner, other) in product(enumerate(ours), enumerate(rules))
-        if (score := _likeness(motion, other, is_only=len(ours) == len(rules) == 1)) is not None
+        if (score := _likeness(motion, other, decisions.get(other), is_only=is_only)) is not None
     }
     partners: dict[int, int] = {}
     while scores:
@@ -48,11 +53,15 @@ def is_other_motion(ours: Motion, rules: Motion) -> bool:
     return (_compare_texts(ours, rules) or outcomes) == -1
 
 
-def _likeness(ours: Motion, rules: Motion, *, is_only: bool) -> int | None:
+def _likeness(ours: Motion, rules: Motion, decision: Resolution | None, *, is_only: bool) -> int | None:
     """Count what two motions agree on, less what they differ in. Return None if they are not one motion."""
+    rules = citing(rules, decision)
     if is_other_motion(ours, rules):
         return None
-    identity = [_compare_texts(ours, rules), _compare_movers(ours, rules)]
+    wording = _compare_texts(ours, rules)
+    if wording == -1 and decision is not None and repeats(ours.text or "", decision.text):
+        wording = 0  # the decision puts the motion in other words
+    identity = [wording, _compare_movers(ours, rules)]
     is_near = may_overlap(ours.where, rules.where)
     if not (is_near or is_only or 1 in identity):
         return None
@@ -108,8 +117,7 @@ def merged_motions(
         rules: The rules' motions that are printed in the minute.
         decisions: The rules' decision on each motion that has one. They may have its outcome from there.
     """
-    with_decisions = [citing(placed.record, decisions.get(placed.record)) for placed in rules]
-    partners = same_motions([placed.record for placed in ours], with_decisions)
+    partners = same_motions([placed.record for placed in ours], [placed.record for placed in rules], decisions)
     facts = [
         _exclusive_facts(placed.record, rules[partners[index]].record if index in partners else None)
         for index, placed in enumerate(ours)
@@ -119,9 +127,8 @@ def merged_motions(
         motion, start, end = ours[index]
         theirs = rules[partner]
         elsewhere = [fact for other, new in enumerate(facts) if other != index for fact in new]
-        own = without_reassigned(with_decisions[partner], motion, elsewhere).model_copy(
-            update={"where": theirs.record.where}
-        )
+        cited = citing(theirs.record, decisions.get(theirs.record))
+        own = without_reassigned(cited, motion, elsewhere).model_copy(update={"where": theirs.record.where})
         record = merged_record(motion, own)
         if record.text and not motion.text and theirs.start < theirs.end:
             start, end = min(start, theirs.start), max(end, theirs.end)

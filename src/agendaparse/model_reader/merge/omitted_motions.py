@@ -30,8 +30,7 @@ def with_omitted_motions(
     Returns:
         The motions, and those of the rules that they account for.
     """
-    cited = [citing(placed.record, decisions.get(placed.record)) for placed in rules]
-    partners = same_motions([placed.record for placed in ours], cited)
+    partners = same_motions([placed.record for placed in ours], [placed.record for placed in rules], decisions)
     completed = list(ours)
     facts: list[Fact] = []
     for index, partner in partners.items():
@@ -40,7 +39,8 @@ def with_omitted_motions(
     kept = set(partners.values())
     unmatched = [placed.record for index, placed in enumerate(ours) if index not in partners]
     for index, placed in enumerate(rules):
-        may_be_answered = not all(is_other_motion(motion, cited[index]) for motion in unmatched)
+        cited = citing(placed.record, decisions.get(placed.record))
+        may_be_answered = not all(is_other_motion(motion, cited) for motion in unmatched)
         if placed.start < placed.end and not may_be_answered and _is_separate(placed.record, rules, facts):
             kept.add(index)
     answered = {partner: index for index, partner in partners.items()}
@@ -50,11 +50,13 @@ def with_omitted_motions(
 def _is_separate(motion: models.Motion, rules: Motions, facts: Sequence[Fact]) -> bool:
     """Whether a motion is no part of another, and the answer gives none of its values to another.
 
-    It has a mover of its own, or it has an outcome and is the only amendment, or the only motion beside amendments.
+    With a mover, it has another result than any other motion of that member. Without one, it has an outcome and is the
+    only amendment, or the only motion beside amendments.
     """
     others = [placed.record for placed in rules if placed.record is not motion]
     if motion.proposer is not None:
-        is_distinct = not any(is_same_person(motion.proposer, other.proposer) for other in others)
+        by_same_mover = [other for other in others if is_same_person(motion.proposer, other.proposer)]
+        is_distinct = all(is_other_motion(motion, other) for other in by_same_mover)
     else:
         is_amendment = motion.kind == "amendment"
         is_distinct = motion.outcome is not None and all(
