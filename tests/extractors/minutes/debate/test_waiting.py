@@ -28,6 +28,9 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{MOTION}Cllr Fir suggested an amendment.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}Cllr Fir suggested an amendment. {LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}{LOST}RESOLVED that the pier be let.", "original Ash carried; amendment lost"),
+        (f"{MOTION}A shorter lease was put forward from the floor.\n{LOST}RESOLVED accordingly.", "original Ash carried; amendment lost"),
+        (f"{MOTION}{LOST}RESOLVED that the motion be agreed.", "original Ash; amendment lost"),
+        (f"{MOTION}{LOST}RESOLVED accordingly.", "original Ash; amendment lost"),
         (f"{ADVICE}{LOST}The recommendations were carried.", "original Ash carried; amendment lost"),
         (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}", "original Ash; amendment lost"),
         # A change to the motion under debate is an amendment
@@ -36,6 +39,8 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{ADVICE}Cllr Fir moved, seconded by Cllr Oak, that the motion be amended.\nMotion carried.", "original Ash; amendment Fir carried"),
         # "The motion" is the only amendment
         (f"{AMENDMENT}{DEFEAT}", "amendment Fir lost 2-4"),
+        (f"{AMENDMENT}The mover accepted this.\n{DEFEAT}", "amendment Fir; original lost 2-4"),
+        (f"{AMENDMENT}The Chair ruled it out of order.\n{DEFEAT}", "amendment Fir; original lost 2-4"),
         (f"{AMENDMENT}The recommendation was carried by 4 votes to 2.", "amendment Fir; original carried 4-2"),
         # The business that is left after a defeat
         (f"{MOTION}{DEFEAT}Members were asked to vote on the original recommendation, which was agreed.", "original Ash lost 2-4; original carried"),

@@ -35,6 +35,7 @@ _CHANGES_TEXT = regex.compile(r"\b(?:amend|add|alter|chang|correct|delet|insert|
 _CHANGES_MOTION = regex.compile(
     rf"(?i)that (?:\w+ ){{0,2}}(?:motion|recommendation)s? (?:\S+ ){{0,3}}?be {_CHANGES_TEXT.pattern}"
 )
+_ADOPTS_MOTION = regex.compile(r"(?i)^accordingly\b|\bmotion\b")
 _AMENDS = regex.compile(r"(?i)\b(?:be amended|to amend)\b")
 _DENIES_QUALITY = regex.compile(r"\b(?:is|are|was|were) not (?!\w+ed\b|to\b)")  # "is not sound", unlike "is not raised"
 _THE_QUESTION = regex.compile(r"(?i)\b(?:the|this) (?:motion|amendment|proposal|proposition|(?P<advice>recommend\w+)) ")
@@ -161,12 +162,14 @@ def shows_motion(ballot: Ballot, question: Question) -> bool:
 def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
 
-    "The motion" may be an amendment. "The amendment" may be what was moved without that word, unless a member has
-    spoken since, who may have put one forward.
+    "The motion" may be an amendment, and "the amendment" may be what was moved without that word. Neither is assumed
+    after a paragraph of narrative, in which the question may have been disposed of or another put forward.
     """
     if not question.formal or question.proposer is None or not is_consistent(question, ballot):
         return False
     if question.kind == "amendment":
+        if ballot.follows_narrative:
+            return False
         is_not_final = ballot.result == "lost" or (ballot.result is not None and ballot.precedes_main_vote)
         return ballot.reference.kind == "motion" and is_not_final and not _opposes(question, ballot.reference.aim)
     if not ballot.is_first_mention or question.text is None:
@@ -175,14 +178,17 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
         return False
     if ballot.result == "lost" and ballot.resolution and repeats(question.text, ballot.resolution):
         return False
-    return _amends(question) or not (question.adopts_advice or ballot.follows_speech)
+    return _amends(question) or not (question.adopts_advice or ballot.follows_narrative)
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
-    """Return whether the vote after one on "the amendment" may be on a motion, whose wording amends nothing."""
-    if question.kind == "amendment" or ballot.next_question is None:
+    """Return whether a motion that amends nothing may be decided after the vote on "the amendment".
+
+    That takes a further vote, or a resolution without a subject of its own: "that the motion be agreed".
+    """
+    if question.kind == "amendment" or _amends(question):
         return False
-    return not _amends(question)
+    return ballot.next_question is not None or _ADOPTS_MOTION.search(ballot.resolution) is not None
 
 
 def _amends(question: Question) -> bool:

@@ -166,7 +166,7 @@ def _merge_into(first: Ballot, second: Ballot) -> None:
     first.put = first.put or second.put
     first.has_term_of_voting = first.has_term_of_voting or second.has_term_of_voting
     first.is_first_mention = first.is_first_mention or second.is_first_mention
-    first.follows_speech = first.follows_speech or second.follows_speech
+    first.follows_narrative = first.follows_narrative or second.follows_narrative
     first.tally.update(second.tally)
     first.rejects_request = first.rejects_request or (second.rejects_request and first.outcome is None)
     first.outcome = first.outcome or second.outcome

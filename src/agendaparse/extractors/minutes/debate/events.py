@@ -152,7 +152,7 @@ class Ballot:
         next_question: What the next event calls its question, if that is another result.
         has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
         is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
-        follows_speech: Whether a paragraph about a member stands between the last moving and it.
+        follows_narrative: Whether a paragraph without a move or a vote stands between the last moving and it.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
 
@@ -174,7 +174,7 @@ class Ballot:
     next_question: QuestionReference | None = None
     has_term_of_voting: bool = False
     is_first_mention: bool = False
-    follows_speech: bool = False
+    follows_narrative: bool = False
     unmoved: UnmovedMotion | None = None
 
     @property

@@ -128,7 +128,7 @@ class EventReader:
         self._last_event = -1  # the index of the last block with a move or a vote
         self._announced_end = 0  # the index after the last wording that was announced
         self._last_move: int | None = None
-        self._last_speech = -1  # the index of the last block that starts with a member, and has no move or vote
+        self._last_narrative = -1  # the index of the last block that has no move or vote
         self._moved_in_heading = False
         self._heading: Block | None = None
 
@@ -261,8 +261,8 @@ class EventReader:
         moved = any(isinstance(event, Moved) for event in self._events[count:])
         if len(self._events) > count:
             self._last_event = end - 1
-        elif self._last_move is not None and starts_with_person(block.text):
-            self._last_speech = index
+        else:
+            self._last_narrative = index
         self._last_move = end - 1 if moved else self._last_move
         if end == index + 1:
             self._read_announcement(index)
@@ -482,7 +482,7 @@ class EventReader:
                     sources=list(sources),
                     has_term_of_voting=has_term_of_voting(sentence),
                     is_first_mention=self._is_first_mention(result, text, index),
-                    follows_speech=self._last_move is not None and self._last_speech > self._last_move,
+                    follows_narrative=self._last_move is not None and self._last_narrative > self._last_move,
                     unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )
