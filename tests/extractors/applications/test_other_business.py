@@ -183,3 +183,21 @@ def test_works_keep_a_bracket_with_more_works():
 def test_a_stray_address_leaves_a_regular_list_its_sites():
     body = ("4 Mill Lane", "31/00412/F", "7 Quay Street", "No objection", "9 Ash Road", "31/00500/F")
     assert applications(*body)[-1].site == "9 Ash Road"
+
+
+@pytest.mark.parametrize(
+    ("opening", "sites"),
+    [
+        ("Consider any declarations of interest by members Cllr Roe declared one in", []),
+        ("Consider any letters from residents Cllr Roe had one about", ["4 Mill Lane, Wickmere"]),
+        ("Planning applications and declared interests Cllr Roe spoke about", ["4 Mill Lane, Wickmere"]),
+    ],
+)
+def test_the_minute_on_interests_has_no_unnumbered_application(opening, sites):
+    minute = (
+        f"{opening} this planning application: Erection of a porch at 4 Mill Lane, Wickmere. "
+        "Cllr Roe proposed to approve the requests, seconded by Cllr Lee, all were in favour."
+    )
+    head = "Wickmere Parish Council\n\nMinutes of the meeting held on 7 May 2031\n\nPresent: Cllr Roe"
+    pack = agendaparse.parse_text(f"{head}\n\n1. Apologies\n\nNone.\n\n2. {minute}\n\n3. Close\n\n9 pm")
+    assert [found.site for found in pack.minutes[0].item(2).applications] == sites

@@ -53,8 +53,9 @@ from agendaparse.grammar.applications.outcomes import (
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
 from agendaparse.grammar.applications.subjects import address_score, is_address
 from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.tables.payments import has_money, is_about_finance
 from agendaparse.grammar.text import contains_any
 
@@ -265,7 +266,7 @@ def _is_unnumbered_application(
     entry: ApplicationEntry, draft: Draft, stated: StatedOutcome | None, topic: Topic, other_cases: set[int]
 ) -> bool:
     """Whether a consultee's entry without a reference is an application: "4 Mill Lane - porch. No objection"."""
-    if not topic.on_topic:
+    if not topic.on_topic or _is_on_interests(topic):
         return False
     is_on_planning = topic.is_planning_item or (topic.has_subheading and not stated)
     if FUNDING.search(topic.title):
@@ -275,6 +276,11 @@ def _is_unnumbered_application(
     if any(id(part.line) in other_cases for part in entry.parts if part.details):
         return False
     return is_listed_without_comment(draft, topic.list_title, is_planning_item=is_on_planning)
+
+
+def _is_on_interests(topic: Topic) -> bool:
+    """Whether a minute is the one on members' interests. Its title may have run into its first sentence."""
+    return not topic.is_planning_item and is_interests_title(first_sentence(topic.list_title))
 
 
 def _with_comment(draft: Draft, stated: StatedOutcome | None, decisions: Sequence[str]) -> list[ApplicationText]:
