@@ -232,6 +232,14 @@ def test_a_vote_that_a_heading_separates_from_its_motion(outcome, count):
     assert len(motion_warnings(moved, {"motions": [{"vote": {"ayes": {"count": 3}}}]})) == count
 
 
+@pytest.mark.parametrize(("title", "name"), [("Pier", "“Pier”"), (None, "a minute without a title")])
+def test_a_separated_vote_is_named_by_its_minute(title, name):
+    moved = {"motions": [{"proposer": ASH, "seconder": ELM}]}
+    voted = {"title": title, "motions": [{"vote": {"ayes": {"count": 3}}}]}
+    (warning,) = check_motions(Minutes.model_validate({"items": [moved, voted]}), ())
+    assert warning.message.startswith(f"The vote under {name} may")
+
+
 @pytest.mark.parametrize(("resolutions", "count"), [([], 1), ([{"text": "That the pier be let."}], 0)])
 def test_a_resolution_accounts_for_its_outcome(resolutions, count):
     minutes = Minutes.model_validate({"items": [{"resolutions": resolutions}] * 3})

@@ -194,7 +194,8 @@ def _check_separated_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     for (_, item), (index, following) in pairwise(debates):
         last, first = item.motions[-1], following.motions[0]
         if last.seconder and not (last.outcome or last.vote) and first.vote and not first.proposer:
-            message = f"The vote under {quoted(following.title or '')} may be on a motion of an earlier minute."
+            name = quoted(following.title) if following.title else "a minute without a title"
+            message = f"The vote under {name} may be on a motion of an earlier minute."
             yield Diagnostic(
                 code="vote-unclaimed", message=message, item_index=index, where=(*last.where, *first.where)
             )
