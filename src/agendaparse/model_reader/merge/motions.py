@@ -25,12 +25,13 @@ def same_motions(
     A motion that fits two equally well gets neither, unless both readers have as many, so that their order decides.
     `decisions` has the rules' decision on each motion that has one, from which an answer may quote instead.
     """
-    decisions = decisions or {}
+    decided = [decisions.get(motion) if decisions else None for motion in rules]
+    cited = [citing(motion, decision) for motion, decision in zip(rules, decided, strict=True)]
     is_only = len(ours) == len(rules) == 1
     scores = {
         (index, partner): score
-        for (index, motion), (partner, other) in product(enumerate(ours), enumerate(rules))
-        if (score := _likeness(motion, other, decisions.get(other), is_only=is_only)) is not None
+        for (index, motion), (partner, other) in product(enumerate(ours), enumerate(cited))
+        if (score := _likeness(motion, other, decided[partner], is_only=is_only)) is not None
     }
     partners: dict[int, int] = {}
     while scores:
@@ -55,7 +56,6 @@ def is_other_motion(ours: Motion, rules: Motion) -> bool:
 
 def _likeness(ours: Motion, rules: Motion, decision: Resolution | None, *, is_only: bool) -> int | None:
     """Count what two motions agree on, less what they differ in. Return None if they are not one motion."""
-    rules = citing(rules, decision)
     if is_other_motion(ours, rules):
         return None
     wording = _compare_texts(ours, rules)
