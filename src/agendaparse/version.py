@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-VERSION = "0.19.0"
-PARSER_REVISION = 49
+VERSION = "0.20.0"
+PARSER_REVISION = 50
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
