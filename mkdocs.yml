@@ -14,14 +14,15 @@ nav:
       - minutes.md
       - reports.md
       - rag-tables.md
-  - First steps:
-      - getting-started.md
+  - The three uses:
+      - parse.md
+      - archives.md
       - notebooks.md
+  - Installing:
+      - getting-started.md
       - platforms.md
       - upgrading.md
-  - Parsing:
-      - parse.md
-      - command-line.md
+  - Other records:
       - decisions.md
       - actions.md
       - interests.md
@@ -29,29 +30,31 @@ nav:
       - work-plans.md
       - tables.md
       - text.md
+  - Other inputs and programs:
+      - formats.md
       - ocr.md
+      - other-libraries.md
       - in-your-application.md
   - Checking and correcting:
       - review.md
-      - inspect.md
       - troubleshooting.md
+      - inspect.md
+      - profiles.md
       - model.md
-  - Archives:
-      - archives.md
+  - Using an archive:
       - queries.md
       - search.md
       - archive-linking.md
       - export.md
   - Reference:
-      - known-limits.md
       - accuracy.md
+      - known-limits.md
       - performance.md
-      - formats.md
-      - other-libraries.md
-      - profiles.md
-      - input-sizes.md
-      - diagnostics.md
+      - command-line.md
+      - frames.md
       - archive-tables.md
+      - diagnostics.md
+      - input-sizes.md
   - Python API:
       - api.md
       - reference/functions.md
