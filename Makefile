@@ -1,4 +1,5 @@
 # `make demo` parses a pack and `make test` checks the installation. Both need only Python 3.11 or later.
+# `make help` lists the targets, from the comments that start with ##.
 PYTHON ?= python3
 VENV ?= .venv
 BIN = $(VENV)/bin
@@ -25,67 +26,92 @@ define install
 endef
 
 .PHONY: check demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
-.PHONY: precommit test-cases test-reference accuracy archives compare floors train schema bench tables
+.PHONY: help precommit test-cases test-reference accuracy archives compare floors train schema bench tables
 
-demo: $(VENV)/installed
+##@ Start
+
+demo: $(VENV)/installed ## parse a sample pack
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
 
 # The tests of a bare `pytest`, on several cores. ARGS goes to pytest.
 # They have no property tests, so this leaves out the plugin of Hypothesis, which would read the whole source.
-test: $(VENV)/installed-test
+test: $(VENV)/installed-test ## the short tests, which check an installation
 	$(PYTEST) -p no:hypothesispytest $(ARGS)
 	@echo "This sample of the tests checks the installation. To check a change, run 'make precommit'."
 
 tests: test
 
-# Every case of every test that is not slow.
-test-cases: $(VENV)/installed-test
-	$(PYTEST) -p no:hypothesispytest --all-cases $(ARGS)
+help: ## list these targets
+	@awk -F ':.* ## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z-]+:.* ## / { printf "  %-16s%s\n", $$1, $$2 }' Makefile
 
-check: lint types
-	$(BIN)/pytest --quiet tests/test_architecture.py
+##@ Check a change
 
-# The slow tests. tests/markers.py explains which they are.
-# `ARGS=--explore` gives the property tests new random examples.
-test-more: $(VENV)/installed-dev
-	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)
-
-# The main facts of Sevenoaks' pack of 10 December 2019, which is not in the repository.
-test-reference: $(VENV)/installed-test
-	$(if $(PACK),,$(error Name the text of the pack: make test-reference PACK=path/to/pack.md))
-	$(BIN)/pytest --verbose --tb=short tests/test_reference_pack.py --reference-pack="$(PACK)"
-
-# The tests that measure time, which other work on the machine can distort.
-test-timing: $(VENV)/installed-check
-	$(BIN)/pytest -m timing tests/robustness
-
-# A new user's steps and the core tests, with Windows' Python under Wine. The script lists what it needs.
-test-windows:
-	sh tools/windows/setup.sh $(WINDOWS)
-	$(WINDOWS)/python -m pytest -m "not ($(NEEDS_MORE))" $(WINDOWS_TESTS) $(ARGS)
-
-# What to run before a commit.
-precommit: check test-cases
+precommit: check test-cases ## check and test-cases; run it before a commit
 
 # Its earlier name.
 quick: precommit
 
-lint: $(VENV)/installed-check
+check: lint types ## lint, types and the direction of imports
+	$(BIN)/pytest --quiet tests/test_architecture.py
+
+lint: $(VENV)/installed-check ## run ruff
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 
-types: $(VENV)/installed-check
+types: $(VENV)/installed-check ## run mypy
 	$(BIN)/mypy
 
-# Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
-constraints:
-	$(PYTHON) -m venv --clear build/uv
-	build/uv/bin/pip install --quiet uv
-	printf 'hatchling\neditables\nuv\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
-		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
+test-cases: $(VENV)/installed-test ## every case of every test that is not slow
+	$(PYTEST) -p no:hypothesispytest --all-cases $(ARGS)
+
+# The slow tests. tests/markers.py explains which they are.
+# `ARGS=--explore` gives the property tests new random examples.
+test-more: $(VENV)/installed-dev ## the slow tests
+	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)
+
+##@ Measure
+
+# What the working tree changes in any papers, against BASE or the last release. `ARGS=--help` lists the options.
+compare: $(VENV)/installed-check ## what a change does to any papers (PAPERS=folder)
+	$(if $(PAPERS)$(ARGS),,$(error Name a folder of papers: make compare PAPERS=folder))
+	$(BIN)/python -m tools.compare $(if $(PAPERS),"$(PAPERS)") $(if $(BASE),--base "$(BASE)") $(ARGS)
+
+# Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
+# `ARGS="WORD --show"` lists only the errors of some papers.
+accuracy: $(VENV)/installed-check ## precision and recall for each kind of fact
+	$(if $(ARGS),,$(BIN)/python -m tools.scoring.plain fixtures/plain)
+	$(BIN)/python -m tests.gate.accuracy $(ARGS)
+
+# Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
+archives: $(VENV)/installed-check ## check whole runs of minutes against themselves (PAPERS=folder)
+	$(BIN)/python -m tools.scoring.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
+
+# Speed and memory. `make bench ARGS=--help` lists the options. Without any, `test-timing` runs too.
+bench: $(VENV)/installed-check $(if $(ARGS),,test-timing) ## measure speed and memory
+	$(BIN)/python -m tools.benchmark.bench $(ARGS)
+
+# Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
+tables: $(VENV)/installed-check ## compare our tables with pdfplumber's and camelot's
+	$(BIN)/python -m tools.benchmark.tables --record
+
+##@ Test elsewhere
+
+# The main facts of Sevenoaks' pack of 10 December 2019, which is not in the repository.
+test-reference: $(VENV)/installed-test ## the main facts of the reference pack (PACK=pack.md)
+	$(if $(PACK),,$(error Name the text of the pack: make test-reference PACK=path/to/pack.md))
+	$(BIN)/pytest --verbose --tb=short tests/test_reference_pack.py --reference-pack="$(PACK)"
+
+# The tests that measure time, which other work on the machine can distort.
+test-timing: $(VENV)/installed-check ## the tests that measure time, for an idle machine
+	$(BIN)/pytest -m timing tests/robustness
+
+# A new user's steps and the core tests, with Windows' Python under Wine. The script lists what it needs.
+test-windows: ## a new user's steps and the core tests, under Wine
+	sh tools/windows/setup.sh $(WINDOWS)
+	$(WINDOWS)/python -m pytest -m "not ($(NEEDS_MORE))" $(WINDOWS_TESTS) $(ARGS)
 
 # The model reader against llama.cpp with a tiny model, which tests the protocol and that every value is printed.
-test-model: $(VENV)/installed-check
+test-model: $(VENV)/installed-check ## the model reader against llama.cpp
 	$(if $(shell command -v llama-server),,$(error This needs llama-server on the PATH. Install llama.cpp))
 	$(MAKE) build/model/tiny.gguf
 	$(BIN)/python -m tests.model_reader.real_server llama-server build/model/tiny.gguf
@@ -95,32 +121,8 @@ build/model/tiny.gguf:
 	build/model/bin/pip install --quiet gguf huggingface_hub safetensors
 	build/model/bin/python tools/tiny_model.py $@
 
-# The documentation and the API reference, in build/site. A warning fails the build.
-docs: $(VENV)/installed-docs
-	$(BIN)/mkdocs build --strict
-
-# The wheel, installed alone in a clean environment with the newest dependencies, parses a fixture.
-wheel:
-	rm -rf dist
-	$(PYTHON) -m venv --clear build/clean
-	build/clean/bin/pip wheel --quiet --no-deps --wheel-dir dist .
-	build/clean/bin/pip install --quiet dist/*.whl
-	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
-	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
-
-# Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
-# `ARGS="WORD --show"` lists only the errors of some papers.
-accuracy: $(VENV)/installed-check
-	$(if $(ARGS),,$(BIN)/python -m tools.scoring.plain fixtures/plain)
-	$(BIN)/python -m tests.gate.accuracy $(ARGS)
-
-# What the working tree changes in any papers, against BASE or the last release. `ARGS=--help` lists the options.
-compare: $(VENV)/installed-check
-	$(if $(PAPERS)$(ARGS),,$(error Name a folder of papers: make compare PAPERS=folder))
-	$(BIN)/python -m tools.compare $(if $(PAPERS),"$(PAPERS)") $(if $(BASE),--base "$(BASE)") $(ARGS)
-
 # The core tests with the lowest versions that pyproject.toml allows, in an environment of their own.
-lowest:
+lowest: ## the core tests with the oldest allowed dependencies
 	$(PYTHON) -m venv --clear build/lowest
 	build/lowest/bin/pip install --quiet uv
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
@@ -128,28 +130,38 @@ lowest:
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli tests/display/test_pyplot.py
 
-# Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
-archives: $(VENV)/installed-check
-	$(BIN)/python -m tools.scoring.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
+##@ Build and record
+
+# The documentation and the API reference, in build/site. A warning fails the build.
+docs: $(VENV)/installed-docs ## build the manual in build/site
+	$(BIN)/mkdocs build --strict
+
+# The wheel, installed alone in a clean environment with the newest dependencies, parses a fixture.
+wheel: ## build the wheel, and try it in a clean environment
+	rm -rf dist
+	$(PYTHON) -m venv --clear build/clean
+	build/clean/bin/pip wheel --quiet --no-deps --wheel-dir dist .
+	build/clean/bin/pip install --quiet dist/*.whl
+	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
+	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
+
+schema: $(VENV)/installed-check ## write the JSON Schema again
+	$(BIN)/python -m agendaparse.schema
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
-floors: $(VENV)/installed-check
+floors: $(VENV)/installed-check ## raise the floors of the accuracy gate to the current scores
 	$(BIN)/python -m tests.gate.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
-train: $(VENV)/installed-dev
+train: $(VENV)/installed-dev ## fit the weights for kinds of paper and item headings
 	$(BIN)/python -m tools.training $(ARGS)
 
-schema: $(VENV)/installed-check
-	$(BIN)/python -m agendaparse.schema
-
-# Speed and memory. `make bench ARGS=--help` lists the options. Without any, `test-timing` runs too.
-bench: $(VENV)/installed-check $(if $(ARGS),,test-timing)
-	$(BIN)/python -m tools.benchmark.bench $(ARGS)
-
-# Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
-tables: $(VENV)/installed-check
-	$(BIN)/python -m tools.benchmark.tables --record
+# Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
+constraints: ## pin the newest versions of the development tools
+	$(PYTHON) -m venv --clear build/uv
+	build/uv/bin/pip install --quiet uv
+	printf 'hatchling\neditables\nuv\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
+		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)
