@@ -1,15 +1,21 @@
-"""The public names, arguments and options. `python -m tests.versions.interface` records them for a release."""
+"""The public names, arguments and options. `python -m tests.versions.interface` records them for a release.
+
+Only the last release's record is kept. It includes every earlier one, because an interface is recorded only if it
+breaks nothing in the record that it replaces.
+"""
 
 import enum
 import importlib
 import inspect
 import json
+import sys
 from pathlib import Path
 
 from typer.main import get_command
 
 from agendaparse.cli import app
 from agendaparse.version import VERSION
+from tests.versions.releases import RELEASES
 
 RECORDS = Path(__file__).with_name("interfaces")
 PUBLIC_MODULES = (
@@ -94,6 +100,14 @@ def _describe(value):
     return {"arguments": None if hasattr(value, "model_fields") else arguments(value), "members": members}
 
 
+def replace_record(folder, name, interface):
+    """Record an interface in place of the last one, or exit with what it breaks."""
+    (last,) = folder.glob("*.json")
+    if broken := list(breaks(json.loads(last.read_text("utf8")), interface)):
+        sys.exit(f"Nothing was recorded. Restore what {last.stem} offered: {'; '.join(broken)}")
+    last.unlink()
+    (folder / f"{name}.json").write_text(json.dumps(interface, indent=0, sort_keys=True) + "\n", "utf8")
+
+
 if __name__ == "__main__":
-    with (RECORDS / f"{VERSION}.json").open("x", encoding="utf8") as record:  # a release's record never changes
-        print(json.dumps(current_interface(), indent=0, sort_keys=True), file=record)
+    replace_record(RECORDS, f"{VERSION}-{RELEASES[-1]}", current_interface())

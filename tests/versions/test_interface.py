@@ -4,12 +4,23 @@ import json
 
 import pytest
 
-from tests.versions.interface import RECORDS, arguments, breaks, current_interface
+from tests.versions.interface import RECORDS, arguments, breaks, current_interface, replace_record
+from tests.versions.releases import RELEASES
 
 
-@pytest.mark.parametrize("record", sorted(RECORDS.glob("*.json")), ids=lambda path: path.stem)
-def test_a_released_interface_still_works(record):
+def test_the_released_interface_still_works():
+    (record,) = RECORDS.glob(f"*-{RELEASES[-1]}.json")
     assert list(breaks(json.loads(record.read_text("utf8")), current_interface())) == []
+
+
+def test_a_record_is_replaced_only_by_one_that_includes_it(tmp_path):
+    (tmp_path / "1.json").write_text(json.dumps({"commands": {"parse": ["--ocr"]}}), "utf8")
+    with pytest.raises(SystemExit, match="parse --ocr is gone"):
+        replace_record(tmp_path, "2", {"commands": {"parse": []}})
+    assert [path.name for path in tmp_path.iterdir()] == ["1.json"]
+
+    replace_record(tmp_path, "2", {"commands": {"parse": ["--new", "--ocr"]}})
+    assert [path.name for path in tmp_path.iterdir()] == ["2.json"]
 
 
 @pytest.mark.parametrize(
