@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from copy import deepcopy
 from pathlib import Path
 
@@ -27,6 +27,7 @@ from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.deferrals import reads_as_deferred
+from agendaparse.matching.substantive import has_repeated_wording, source_of_wording
 from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.utils.advice import warn_caller
@@ -82,6 +83,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     items = [item for minutes in result["minutes"] for item in minutes["items"]]
     motions = [[(motion, dict(motion)) for motion in item["motions"]] for item in items]
     deferrals = {id(item): reads_as_deferred(record) for item, record in _minute_items(result, pack)}
+    unworded = _without_own_wording(result, pack)
     positions = _minute_positions(result)
     applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
@@ -93,6 +95,9 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     for item, parsed in zip(items, motions, strict=True):
         follow_motions(item, parsed, written)
         put_cued_actions_first(item)
+    reworded = {id(record) for verdict, record in applied if verdict.change.path.endswith(".text")}
+    if applied:
+        _follow_wordings(result, unworded - reworded)
     _follow_decisions(result, deferrals)
     corrected = _validated(result)
     moved = {positions[key]: position for key, position in _minute_positions(result).items() if key in positions}
@@ -120,6 +125,25 @@ def _minute_positions(result: Json) -> dict[int, MinutePosition]:
         for minutes_index, minutes in enumerate(result["minutes"])
         for item_index, item in enumerate(minutes.get("items", ()))
     }
+
+
+def _without_own_wording(result: Json, pack: AgendaPack) -> set[int]:
+    """The ids of the motions that have no text, or that of another record."""
+    return {
+        id(motion)
+        for item, record in _minute_items(result, pack)
+        for index, motion in enumerate(item["motions"])
+        if not motion["text"] or has_repeated_wording(record, index)
+    }
+
+
+def _follow_wordings(result: Json, motions: Container[int]) -> None:
+    """Word some motions again, by their ids, because their original, amendments or decision may be corrected."""
+    for item, record in _minute_items(result, _validated(result)):
+        for index, motion in enumerate(item["motions"]):
+            if id(motion) in motions and motion["kind"] == "substantive":
+                source = source_of_wording(record, index)
+                motion["text"] = source.text if source else None
 
 
 def _follow_decisions(result: Json, before: Mapping[int, bool]) -> None:

@@ -203,6 +203,15 @@ def spanning(first: Where, second: Where) -> Where:
     return both
 
 
+def by_page(*evidence: Iterable[Where]) -> tuple[Where, ...]:
+    """Combine citations into one for each page."""
+    pages: dict[tuple[int | None, str | None], Where] = {}
+    for where in (where for citations in evidence for where in citations):
+        page = where.page, where.label
+        pages[page] = spanning(pages[page], where) if page in pages else where
+    return tuple(pages.values())
+
+
 def line_span(evidence: Iterable[Where]) -> tuple[int, int] | None:
     """The first and last line that some evidence cites, or None if it cites none."""
     numbers = [number for where in evidence if where.lines for number in where.lines]

@@ -49,7 +49,7 @@ def _share_with_motions(decisions: Sequence[Row], motions: Sequence[Row]) -> Non
         if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
             decision["context"] += (motion["text"] or "", *motion["context"])
         motion["context"] += (decision["text"] or "",)
-        if not motion["text"]:  # "Proposed by Cllr Ash and carried"
+        if not motion["text"] or motion["text"] == decision["text"]:  # "Proposed by Cllr Ash and carried"
             motion["context"] += decision["context"]
 
 

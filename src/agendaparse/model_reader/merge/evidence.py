@@ -1,20 +1,10 @@
-"""Compare and combine the citations of the two readers."""
+"""Compare the citations of the two readers."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from agendaparse.models import Where
-from agendaparse.models.common import spanning
-
-
-def by_page(*evidence: Iterable[Where]) -> tuple[Where, ...]:
-    """Combine citations into one for each page."""
-    pages: dict[tuple[int | None, str | None], Where] = {}
-    for where in (where for citations in evidence for where in citations):
-        page = where.page, where.label
-        pages[page] = spanning(pages[page], where) if page in pages else where
-    return tuple(pages.values())
 
 
 def may_overlap(evidence: Sequence[Where], others: Sequence[Where]) -> bool:

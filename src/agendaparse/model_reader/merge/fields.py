@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from typing import Any, Final, TypeVar
 
 from agendaparse import models
-from agendaparse.model_reader.merge.evidence import by_page
 from agendaparse.model_reader.merge.reassigned import Fact, is_printed_alike, without_reassigned
 from agendaparse.model_reader.text import words_of
+from agendaparse.models.common import by_page
 
 R = TypeVar("R", bound=models.Record)
 

@@ -12,7 +12,6 @@ from agendaparse.model_reader.ground import Cite, ItemDraft, Placed, minute_at
 from agendaparse.model_reader.ground.minutes import ItemField
 from agendaparse.model_reader.merge.actions import file_narrative_actions, with_narrative_actions
 from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
-from agendaparse.model_reader.merge.evidence import by_page
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.interests import merged_declarations
 from agendaparse.model_reader.merge.motions import merged_motions
@@ -36,6 +35,7 @@ from agendaparse.model_reader.text import (
     locations_of,
     words_of,
 )
+from agendaparse.models.common import by_page
 from agendaparse.utils.grouping import group_pairs
 
 _HEADING_FIELDS = ("number", "title", "level")

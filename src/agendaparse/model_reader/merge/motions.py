@@ -9,10 +9,11 @@ from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground import Placed
-from agendaparse.model_reader.merge.evidence import by_page, may_overlap
+from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 from agendaparse.models import Motion, Resolution, Vote
+from agendaparse.models.common import by_page
 
 IDENTITY_WEIGHT = 3  # of a mover or a wording, against 1 for what many motions share, such as an outcome
 

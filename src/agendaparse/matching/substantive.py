@@ -1,0 +1,56 @@
+"""Find the wording of a substantive motion that the minutes do not print again when it is put to the vote."""
+
+from __future__ import annotations
+
+from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
+from agendaparse.models.common import by_page
+
+
+def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
+    """Give each substantive motion without a text its wording, and extend its evidence to where that is printed.
+
+    The movers stay on the original motion, so that nobody's motion counts twice.
+    """
+    return pack.model_copy(update={"minutes": tuple(map(_with_wordings, pack.minutes))})
+
+
+def _with_wordings(minutes: Minutes) -> Minutes:
+    items = []
+    for item in minutes.items:
+        motions = tuple(_worded(item, index) for index in range(len(item.motions)))
+        items.append(item if motions == item.motions else item.model_copy(update={"motions": motions}))
+    return minutes.model_copy(update={"items": tuple(items)})
+
+
+def _worded(item: MinuteItem, index: int) -> Motion:
+    motion = item.motions[index]
+    source = None if motion.text else source_of_wording(item, index)
+    if source is None:
+        return motion
+    where = sorted(by_page(motion.where, source.where), key=lambda place: place.page or 0)
+    return motion.model_copy(update={"text": source.text, "where": tuple(where)})
+
+
+def source_of_wording(item: MinuteItem, index: int) -> Motion | Resolution | None:
+    """The record that words a substantive motion: the original if that is unamended, or else the motion's decision."""
+    if item.motions[index].kind != "substantive":
+        return None
+    # A decision whose basis is the motion may say only "The motion was carried".
+    printed = (decision for decision in item.resolutions if decision.basis != "motion")
+    decisions = (decision for decision in printed if decision.motion_index == index)
+    return _unamended_original(item, index) or next(decisions, None)
+
+
+def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
+    """The undecided motion above, if all its amendments failed. One without an outcome may have been accepted."""
+    for motion in reversed(item.motions[:index]):
+        has_failed = motion.kind == "amendment" and motion.outcome in ("lost", "withdrawn")
+        if not has_failed and motion.kind != "procedural":
+            return motion if motion.kind == "original" and motion.text and motion.outcome is None else None
+    return None
+
+
+def has_repeated_wording(item: MinuteItem, index: int) -> bool:
+    """Whether a motion's text only repeats that of its original or of its printed decision."""
+    source = source_of_wording(item, index)
+    return source is not None and source.text == item.motions[index].text
