@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout
-from agendaparse.matching.substantive import with_substantive_wordings
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.context import context_of
@@ -53,5 +52,7 @@ def check_pack(stages: Stages) -> Stages:
     source = stages.layout.source
     pack = checked(pack, stages.labelled, ctx, is_excerpt=source.is_excerpt)
     if pack.minutes:  # after the checks, which count what the readers found
+        from agendaparse.matching.substantive import with_substantive_wordings
+
         pack = ctx.guarded(with_substantive_wordings, pack) or pack
     return stages._replace(pack=with_typed_labels(pack, source.typed_labels))
