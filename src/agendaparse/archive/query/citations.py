@@ -22,7 +22,8 @@ class Citation(Result):
 
     Attributes:
         pack: SHA-256 of the document.
-        file: Name of the file, where known.
+        file: Name of the file, where known. If a different paper in the archive has that name too, it has the folder
+            that tells them apart ("May/Minutes.pdf"), or else the start of the hash.
         page: PDF page, from 1, or None if the source has no pages.
         label: Printed page number, or None.
         bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
@@ -69,7 +70,7 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     file = files.get(row["pack"], PackFile())
     return Citation(
         row["pack"],
-        file.name,
+        file.cited_name or file.name,
         row.get("page"),
         row.get("label"),
         tuple(box) if box else None,

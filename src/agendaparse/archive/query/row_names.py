@@ -11,6 +11,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
 from agendaparse.archive.definitions.schema import PART_ID
+from agendaparse.archive.query.cited_names import cited_names
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
@@ -100,16 +101,27 @@ class RowNames:
             table: _read(reader, table, {lookup.column for lookup in lookups.values() if lookup.table == table})
             for table in {lookup.table for lookup in lookups.values()}
         }
+        self._cited_names = _cited_names(reader)
 
     @property
     def source_columns(self) -> set[str | None]:
         """The columns of a row that are used, if its table has them."""
-        return {name for lookup in self._lookups.values() for name in (lookup.key, lookup.fallback, "page_file")}
+        keys = {name for lookup in self._lookups.values() for name in (lookup.key, lookup.fallback, "page_file")}
+        return {"pack", *keys} if self._cited_names else keys
 
     def added_to(self, rows: pa.Table) -> pa.Table:
         """Return some rows with the columns of names. A column of the same name is replaced."""
         columns = dict(zip(rows.column_names, rows.columns, strict=True))
-        return pa.table(columns | {name: self._names(rows, lookup) for name, lookup in self._lookups.items()})
+        columns |= {name: self._names(rows, lookup) for name, lookup in self._lookups.items()}
+        if self._cited_names and "file" in columns:
+            columns["file"] = self._told_apart(rows["pack"], columns["file"])
+        return pa.table(columns)
+
+    def _told_apart(self, packs: pa.ChunkedArray, files: pa.ChunkedArray) -> pa.ChunkedArray:
+        """The names of some files, with a folder or a hash where different papers share one."""
+        keys = pc.binary_join_element_wise(packs, files, "/")
+        positions = pc.index_in(keys, value_set=pa.array(list(self._cited_names)))
+        return pc.coalesce(pa.array(self._cited_names.values()).take(positions), files)
 
     def _names(self, rows: pa.Table, lookup: Lookup) -> pa.ChunkedArray:
         other = self._tables[lookup.table]
@@ -121,6 +133,14 @@ class RowNames:
         if lookup == _FILE and "page_file" in rows.column_names:  # one file of an e-mail or a merged pack
             return pc.coalesce(rows["page_file"], names)
         return pc.coalesce(names, rows[lookup.fallback]) if lookup.fallback else names
+
+
+def _cited_names(reader: TableReader) -> dict[str, str]:
+    """What citations call the parsed files that share a name, by "PACK/NAME"."""
+    names = cited_names(reader.catalogue)
+    files = _read(reader, "files", ("name", "source")).to_pylist() if names else []
+    shared = (row for row in files if (row["pack"], row["source"]) in names)
+    return {f"{row['pack']}/{row['name']}": names[row["pack"], row["source"]] for row in shared}
 
 
 def _read(reader: TableReader, table: str, columns: Collection[str]) -> pa.Table:

@@ -6,7 +6,9 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
-FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review")
+from agendaparse.archive.query.cited_names import CitedNames
+
+FILE_COLUMNS: Final = ("pack", "source", "name", "status", "url", "version", "needs_review")
 
 _BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
 _BEFORE_BASIS: Final = re.compile(r"0\.[0-4]\.")  # JSON 1.0 to 1.4
@@ -24,6 +26,7 @@ class PackFile(NamedTuple):
         has_vote_links: Whether its result says which motion each resolution records.
         needs_review: Whether something may be missing from its result.
         has_all_decisions: Whether its resolutions are known to include narrative decisions and carried motions.
+        cited_name: Its name with a folder or a hash, if a different paper has the same name.
     """
 
     name: str | None = None
@@ -31,18 +34,25 @@ class PackFile(NamedTuple):
     has_vote_links: bool = True
     needs_review: bool | None = None
     has_all_decisions: bool = False
+    cited_name: str | None = None
 
     def name_for(self, row: Mapping[str, Any]) -> str | None:
         """Return the name of the file that has a row's page, which may be one file of an e-mail or a merged pack."""
         return row.get("page_file") or self.name
 
 
-def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, PackFile]:
+def files_by_pack(rows: Iterable[Mapping[str, Any]], cited_names: CitedNames) -> dict[str, PackFile]:
     """Combine the `FILE_COLUMNS` of the files that have the same content."""
     found: dict[str, PackFile] = {}
     for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
         version = row["version"]
-        own = PackFile(row["name"], None, has_vote_links(version), row["needs_review"], has_all_decisions(version))
+        own = PackFile(
+            name=row["name"],
+            has_vote_links=has_vote_links(version),
+            needs_review=row["needs_review"],
+            has_all_decisions=has_all_decisions(version),
+            cited_name=cited_names.get((row["pack"], row["source"])),
+        )
         file = found.get(row["pack"], own)
         found[row["pack"]] = file._replace(url=file.url or row["url"])
     return found

@@ -19,6 +19,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.brief import brief_table
+from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
@@ -400,7 +401,7 @@ def _iso_date(column: str, text: str) -> dt.date:
 
 
 def _files(catalogue: Catalogue) -> dict[str, PackFile]:
-    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS))
+    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), cited_names(catalogue))
 
 
 def _items(catalogue: Catalogue, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
@@ -518,4 +519,5 @@ def _lacks_columns(stored: ds.Dataset, columns: Iterable[str]) -> bool:
 
 def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
-    return files_by_pack(TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS))
+    rows = TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS)
+    return files_by_pack(rows, cited_names(catalogue))

@@ -34,7 +34,7 @@ class Hit(Result):
     Attributes:
         kind: What it is: `minute`, `resolution`, `report`, `rag` and so on.
         title: Title of its item, report or row.
-        number: Number of the item or paragraph, as printed.
+        number: Number of the item or paragraph, as printed. In minutes it is that of the minute ("86" or "86.2").
         text: The paragraph, or the rows of a table on one page. A near match that lacks a word is cut to its page.
         council: Council of the meeting.
         committee: Body that met.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import sqlite3
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from functools import cache, cached_property
 from itertools import groupby
 
@@ -13,6 +13,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import name_patterns
+from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.archive_index import ROW_BITS, OnProgress, SearchIndex
@@ -26,7 +27,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar import lazy_regex as regex
 
-_REPRINT_COLUMNS = ("pack", "name", "url", "meeting", "item_id")
+_REPRINT_COLUMNS = ("pack", "source", "name", "url", "meeting", "item_id")
 _MEETING_COLUMNS = ("council", "committee", "meeting_date")
 
 
@@ -74,7 +75,7 @@ class _ArchiveScope:
         self.copies = frozenset(index.tables["copies"].to_arrow("id")["id"].to_pylist())
         of_files = index.tables["copies"].where(whole_file=True).rows("pack", "to_pack", "differs")
         self.originals = {row["pack"]: row for row in of_files}
-        self.files = files_by_pack(index.tables["files"].rows(*FILE_COLUMNS))
+        self.files = files_by_pack(index.tables["files"].rows(*FILE_COLUMNS), cited_names(index.tables.catalogue))
         recent = None if filters.added is None else pc.field("added") >= filters.added
         self._files = index.tables["files"].filter(recent)
         added = None if recent is None else {row["pack"] for row in self._files.where(status="parsed").rows("pack")}
@@ -120,6 +121,10 @@ class _ArchiveScope:
             rows.update(zip(wanted, selected.to_pylist(), strict=True))
         return rows
 
+    def minute_numbers(self, ids: Collection[str]) -> dict[str, str | None]:
+        minutes = self._tables["all_minutes"].filter(is_in("id", ids)).rows("id", "number") if ids else []
+        return {row["id"]: row["number"] for row in minutes}
+
     @cached_property
     def summary(self) -> Searched:
         """Count what is and is not searched."""
@@ -146,6 +151,7 @@ def _reprints(tables: Tables, duplicates: list[Row]) -> dict[str, list[SearchedI
         if meeting := item or meetings.get(file["meeting"] or ""):
             names = {name: meeting[name] for name in _MEETING_COLUMNS}
             row: Row = file | names | {"agenda_item": item.get("number"), "item_title": item.get("title")}
+            row["cited_name"] = cited_names(tables.catalogue).get((file["pack"], file["source"]))
             council, committee, date = (str(name or "") for name in names.values())
             key = item_key(row["item_id"], row["pack"], row["item_title"], date)
             found[row["pack"]].append(SearchedItem(row["pack"], key, council, committee, date, row))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import sqlite3
 import weakref
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.hits import SearchResults
@@ -58,10 +58,18 @@ class _PackScope:
         self.known: set[str] = set()
         self.originals: dict[str, Row] = {}
         self.files = {file.sha256: PackFile(file.name, file.url) for file in (pack.source, *pack.source.files)}
+        self._minute_numbers = {
+            f"minutes/{index}/items/{position}": item.number
+            for index, minutes in enumerate(pack.minutes)
+            for position, item in enumerate(minutes.items)
+        }
         self.summary = _summary(pack, self._rows)
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
         return {row_id: self._rows[row_id] for row_id in row_ids}
+
+    def minute_numbers(self, ids: Collection[str]) -> dict[str, str | None]:
+        return {minute: self._minute_numbers[minute.partition("/")[2]] for minute in ids}
 
 
 def _paragraphs(pack: AgendaPack) -> list[Row]:

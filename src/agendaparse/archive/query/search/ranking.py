@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 
 from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.query.citations import from_row
+from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.scope import Scope
 from agendaparse.archive.query.search.snippets import find_snippet, on_one_page
@@ -184,19 +185,35 @@ class Search:
     def _hits(self, matches: Sequence[_Match], query: Query) -> Iterator[Hit]:
         rows = self._scope.read(match.id for match in matches)
         files = self._scope.files
+        numbers = self._scope.minute_numbers(
+            {row["record"] for row in rows.values() if row["record_table"] == "minutes"}
+        )
         words = tuple(word for term in query.terms for word in term.words)
         for match in matches:
             part, *others = self._scope.parts[match.part]
             row = rows[match.id] | (part.reprint or {})
+            if row["record"] in numbers:
+                row["number"] = _number_in_minutes(row["number"], numbers[row["record"]])
             row = row if query is self._query else on_one_page(row, query)
             snippet, location = find_snippet(row, query)
             hit = from_row(
-                Hit, row | location, {part.pack: PackFile(row["name"], row["url"])} if part.reprint else files,
+                Hit, row | location, {part.pack: _reprinted_file(row)} if part.reprint else files,
                 score=match.score, words=words, snippet=snippet,
                 highlights=tuple(dict.fromkeys((start, end) for start, end, _ in query.find(snippet))),
                 other_items=tuple(other.item for other in others if other.reprint and other.reprint["item_id"]),
             )  # fmt: skip
             yield hit if query is self._query else _with_differences(hit, self._query, query)
+
+
+def _number_in_minutes(paragraph: str | None, minute: str | None) -> str | None:
+    """The number to quote a paragraph by. "86.2" includes that of its minute, but "2" would be taken for minute 2."""
+    if paragraph and minute and paragraph.startswith(f"{minute}."):
+        return paragraph
+    return minute
+
+
+def _reprinted_file(row: Row) -> PackFile:
+    return PackFile(row["name"], row["url"], cited_name=row["cited_name"])
 
 
 def _spread(matches: Iterable[_Match], group_of: Callable[[_Match], object]) -> list[_Match]:

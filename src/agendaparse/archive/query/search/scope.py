@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 import sqlite3
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol
 
@@ -95,3 +95,6 @@ class Scope(Protocol):
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
         """Return the rows of `paragraphs` that have some ids in the index."""
+
+    def minute_numbers(self, ids: Collection[str]) -> Mapping[str, str | None]:
+        """Return the printed numbers of some minutes, by their `id`."""
