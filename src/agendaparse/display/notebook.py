@@ -1,45 +1,47 @@
-"""Render a view as HTML for a notebook."""
+"""Render a view as HTML for a notebook.
+
+GitHub and untrusted notebooks remove styles. So the markup is such as a browser lays out by itself, and it has
+separators and indents (class `unstyled`) that the style sheet hides.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from lxml import html
 from lxml.builder import ElementMaker
 from lxml.html import HtmlElement
 
 from agendaparse.display.console import escape_controls
+from agendaparse.display.limits import MAX_BYTES, shorter_views
+from agendaparse.display.notebook_style import STYLE
 from agendaparse.display.status import CELL_FILLS, COLOURS, DARK
-from agendaparse.display.view import Cell, ColouredCell, Content, DisplayPart, DisplayTable, Line, StatusCell
+from agendaparse.display.view import (
+    Cell,
+    ColouredCell,
+    Content,
+    DisplayPart,
+    DisplayTable,
+    Entry,
+    Heading,
+    Line,
+    Outline,
+    OutlineLine,
+    StatusCell,
+    Tally,
+    is_empty,
+    margin_width,
+)
+from agendaparse.display.wording import counted
 
-# Notebooks right-align table cells with rules that only `!important` overrides.
-# In a narrow pane, the cells of a wide table flow onto several lines, each after the name of its column.
-STYLE = """
-div.agendaparse { container-type: inline-size; width: 100%; overflow-x: auto; }
-div.agendaparse table { border-collapse: collapse; table-layout: auto; margin: .3em 0 .8em; font-size: 13px; }
-div.agendaparse tr { border-bottom: 1px solid rgba(128, 128, 128, .25); }
-div.agendaparse th, div.agendaparse td { text-align: left !important; vertical-align: top; line-height: 1.4;
-  padding: .25em 1em .25em .4em; white-space: normal; max-width: 46em; }
-div.agendaparse .short { white-space: nowrap; }
-div.agendaparse th, div.agendaparse .faint { opacity: .65; font-weight: normal; }
-div.agendaparse .flagged { border-left: 4px solid #f2a900; padding-left: .6em; }
-div.agendaparse .strong, div.agendaparse .group th { font-weight: bold; opacity: 1; }
-div.agendaparse p { margin: .3em 0; white-space: pre-wrap; }
-div.agendaparse .prose { min-width: 14em; overflow-wrap: anywhere; }
-div.agendaparse summary { cursor: pointer; font-weight: bold; margin: .3em 0; }
-div.agendaparse details > *:not(summary) { margin-left: 1em; }
-div.agendaparse .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
-@container (max-width: 640px) {
-  div.agendaparse .wide tr { display: flex; flex-wrap: wrap; }
-  div.agendaparse .wide .names, div.agendaparse .wide td:empty { display: none; }
-  div.agendaparse .wide .prose { order: 1; flex-basis: 100%; }
-  div.agendaparse .wide td[data-name]::before { content: attr(data-name) ": "; opacity: .65; }
-}
-"""
 MAX_NARROW_COLUMNS = 3  # a table with prose and more columns is wide
+MIN_FOLDED_LINES = 3  # fewer take hardly more space than their fold
+MAX_DEPTH = 4  # of an indent
+MAX_GUTTER_CHARS = 14  # a longer margin is wrapped
 MAX_UNWRAPPED_CHARS = 16  # shorter cells (dates, numbers, pages) are not wrapped
 _CLASSES = "agendaparse tex2jax_ignore mathjax_ignore"  # the text between two dollar signs is not a formula
+_NOT_IN_CONTENTS = {"class": "jp-toc-ignore"}  # keeps a heading out of the notebook's table of contents
 _NOT_IN_XML = re.compile("[\ud800-\udfff\ufffe\uffff]")
 
 
@@ -63,32 +65,161 @@ E = ElementMaker(typemap={str: _add_text, dict: _add_attributes}, makeelement=ht
 
 
 def to_html(view: DisplayPart) -> str:
-    """Render a view together with the style sheet. All its text is escaped."""
-    return str(html.tostring(E.div({"class": _CLASSES}, E.style(STYLE), _part(view)), encoding="unicode"))
+    """Render a view together with the style sheet, shortened until it fits in `MAX_BYTES`. All its text is escaped."""
+    for candidate in shorter_views(view):
+        page = str(html.tostring(E.div({"class": _CLASSES}, E.style(STYLE), _part(candidate)), encoding="unicode"))
+        if len(page.encode()) <= MAX_BYTES:
+            break
+    return page
+
+
+def _classes(*names: str | bool) -> dict[str, str]:
+    given = [name for name in names if name and isinstance(name, str)]
+    return {"class": " ".join(given)} if given else {}
+
+
+def _unstyled(text: str) -> HtmlElement:
+    """A separator or an indent that is needed only without the style sheet."""
+    return E.span({"class": "unstyled"}, text)
+
+
+def _faint(text: str) -> HtmlElement:
+    return E.span({"class": "faint"}, text)
 
 
 def _part(part: DisplayPart) -> HtmlElement:
-    body = [element for content in part.body for element in _elements(content)]
-    if not part.title:
+    body = _body(part.body)
+    if not part.shown_title:
         return E.div(*body)
-    return E.details({} if part.is_folded else {"open": "open"}, E.summary(part.title), *body)
+    if part.is_section:
+        note = [" ", _faint(f"({part.note})")] if part.note else []
+        return E.div(E.h4(_NOT_IN_CONTENTS, part.title, *note), *body)
+    note = [E.span({"class": "faint aside"}, _unstyled(" · "), part.note)] if part.note else []
+    if part.is_folded:
+        return E.details(E.summary(part.title, *note), *body)
+    return E.details({"open": "open"}, E.summary({"class": "strong"}, part.title, *note), *body)
 
 
-def _elements(content: Content) -> Iterator[HtmlElement]:
-    if isinstance(content, DisplayPart):
-        yield _part(content)
-    elif isinstance(content, Line) and content.text:
-        yield _line("p", content)
-    elif isinstance(content, DisplayTable) and content.rows:
-        table = content.trimmed()
-        yield _table(table)
-        yield from _elements(table.note)
+def _body(body: Sequence[Content]) -> list[HtmlElement]:
+    gutter = min(margin_width(body), MAX_GUTTER_CHARS)
+    return [element for content in body for element in _elements(content, gutter)]
+
+
+def _elements(content: Content, gutter: int = 0) -> Iterator[HtmlElement]:
+    if is_empty(content):
+        return
+    match content:
+        case DisplayPart():
+            yield _part(content)
+        case Line():
+            yield _line("p", content)
+        case Heading():
+            yield _heading(content)
+        case Outline():
+            yield _outline(content)
+        case Tally():
+            yield _with_voters(content, "vote", _result(content))
+        case Entry():
+            yield _entry(content, gutter)
+        case DisplayTable():
+            table = content.trimmed()
+            yield _labelled(table) if table.style == "labelled" else _table(table)
+            yield from _elements(table.note)
+
+
+def _heading(heading: Heading) -> HtmlElement:
+    facts = (Line(fact) if isinstance(fact, str) else fact for fact in heading.facts)
+    element = E.div({"class": "heading"})
+    if heading.context:
+        element.append(E.div({"class": "faint"}, heading.context))
+    element.append(E.h3(_NOT_IN_CONTENTS, heading.title))
+    element.extend(_line("div", fact) for fact in facts if fact.text)
+    return element
+
+
+def _outline(outline: Outline) -> HtmlElement:
+    cue = [E.b({"class": "cue"}, outline.cue), _unstyled(":"), " "] if outline.cue else []
+    tag = "p" if outline.style == "paragraphs" else "div"
+    lines = [
+        _outline_line(tag, line, cue if outline.starts_after_cue and not index else ())
+        for index, line in enumerate(outline.lines)
+    ]
+    shown = _lines_in_sight(outline)
+    element = E("blockquote" if outline.style in ("decided", "proposed") else "div", _classes("outline", outline.style))
+    if cue and not outline.starts_after_cue:
+        element.append(E.div(*cue))
+    element.extend(lines[:shown])
+    if folded := lines[shown:]:
+        element.append(E.details({"class": "rest"}, E.summary(counted(len(folded), "more line")), *folded))
+    return element
+
+
+def _lines_in_sight(outline: Outline) -> int:
+    """How many lines come before the fold. A subheading stays with its list."""
+    if outline.shown is None or len(outline.lines) < outline.shown + MIN_FOLDED_LINES:
+        return len(outline.lines)
+    if outline.shown and outline.lines[outline.shown - 1].is_subheading:
+        return outline.shown + 1
+    return outline.shown
+
+
+def _outline_line(tag: str, line: OutlineLine, cue: Sequence[HtmlElement | str]) -> HtmlElement:
+    depth = min(line.depth, MAX_DEPTH)
+    pieces = list(cue)
+    if depth:
+        pieces.append(_unstyled("\u2003\u2003" * depth))
+    if line.label:
+        pieces += [E.span({"class": "clause-label"}, line.label), " "]
+    pieces.append(E.i(line.text) if line.is_subheading else line.text)
+    return E(tag, _classes(bool(line.label) and "clause", bool(depth) and f"depth{depth}"), *pieces)
+
+
+def _result(tally: Tally) -> HtmlElement:
+    """A result as a phrase and, if both sides were counted, a bar."""
+    outcome = tally.outcome if tally.outcome in ("carried", "lost") else ""
+    element = E.span({"class": "result"}, E.b(_classes("chip", outcome), tally.text))
+    if tally.has_both_counts and any(tally.counts):
+        sides = zip(("ayes", "noes", "abstentions"), tally.counts, strict=True)
+        shares = (E.span({"class": side, "style": f"flex:{count}"}) for side, count in sides if count)
+        element.append(E.span({"class": "bar", "aria-hidden": "true"}, *shares))
+    if any(tally.names):
+        element.append(E.span({"class": "faint who"}, _unstyled(" · "), "Who voted"))
+    return element
+
+
+def _with_voters(tally: Tally, kind: str, *title: HtmlElement) -> HtmlElement:
+    """A line with a result, which unfolds to the voters if they are named."""
+    if not any(tally.names):
+        return E.div({"class": kind}, *title)
+    return E.details({"class": "voters"}, E.summary({"class": kind}, *title), _labelled(tally.voters))
+
+
+def _entry(entry: Entry, gutter: int) -> HtmlElement:
+    content = [*_entry_title(entry), *_body(entry.body)]
+    if not gutter:
+        return E("blockquote" if entry.style == "nested" else "div", _classes("entry", entry.style), *content)
+    attributes = _classes("entry", "gutter", entry.style) | {"style": f"--gutter:{gutter}ch"}
+    return E.dl(attributes, E.dt(entry.margin or "\u00a0"), E.dd(*content))
+
+
+def _entry_title(entry: Entry) -> Iterator[HtmlElement]:
+    line = entry.title_line
+    title = E.span(_line("b" if line.style == "strong" else "span", line))
+    if entry.detail:
+        title.append(_faint(f" · {entry.detail}" if line.text else entry.detail))
+    separator = _unstyled(" · " if line.text or entry.detail else "")
+    if isinstance(entry.note, Tally):
+        yield _with_voters(entry.note, "entry-title", title, separator, _result(entry.note))
+    elif entry.note:
+        yield E.div({"class": "entry-title"}, title, separator, E.span({"class": "faint aside"}, entry.note))
+    elif line.text or entry.detail:
+        yield E.div(title)
 
 
 def _table(table: DisplayTable) -> HtmlElement:
     is_prose = table.is_prose
     is_wide = any(is_prose) and len(is_prose) > MAX_NARROW_COLUMNS
-    element = E.table({"class": "wide"} if is_wide else {})
+    element = E.table(_classes(table.style or (is_wide and "wide")))
     if any(table.heading):
         element.append(E.thead({"class": "names"}, E.tr(*map(E.th, table.heading))))
     for index, row in enumerate(table.rows):
@@ -104,25 +235,34 @@ def _table(table: DisplayTable) -> HtmlElement:
     return element
 
 
-def _cell(value: Cell) -> HtmlElement:
+def _labelled(table: DisplayTable) -> HtmlElement:
+    element = E.dl({"class": "facts"})
+    for label, value in table.rows:
+        element.extend((_cell(label, "dt"), _cell(value, "dd")))
+    return element
+
+
+def _cell(value: Cell, tag: str = "td") -> HtmlElement:
     if isinstance(value, StatusCell):
         style = f"background: {COLOURS[value.status]}; color: {'white' if value.status in DARK else 'black'}"
-        return E.td(E.span({"class": "status", "style": style}, value.text))
+        return E(tag, E.span({"class": "status", "style": style}, value.text))
     if isinstance(value, ColouredCell):
         fill = CELL_FILLS.get(value.colour)
-        return E.td({"title": value.colour, "style": f"background: {fill}; color: black" if fill else ""}, value.text)
+        return E(tag, {"title": value.colour, "style": f"background: {fill}; color: black" if fill else ""}, value.text)
     if isinstance(value, Line):
-        return E.td(_line("div", value))
+        return E(tag, _line("div", value))
     if isinstance(value, list):
         lines = (Line(line) if isinstance(line, str) else line for line in value)
-        return E.td(*(_line("div", line) for line in lines if line.text))
-    if value and len(value) <= MAX_UNWRAPPED_CHARS:
-        return E.td({"class": "short"}, value)
-    return E.td(value or "")
+        return E(tag, *(_line("div", line) for line in lines if line.text))
+    if tag == "td" and value and len(value) <= MAX_UNWRAPPED_CHARS:
+        return E(tag, {"class": "short"}, value)
+    return E(tag, value or "")
 
 
 def _line(tag: str, line: Line) -> HtmlElement:
     pieces = [E.mark(text) if is_highlighted else text for text, is_highlighted in line.pieces] or [line.text]
     if line.link and line.link.startswith(("http://", "https://")):
         pieces = [E.a({"href": line.link}, *pieces)]
-    return E(tag, {"class": line.style} if line.style else {}, *pieces)
+    if line.style == "code":
+        return E(tag, E.code(*pieces))
+    return E(tag, _classes(tag != "b" and line.style), *pieces)

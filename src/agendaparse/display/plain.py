@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from agendaparse.display.console import escape_controls
+from agendaparse.display.text_layout import lay_out
 from agendaparse.display.view import DisplayPart, DisplayTable, text_of
 
 MAX_TABLE_CHARS = 110  # in a line; the rows of a wider table are printed one below another
@@ -15,20 +16,15 @@ _GAP = "  "
 
 def to_text(view: DisplayPart) -> str:
     """Render a view as text that is safe for a terminal."""
-    text = "\n".join(line.rstrip() for line in _part(view)).strip("\n")
+    text = "\n".join(line.rstrip() for line in _lines(view)).strip("\n")
     return escape_controls(text).replace("\u00a0", " ")
 
 
-def _part(part: DisplayPart) -> Iterator[str]:
-    if part.title:
-        yield from ("", part.title)
-    for content in filter(None, part.printed):
-        if isinstance(content, DisplayPart):
-            yield from _part(content)
-        elif isinstance(content, DisplayTable):
-            yield from _table(content.trimmed())
-        elif content.text:
-            yield text_of(content)
+def _lines(view: DisplayPart) -> Iterator[str]:
+    for margin, content in lay_out(view):
+        lines = _table(content.trimmed()) if isinstance(content, DisplayTable) else [text_of(content)]
+        for index, line in enumerate(line for text in lines for line in text.split("\n")):
+            yield (" " * len(margin) if index else margin) + line
 
 
 def _table(table: DisplayTable) -> Iterator[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from rich.console import Console, Group
+from rich.padding import Padding
 from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
@@ -15,12 +16,15 @@ from agendaparse.display.parts import (
     parts_of,
 )
 from agendaparse.display.status import COLOURS, DARK
-from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line, StatusCell, text_of
+from agendaparse.display.text_layout import lay_out
+from agendaparse.display.view import Cell, DisplayPart, DisplayTable, StatusCell, text_of
 from agendaparse.models import AgendaPack, Source
 
 MIN_PROSE_CHARS = 160  # a column with longer lines gets most of the width
 MAX_SIDE_CHARS = 32  # of the columns beside it
 MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
+MIN_LINE_CHARS = 20  # beside an indent
+_STYLES = {"strong": "bold", "faint": "dim", "flagged": "yellow"}
 
 
 def print_summary(pack: AgendaPack, console: Console) -> None:
@@ -42,13 +46,16 @@ def print_summary(pack: AgendaPack, console: Console) -> None:
 
 
 def print_part(part: DisplayPart, console: Console) -> None:
-    """Print the lines and tables of a part, with all their rows."""
-    console.print(Text(part.title, style="bold"))
-    for content in part.printed:
-        if isinstance(content, Line):
-            console.print(Text(content.text, style="dim" if content.style == "faint" else ""))
-        elif isinstance(content, DisplayTable) and content.rows:
-            console.print(_table(content.trimmed(max_rows=None)))
+    """Print a part and the parts in it, with all the rows of their tables. Lines wrap under their own start."""
+    for margin, content in lay_out(part):
+        if isinstance(content, DisplayTable):
+            table = _table(content.trimmed(max_rows=None))
+            console.print(Padding(table, (0, 0, 0, len(margin)), expand=False) if margin else table)
+            continue
+        text = Text(text_of(content), style=_STYLES.get(content.style, ""))
+        for index, line in enumerate(text.wrap(console, max(console.width - len(margin), MIN_LINE_CHARS))):
+            line.rstrip()
+            console.print(Text.assemble(" " * len(margin) if index else margin, line))
     console.print()
 
 

@@ -1,4 +1,4 @@
-"""What a result looks like, whatever shows it. `notebook`, `plain` and `summary` render these types."""
+"""What a result looks like, whatever shows it. `notebook` renders these types as HTML, and `text_layout` as lines."""
 
 from __future__ import annotations
 
@@ -9,10 +9,11 @@ from agendaparse.display.status import status_word
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.plurals import plural
 
-MAX_ROWS = 100  # of a table, in a notebook or under `print`
+MAX_ROWS = 100  # of a table or a list, in a notebook or under `print`
 MAX_PARTS = 30  # of a list in which each entry has tables of its own
 MAX_TEXT_CHARS = 400  # of a text that is shown only to identify its record
 MAX_SHORT_CHARS = 40  # a column with a longer cell is prose, and gets its own line where space is short
+SIDES = ("For", "Against", "Abstained")
 
 
 class StatusCell(NamedTuple):
@@ -33,7 +34,7 @@ class Line(NamedTuple):
     """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted."""
 
     text: str
-    style: Literal["", "strong", "faint", "flagged"] = ""
+    style: Literal["", "strong", "faint", "flagged", "code"] = ""
     link: str | None = None
     pieces: Sequence[tuple[str, bool]] = ()
 
@@ -50,20 +51,23 @@ class DisplayTable(NamedTuple):
         rows: Its rows, or the first of them.
         groups: The heading of each row's group, if the rows are grouped.
         total: The number of rows, if they are not all in `rows`.
+        style: "labelled" has a label and a value in each row. "calendar" is centred, and keeps its empty columns.
     """
 
     heading: tuple[str, ...]
     rows: Sequence[Sequence[Cell]]
     groups: Sequence[str | None] = ()
     total: int = 0
+    style: Literal["", "labelled", "calendar"] = ""
 
     def trimmed(self, max_rows: int | None = MAX_ROWS) -> DisplayTable:
         """The first rows, without the columns that are empty in them."""
         rows = self.rows[:max_rows]
-        kept = [index for index, column in enumerate(zip(*rows, strict=True)) if any(column)]
+        columns = enumerate(zip(*rows, strict=True))
+        kept = [index for index, column in columns if any(column) or self.style]
         heading = tuple(self.heading[index] for index in kept) if self.heading else ()
         cells = [[row[index] for index in kept] for row in rows]
-        return DisplayTable(heading, cells, self.groups, self.total or len(self.rows))
+        return self._replace(heading=heading, rows=cells, total=self.total or len(self.rows))
 
     def group_starting_at(self, index: int) -> str | None:
         """The heading to show above a row, if it is the first of its group."""
@@ -83,6 +87,123 @@ class DisplayTable(NamedTuple):
         return not_shown(self.total - len(self.rows), "row")
 
 
+class Heading(NamedTuple):
+    """The start of a view: what it belongs to, its title, and a few lines of facts."""
+
+    context: str
+    title: str
+    facts: Sequence[str | Line] = ()
+
+
+class OutlineLine(NamedTuple):
+    """A printed line of a text: a clause, a bullet, a subheading or a paragraph."""
+
+    text: str
+    label: str = ""
+    depth: int = 0
+    is_subheading: bool = False
+
+    @property
+    def full_text(self) -> str:
+        """The label and the text."""
+        return f"{self.label} {self.text}".strip()
+
+
+class Outline(NamedTuple):
+    """A text in its printed lines.
+
+    Attributes:
+        lines: Its lines.
+        cue: The word before them, such as "RESOLVED".
+        shown: How many of them a notebook shows before it folds the rest; None for all. Text prints them all.
+        style: A decision has a rule beside it, which is dashed if it is only proposed. "paragraphs" is running text.
+    """
+
+    lines: Sequence[OutlineLine]
+    cue: str = ""
+    shown: int | None = None
+    style: Literal["", "decided", "proposed", "paragraphs"] = ""
+
+    @property
+    def starts_after_cue(self) -> bool:
+        """Whether the first line continues the line of the cue."""
+        return bool(self.cue and self.lines and not self.lines[0].label and not self.lines[0].is_subheading)
+
+
+class Tally(NamedTuple):
+    """The result of a motion. A count that is not known is None. `names` has the voters of each of `SIDES`."""
+
+    outcome: str | None
+    ayes: int | None = None
+    noes: int | None = None
+    abstentions: int | None = None
+    is_unanimous: bool = False
+    names: Sequence[Sequence[str]] = ((), (), ())
+
+    @property
+    def counts(self) -> tuple[int | None, int | None, int | None]:
+        """The count of each of `SIDES`."""
+        return self.ayes, self.noes, self.abstentions
+
+    @property
+    def has_both_counts(self) -> bool:
+        """Whether the votes for and the votes against were both counted."""
+        return self.ayes is not None and self.noes is not None
+
+    @property
+    def text(self) -> str:
+        """The result in one phrase: "Lost 12–42, 7 abstained", "Carried unanimously" or "Carried, 2 against"."""
+        result = (self.outcome or "").capitalize()
+        counts = {"for": self.ayes, "against": self.noes, "abstained": self.abstentions or None}
+        if self.is_unanimous:
+            result = f"{result} unanimously" if result else "Unanimous"
+        elif result and self.has_both_counts:
+            result = f"{result} {counts.pop('for')}–{counts.pop('against')}"
+        phrases = [result, *(f"{count} {side}" for side, count in counts.items() if count is not None)]
+        return ", ".join(filter(None, phrases)) or "No outcome recorded"
+
+    @property
+    def voters(self) -> DisplayTable:
+        """The names on each side. A side says so if it has more or fewer names than its count."""
+        rows = []
+        for side, count, names in zip(SIDES, self.counts, self.names, strict=True):
+            if count is None:
+                label = side
+            elif count == len(names):
+                label = f"{side} ({count})"
+            else:
+                label = f"{side} ({count}; {len(names)} named)"
+            separator = "; " if any("," in name for name in names) else ", "
+            rows.append((label, separator.join(names)))
+        return labelled(rows)
+
+
+class Entry(NamedTuple):
+    """One of a series, such as a minute, a motion or a date in a timeline.
+
+    Attributes:
+        title: Its title, which is bold unless it is a line with a style of its own.
+        body: Its content.
+        margin: Its number or date, in a gutter.
+        detail: A few faint words after the title.
+        note: Its page or its result, at the right. Text does not print the voters of such a result.
+        style: "ruled" has a rule above it, and "nested" is indented. "stop" has a hollow dot on the line of a
+            timeline, and "decided" a filled one.
+    """
+
+    title: str | Line
+    body: Sequence[Content] = ()
+    margin: str = ""
+    detail: str = ""
+    note: str | Tally | None = None
+    style: Literal["", "ruled", "nested", "stop", "decided"] = ""
+
+    @property
+    def title_line(self) -> Line:
+        """The title with its style."""
+        return self.title if isinstance(self.title, Line) else Line(self.title, "strong")
+
+
 class DisplayPart(NamedTuple):
     """A result, or a part of one.
 
@@ -91,16 +212,28 @@ class DisplayPart(NamedTuple):
         body: Its lines, tables and parts. None stands for one that it lacks.
         summary: What text shows of it when it is folded; None for the whole body.
         is_folded: Whether a notebook shows only its title, until that is clicked.
+        is_section: Whether its title is a subheading, which cannot be clicked.
+        note: A count or a page, beside the title.
+        call: The code that gives whatever is left out of it for lack of space.
     """
 
     title: str
     body: Sequence[Content]
     summary: Sequence[Content] | None = None
     is_folded: bool = False
+    is_section: bool = False
+    note: str = ""
+    call: str = ""
 
     def folded(self) -> DisplayPart:
         """The same part, folded."""
         return self._replace(is_folded=True)
+
+    @property
+    def shown_title(self) -> str:
+        """Its title, unless it is open and starts with a heading."""
+        has_heading = bool(self.body) and isinstance(self.body[0], Heading)
+        return "" if has_heading and not self.is_folded else self.title
 
     @property
     def printed(self) -> Sequence[Content]:
@@ -108,7 +241,33 @@ class DisplayPart(NamedTuple):
         return self.summary if self.is_folded and self.summary is not None else self.body
 
 
-Content = Line | DisplayTable | DisplayPart | None
+Content = Line | DisplayTable | Heading | Outline | Tally | Entry | DisplayPart | None
+
+
+def is_empty(content: Content) -> bool:
+    """Whether some content shows nothing."""
+    if isinstance(content, Line):
+        return not content.text
+    if isinstance(content, DisplayTable):
+        return not content.rows
+    if isinstance(content, Outline):
+        return not content.lines and not content.cue
+    return content is None
+
+
+def fold(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
+    """A folded part, of which text prints only the title; None if it would be empty."""
+    return None if all(map(is_empty, body)) else DisplayPart(title, body, summary=(), is_folded=True, note=note)
+
+
+def section(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
+    """A part under a subheading; None if it would be empty."""
+    return None if all(map(is_empty, body)) else DisplayPart(title, body, is_section=True, note=note)
+
+
+def margin_width(body: Iterable[Content]) -> int:
+    """The length of the longest margin among some entries, so that their titles can be aligned."""
+    return max((len(content.margin) for content in body if isinstance(content, Entry)), default=0)
 
 
 def text_of(cell: Cell) -> str:
@@ -122,7 +281,7 @@ def text_of(cell: Cell) -> str:
 
 def labelled(rows: Iterable[tuple[str, Cell]]) -> DisplayTable:
     """A table of labels and values, without those that have no value."""
-    return DisplayTable((), [(label, value) for label, value in rows if value])
+    return DisplayTable((), [(label, value) for label, value in rows if value], style="labelled")
 
 
 def status_cell(status: RagStatus | None) -> StatusCell:
@@ -130,11 +289,12 @@ def status_cell(status: RagStatus | None) -> StatusCell:
     return StatusCell(status, status_word(status))
 
 
-def not_shown(count: int, noun: str) -> Line | None:
+def not_shown(count: int, noun: str, call: str = "") -> Line | None:
     """The line that ends a result which was cut; None if nothing was left out."""
     if count <= 0:
         return None
-    return Line(f"… {count:,} more {plural(noun, count)} not shown. For all of a list, use its to_frame().", "faint")
+    remedy = f"For all of them, use {call}." if call else "For all of a list, use its to_frame()."
+    return Line(f"… {count:,} more {plural(noun, count)} not shown. {remedy}", "faint")
 
 
 def shortened(text: str | None, limit: int = MAX_TEXT_CHARS) -> str:

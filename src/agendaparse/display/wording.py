@@ -124,6 +124,24 @@ def long_date(date: dt.date | None) -> str:
     return f"{date:%A} {date.day} {date:%B %Y}" if date else ""
 
 
+def short_date(date: dt.date | None) -> str:
+    """A date as "3 Mar 2031", or nothing."""
+    return f"{date.day} {date:%b %Y}" if date else ""
+
+
+def body_name(committee: str | None, council: str | None) -> str:
+    """The name of the body that met, or nothing. A meeting of the council itself is "Full council"."""
+    if not committee:
+        return ""
+    is_council = committee.casefold() in ("council", "full council", (council or "").casefold())
+    return "Full council" if is_council else committee
+
+
+def counted(count: int, noun: str) -> str:
+    """A count with its noun, such as "3 items"; nothing for 0."""
+    return f"{count:,} {plural(noun, count)}" if count else ""
+
+
 def in_pounds(amount: float) -> str:
     """A sum of money: "£1,000", "£27.50" or "-£5"."""
     sign = "-" if amount < 0 else ""

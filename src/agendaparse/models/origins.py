@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
@@ -11,10 +12,12 @@ from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.meeting import Meeting
 from agendaparse.models.minute_links import position_of
-from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Vote
+from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.parents import (
+    Debate,
     Origin,
+    PaperText,
     ParentMinute,
     ParentMotion,
     WithParent,
@@ -57,6 +60,7 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
     by_minutes = group_by(diagnostics, lambda found: found.minutes_index)
     has_unlinked = not is_linked and any(found.severity != "info" for found in diagnostics)
     later = Origin(own.file)
+    has_sections = bool(_records(pack, "sections"))
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
     for name in _LISTS_OF_PACK:
@@ -66,6 +70,8 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
             origin = _for_paper(record, origin)
             if name == "minutes":
                 origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
+            if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
+                origin = origin._replace(paper_text=PaperText(section.blocks))
             placed.append(_with_origin(record, origin))
         _set_if_changed(pack, name, placed)
 
@@ -131,6 +137,8 @@ def _with_origin(record: R, origin: Origin) -> R:
         if children := _records(record, name):
             inner = origin._replace(parent_type=type(record).__name__, parent_title=vars(record).get("title"))
             origins = _for_children(inner, name, len(children))
+            if isinstance(record, MinuteItem) and name == "motions":
+                origins = [inner._replace(debate=debate) for debate in _debates(record)]
             _set_if_changed(record, name, list(map(_with_origin, children, origins)))
     if isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
@@ -147,6 +155,20 @@ def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
         by_item = group_by(origin.diagnostics, lambda found: found.item_index)
         return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]
     return [origin] * count
+
+
+def _debates(item: MinuteItem) -> Iterator[Debate]:
+    """What each motion of a minute needs to know of the others, and of the decisions."""
+    motions: Sequence[Motion] = _records(item, "motions")
+    decisions: Sequence[Resolution] = _records(item, "resolutions")
+    recorded = {decision.motion_index: decision.text for decision in reversed(decisions)}
+    main = [index for index, motion in enumerate(motions) if motion.kind in ("original", "substantive")]
+    put_later = {index for index, following in pairwise(main) if motions[following].kind == "substantive"}
+    original = None
+    for index, motion in enumerate(motions):
+        yield Debate(item.where, original, recorded.get(index), index in put_later)
+        if motion.kind == "original":
+            original = motion.text
 
 
 def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:

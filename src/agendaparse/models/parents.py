@@ -7,12 +7,15 @@ version have it.
 from __future__ import annotations
 
 import datetime as dt
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
 
 from agendaparse.models.common import Model
 
 if TYPE_CHECKING:
+    from agendaparse.models.common import Where
     from agendaparse.models.diagnostic import Diagnostic
+    from agendaparse.models.section import SectionBlock
 
 R = TypeVar("R", bound="WithParent")
 
@@ -44,6 +47,47 @@ class ParentPack(NamedTuple):
     file: str | None = None
 
 
+class Debate(NamedTuple):
+    """What a motion needs from its minute, to be displayed alone.
+
+    Attributes:
+        where: Where the minute is printed.
+        original: The wording of the last original motion before it.
+        decision: The wording of the decision that records it.
+        is_put_later: Whether it is an original motion whose outcome is that of a substantive motion.
+    """
+
+    where: tuple[Where, ...] = ()
+    original: str | None = None
+    decision: str | None = None
+    is_put_later: bool = False
+
+
+class PaperText:
+    """The blocks of a record's paper, from which a display derives its printed lines.
+
+    It is compared by identity, so that building a pack never reads the blocks.
+    """
+
+    __slots__ = ("blocks",)
+
+    def __init__(self, blocks: Sequence[SectionBlock]) -> None:
+        """Refer to the blocks of a section."""
+        self.blocks = blocks
+
+    def __eq__(self, other: object) -> bool:
+        """Whether both refer to the same blocks."""
+        return isinstance(other, PaperText) and other.blocks is self.blocks
+
+    def __hash__(self) -> int:
+        """Hash by identity."""
+        return id(self.blocks)
+
+    def __reduce__(self) -> tuple[type[PaperText], tuple[Sequence[SectionBlock]]]:
+        """Pickle through the constructor, which every protocol can do."""
+        return PaperText, (self.blocks,)
+
+
 class Origin(NamedTuple):
     """The file that a record is from, its meeting as printed, and the type and title of the record that it is in.
 
@@ -62,6 +106,8 @@ class Origin(NamedTuple):
     diagnostics: tuple[Diagnostic, ...] = ()
     has_unlinked_warnings: bool = False
     motion: ParentMotion | None = None
+    debate: Debate | None = None
+    paper_text: PaperText | None = None
 
 
 class WithParent(Model):

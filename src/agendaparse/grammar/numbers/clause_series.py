@@ -21,6 +21,11 @@ class ClauseSeries:
         """Whether there has been a clause."""
         return bool(self._open)
 
+    @property
+    def depth(self) -> int:
+        """The number of open lists."""
+        return len(self._open)
+
     def is_next(self, printed: str | None) -> bool:
         """Whether a label is the next of any open list."""
         label = _read(printed)

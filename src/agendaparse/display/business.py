@@ -1,0 +1,110 @@
+"""The blocks that show decisions, recommendations, motions and votes, in any view."""
+
+from __future__ import annotations
+
+from agendaparse.display.printed_lines import blocks_at, gist, is_same_wording, split_lines
+from agendaparse.display.view import Entry, Line, Outline, OutlineLine, Tally
+from agendaparse.display.wording import cited, decision_label, joined
+from agendaparse.models import Motion, Recommendation, Resolution, Vote
+from agendaparse.models.parents import Debate, origin_of
+
+MOTION_KINDS = {
+    "original": "Motion",
+    "amendment": "Amendment",
+    "substantive": "Substantive motion",
+    "procedural": "Procedural motion",
+}
+NO_WORDING = "its wording is not printed here"
+
+
+def decision_outline(decision: Resolution, shown: int | None = None) -> Outline:
+    """A decision in its printed lines, of which a notebook folds those beyond `shown`."""
+    cue = _addressed(decision_label(decision.kind, decision.basis), decision.to)
+    return Outline(_lines(decision, decision.text), cue, shown, "decided")
+
+
+def recommendation_outline(recommendation: Recommendation, shown: int | None = None) -> Outline:
+    """A recommendation with its lead-in, in its printed lines."""
+    cue = _addressed("Recommendation", recommendation.to)
+    return Outline(_lines(recommendation, recommendation.full_text), cue, shown, "proposed")
+
+
+def _addressed(cue: str, body: str | None) -> str:
+    return f"{cue} to {body}" if body else cue
+
+
+def _lines(record: Resolution | Recommendation, text: str) -> list[OutlineLine]:
+    clauses = [(clause.label, clause.text) for clause in record.clauses]
+    return split_lines(text, clauses, blocks_at(record, record.where))
+
+
+def tally_of(motion: Motion, *, with_names: bool = True) -> Tally | None:
+    """The outcome and the votes of a motion; None if it has neither."""
+    if motion.vote is None:
+        return Tally(motion.outcome) if motion.outcome else None
+    tally = vote_tally(motion.vote, motion.outcome)
+    return tally if with_names else tally._replace(names=((), (), ()))
+
+
+def vote_tally(vote: Vote, outcome: str | None) -> Tally:
+    """The result of a vote. Names are counted only in a roll call, because one member may ask to be named alone."""
+    sides = (vote.ayes, vote.noes, vote.abstentions)
+    is_roll_call = bool(vote.ayes.people and vote.noes.people) and all(side.count is None for side in sides)
+    ayes, noes, abstentions = ((len(side.people) or None) if is_roll_call else side.count for side in sides)
+    names = [[person.name for person in side.people] for side in sides]
+    return Tally(outcome, ayes, noes, abstentions, vote.unanimous, names)
+
+
+def motion_lines(motion: Motion) -> list[OutlineLine]:
+    """The printed lines of a motion or, if it has no wording of its own, of the decision that records it."""
+    debate = _debate(motion)
+    is_printed_elsewhere = motion.kind == "substantive" or not motion.text
+    where = debate.where if is_printed_elsewhere else motion.where
+    return split_lines(motion.text or debate.decision or "", blocks=blocks_at(motion, where))
+
+
+def motion_gist(motion: Motion) -> str:
+    """The wording of a motion in one line; nothing if it is not printed."""
+    return gist(motion_lines(motion), _debate(motion).original if motion.kind == "amendment" else None)
+
+
+def motion_entry(motion: Motion, shown: int | None = None) -> Entry:
+    """A motion with its movers, its wording and its result, which unfolds to the voters."""
+    movers = (("moved by", motion.proposer), ("seconded by", motion.seconder))
+    detail = joined((", ".join(f"{verb} {person}" for verb, person in movers if person), _source_of_wording(motion)))
+    struck = Line(f"Struck out: {' … '.join(motion.struck)}", "faint") if motion.struck else None
+    body = [Outline(motion_lines(motion), shown=shown), struck, _result(motion)]
+    return _entry(motion)._replace(body=body, detail=detail, note=cited(motion.where))
+
+
+def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:
+    """A motion with its mover and its result on one line, and the start of its wording below."""
+    detail = joined((motion.proposer, _source_of_wording(motion) if with_wording else None))
+    body = [Line(motion_gist(motion))] if with_wording else []
+    return _entry(motion)._replace(body=body, detail=detail, note=_result(motion))
+
+
+def _entry(motion: Motion) -> Entry:
+    return Entry(MOTION_KINDS[motion.kind], style="nested" if motion.kind in ("amendment", "procedural") else "")
+
+
+def _result(motion: Motion) -> Tally | None:
+    """The tally, which says so if there is no outcome. A motion that is put again later needs none."""
+    return tally_of(motion) or (None if _debate(motion).is_put_later else Tally(None))
+
+
+def _source_of_wording(motion: Motion) -> str | None:
+    """Where the wording of a motion is from, if it is not printed with the motion."""
+    debate = _debate(motion)
+    if not motion.text:
+        return "worded as in the decision" if debate.decision else NO_WORDING
+    if motion.kind != "substantive":
+        return None
+    if is_same_wording(motion.text, debate.original):
+        return "as first moved"
+    return "worded as in the decision" if is_same_wording(motion.text, debate.decision) else None
+
+
+def _debate(motion: Motion) -> Debate:
+    origin = origin_of(motion)
+    return (origin and origin.debate) or Debate(motion.where)

@@ -1,0 +1,121 @@
+"""The style sheet of the notebook views.
+
+It uses the host's font and text colour, and translucent tints, so a dark theme needs no rules of its own.
+"""
+
+from __future__ import annotations
+
+import re
+
+_TEXT = """
+& { container-type: inline-size; width: 100%; overflow-x: auto; overflow-wrap: break-word; line-height: 1.45;
+  --rule: rgba(128,128,128,.3); --faint: color-mix(in srgb, currentColor 70%, transparent); --indent: 2em; }
+& :is(p, dl, h4, .heading, .outline, .entry, .vote, summary) { max-width: 52em; box-sizing: border-box; }
+& p { margin: .35em 0; white-space: pre-wrap; text-align: left; }
+& b, & .strong { font-weight: 600; }
+& .faint, & dt, & th, & .clause-label { color: var(--faint); font-weight: normal; }
+& .faint { font-size: .92em; }
+& .flagged { border-left: 4px solid #f2a900; padding-left: .6em; }
+& .unstyled { display: none; }
+& code { font-size: .92em; background: none; color: inherit; padding: 0; white-space: pre-wrap; }
+& .heading { margin: .2em 0 .7em; }
+& .heading h3 { font: 600 1.4em/1.25 Georgia, "Times New Roman", serif; margin: .1em 0 .2em !important; }
+& h4 { font-size: 1em; font-weight: 600; line-height: inherit; margin: 1.2em 0 .4em !important;
+  padding-bottom: .15em; border-bottom: 1px solid var(--rule); }
+& summary { cursor: pointer; display: list-item; margin: .25em 0; }
+& summary .aside { float: right; margin-left: 1em; }
+& .aside { white-space: nowrap; }
+& details { margin: 0; }
+& details:not(.rest) > :not(summary) { margin-left: 1.1em; }
+& details[open] > :last-child { margin-bottom: .6em; }
+& details > .heading h3 { font-size: 1.15em; }
+& dl { display: grid; gap: .2em 1.2em; grid-template-columns: fit-content(35%) minmax(0, 1fr); margin: .35em 0; }
+& dt, & dd { float: none; width: auto; margin: 0; padding: 0; }
+"""
+
+_OUTLINES = """
+& blockquote { margin: .45em 0; padding: 0; border: 0; color: inherit; background: none; font-size: inherit; }
+& .outline.decided, & .outline.proposed { border-left: 2px solid; padding: .05em 0 .05em .8em; }
+& .outline.proposed { border-left-style: dashed; }
+& .outline div { margin-top: .15em; margin-bottom: .15em; }
+& .cue { font-size: .82em; letter-spacing: .05em; text-transform: uppercase; margin-right: .2em; }
+& .clause { padding-left: var(--indent); }
+& .clause-label { float: left; box-sizing: border-box; min-width: var(--indent); padding-right: .4em;
+  margin-left: calc(-1 * var(--indent)); }
+& .paragraphs { --indent: 2.8em; }
+& .paragraphs p { white-space: normal; }
+& .outline .depth1 { margin-left: var(--indent); }
+& .outline .depth2 { margin-left: calc(2 * var(--indent)); }
+& .outline .depth3 { margin-left: calc(3 * var(--indent)); }
+& .outline .depth4 { margin-left: calc(4 * var(--indent)); }
+& .rest > summary { color: var(--faint); font-size: .92em; }
+"""
+
+_ENTRIES = """
+& .entry { margin: .55em 0; }
+& .entry p { margin: .15em 0; }
+& .entry-title { display: flex; justify-content: space-between; align-items: baseline; gap: 0 1em; margin: 0; }
+& .entry-title > :first-child { min-width: 0; }
+& .entry-title:has(.result) { flex-wrap: wrap; }
+& .gutter { grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); gap: 0; }
+& .gutter > dt { padding-right: .5em; }
+& .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }
+& .ruled + :not(.ruled) { margin-top: 0; padding-top: .4em; border-top: 1px solid var(--rule); max-width: 52em; }
+& .ruled > dd > :last-child { margin-bottom: .1em; }
+& .nested { margin-left: .4em; padding-left: 1.1em; border-left: 1px solid var(--rule); }
+& .entry:is(.stop, .decided) { margin: 0; }
+& .entry:is(.stop, .decided) > dd { position: relative; padding: 0 0 1em 1.1em; border-left: 1px solid var(--rule); }
+& .entry:is(.stop, .decided) > dd::before { content: ""; position: absolute; left: -5px; top: .4em; width: 9px;
+  height: 9px; box-sizing: border-box; border: 1.5px solid; border-radius: 50%; }
+& .entry.decided > dd::before { background: currentColor; }
+"""
+
+# A bar is solid for, hatched against and hollow for abstentions, so that it needs no colour.
+_TALLIES = """
+& .vote { margin: .25em 0; }
+& .result { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 0 .6em; }
+& .chip { font-size: .9em; padding: 0 .5em; border-radius: .3em; background: rgba(128,128,128,.16); }
+& .chip.carried { background: rgba(42,148,133,.22); }
+& .chip.carried::before { content: "✓ "; }
+& .chip.lost { background: rgba(207,106,50,.22); }
+& .chip.lost::before { content: "✕ "; }
+& .bar { display: inline-flex; gap: 1px; width: 5em; height: .6em; flex: none; }
+& .bar .ayes { background: #2a9485; }
+& .bar .noes { background: repeating-linear-gradient(135deg, #cf6a32 0 2px, transparent 2px 3.5px); }
+& .bar .abstentions { box-shadow: inset 0 0 0 1px #888; }
+& .voters > summary { list-style: none; }
+& .voters > summary::-webkit-details-marker { display: none; }
+& .who { white-space: nowrap; }
+& .who::before { content: "▸ "; }
+& .voters[open] .who::before { content: "▾ "; }
+"""
+
+# Notebooks right-align table cells with rules that only `!important` overrides.
+_TABLES = """
+& table { border-collapse: collapse; table-layout: auto; margin: .3em 0 .8em; font-size: 13px; color: inherit; }
+& tr { border-bottom: 1px solid var(--rule); background: none !important; }
+& thead { border: 0; }
+& th, & td { text-align: left !important; vertical-align: top; line-height: 1.4; padding: .25em 1em .25em .4em;
+  white-space: normal; max-width: 46em; }
+& .short { white-space: nowrap; }
+& .group th { font-weight: 600; color: inherit; }
+& .prose { min-width: 14em; overflow-wrap: anywhere; }
+& .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
+& .calendar :is(th, td):not(:first-child) { text-align: center !important; padding: .25em .5em; min-width: 0; }
+"""
+
+# In a narrow pane, the cells of a wide table flow onto several lines, each after the name of its column.
+_NARROW = """
+@container (max-width: 640px) {
+  & .wide tr { display: flex; flex-wrap: wrap; }
+  & .wide .names, & .wide td:empty { display: none; }
+  & .wide .prose { order: 1; flex-basis: 100%; }
+  & .wide td[data-name]::before { content: attr(data-name) ": "; opacity: .65; }
+}
+@container (max-width: 400px) {
+  & .facts, & .gutter:not(.ruled) { display: block; }
+  & .outline { --indent: 1.5em; }
+}
+"""
+
+STYLE = re.sub(r"\s+", " ", _TEXT + _OUTLINES + _ENTRIES + _TALLIES + _TABLES + _NARROW).replace("&", "div.agendaparse")
