@@ -6,6 +6,7 @@ A generated part starts with one of these comments, and ends with `<!-- end -->`
     <!-- generated: tree -->                    how the models nest, with links to their fields
     <!-- generated: options -->                 the keyword arguments of `parse`
     <!-- generated: commands -->                every command, with its examples and options
+    <!-- generated: frames -->                  the columns of each brief frame
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ import inspect
 import re
 import textwrap
 import types
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
@@ -28,6 +30,7 @@ from agendaparse.display.brief import AFTER_CONTEXT, CONTENT
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
 NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link
+MIN_COMMANDS_SHARING = 3  # an option that this many commands have is described once
 
 
 def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
@@ -164,19 +167,35 @@ def parameter_rows(command: Any) -> Iterator[tuple[str, str]]:
             yield f"`{usage}`".replace("|", " or "), meaning  # a bar would end the cell
 
 
+def option_name(usage: str) -> str:
+    """The first long name of an option: "`-o, --output, --out PATH`" gives "`--output`"."""
+    return "`" + re.findall(r"--[\w-]+", usage)[0] + "`"
+
+
+def command_section(name: str, command: Any, shared: Sequence[tuple[str, str]]) -> Iterator[str]:
+    """The paragraphs about one command. Of the shared options, it gives only the names."""
+    description, _, examples = command.help.replace("\b\n", "").partition("Examples:\n")
+    yield f"## {name}"
+    yield description.strip()
+    if examples:
+        yield f"```text\n{textwrap.dedent(examples).strip()}\n```"
+    rows = list(parameter_rows(command))
+    if own := [row for row in rows if row not in shared]:
+        yield table(("argument or option", "meaning"), own)
+    if names := [option_name(usage) for usage, meaning in rows if (usage, meaning) in shared]:
+        yield f"[Shared options](#shared-options): {', '.join(names)}."
+
+
 def commands() -> str:
-    """An index of the commands, and then a section for each."""
+    """An index of the commands, a section for each, and the options that several have."""
     by_name = typer.main.get_command(app).commands
     index = [(f"[`{name}`](#{name})", summary(command.callback)) for name, command in by_name.items()]
+    uses = Counter(row for command in by_name.values() for row in parameter_rows(command) if "--" in row[0])
+    shared = [row for row, count in uses.items() if count >= MIN_COMMANDS_SHARING]
     parts = [table(("command", "purpose"), index)]
     for name, command in by_name.items():
-        description, _, examples = command.help.replace("\b\n", "").partition("Examples:\n")
-        parts += [f"## {name}", description.strip()]
-        if examples:
-            parts.append(f"```text\n{textwrap.dedent(examples).strip()}\n```")
-        if rows := list(parameter_rows(command)):
-            parts.append(table(("argument or option", "meaning"), rows))
-    return "\n\n".join(parts)
+        parts += command_section(name, command, shared)
+    return "\n\n".join([*parts, "## Shared options", table(("option", "meaning"), shared)])
 
 
 def frames() -> str:
