@@ -5,18 +5,25 @@ import datetime as dt
 import pickle
 import subprocess
 import sys
+import warnings
 
 import pytest
 from pandas.testing import assert_frame_equal
 
 import agendaparse
 from agendaparse import AgendaPack, UsageError
-from agendaparse.archive.definitions.schema import TABLE_OF_FIELD, TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.rowsets import linked_tables
+from agendaparse.archive.query.brief import brief_table
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.table_names import TABLE_OF_FIELD
+from agendaparse.display.brief import TABLE_CONTENT
+from agendaparse.exporters.pack_lists import LISTS
 from agendaparse.models import Application, RagTable, Report, Section, Source, Where
 from agendaparse.models.lists import RecordTuple
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.extras import MODULES_OF_EXTRA
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 
@@ -43,6 +50,9 @@ RESOLVED to paint the door of the"""
 DASHBOARD = """Project | Cost | Time | Quality
 Mend the pier | Red | Green | Green
 Dredge | Green | Amber | Green"""
+SCORECARD = """Measure | Q1 RAG | Q2 RAG | Q3 RAG
+Berths let | Red | Amber | Green
+Lamps lit | Green | Green | Red"""
 AGENDA = """Harnwell Parish Council
 A meeting of the Planning Committee will be held on 4 June 2030 at 7 pm
 AGENDA
@@ -77,6 +87,14 @@ def lists_of(pack):
 def assert_routes_agree(pack):
     for name, records in lists_of(pack).items():
         assert_frame_equal(records.to_frame(brief=True), pack.to_frame(name, brief=True), obj=name)
+    tables = linked_tables([pack])
+    for name in LISTS:
+        assert_frame_equal(pack.to_frame(name, brief=True), brief_table(tables[name]), obj=name)
+
+
+def by_date(frame):
+    """A pack's frame, which is in printed order, in the order of an archive's."""
+    return frame.sort_values("meeting_date", kind="stable", ignore_index=True)
 
 
 def assert_is_brief(frame):
@@ -85,6 +103,7 @@ def assert_is_brief(frame):
 
 
 def test_every_table_has_a_brief_frame(pack):
+    assert TABLE_CONTENT.keys() == TABLES.keys()
     for name in (*TABLES, "source", "meeting", "quality", "corrections"):
         frame = pack.to_frame(name, brief=True)
         assert_is_brief(frame)
@@ -176,7 +195,9 @@ def test_an_archive_gives_the_frames_of_its_pack(pack, tmp_path):
     agendaparse.run_batch([PAPER], tmp_path / "archive")
     archive = agendaparse.open_archive(tmp_path / "archive")
     for name in TABLES.keys() - {"files"}:
-        assert_frame_equal(archive.tables[name].to_frame(brief=True), pack.to_frame(name, brief=True), obj=name)
+        assert_frame_equal(
+            archive.tables[name].to_frame(brief=True), by_date(pack.to_frame(name, brief=True)), obj=name
+        )
     for result in (archive.rag_history("CS 1.1"), archive.timeline("Community Safety Plan")):
         frame = result.to_frame(brief=True)
         assert_is_brief(frame)
@@ -198,17 +219,83 @@ def test_every_kind_of_record_has_one_frame_by_all_three_routes(tmp_path):
                 if len(frame := records.to_frame(brief=True)):
                     table = archive.tables[TABLE_OF_FIELD.get(name, name)]
                     assert_frame_equal(frame, pack.to_frame(name, brief=True), obj=name)
-                    assert_frame_equal(frame, table.to_frame(brief=True), obj=name)
+                    assert_frame_equal(by_date(frame), table.to_frame(brief=True), obj=name)
                     compared.add(name)
     inner = "attendance declarations motions votes resolutions decisions actions applications recommendations"
     assert compared == {*PARTS, *inner.split(), "agenda_applications"}
 
 
-@pytest.mark.extended
-def test_a_list_needs_only_pandas():
-    code = f"""import sys
-sys.modules.update(pyarrow=None, rapidfuzz=None, duckdb=None, fsspec=None)
+WITH_PANDAS_ALONE = """
+import pickle, sys, warnings
+folder, *missing = sys.argv[1:]
+sys.modules.update(dict.fromkeys(missing))
 import agendaparse
-print(agendaparse.extract_minutes(text={MINUTES!r}).to_frame(brief=True).committee[0])"""
-    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
-    assert result.stdout == "Harbour & Quay Committee\n", result.stderr
+from pathlib import Path
+from agendaparse.exporters.pack_lists import LISTS
+warnings.simplefilter("ignore")
+frames = {}
+for path in Path(folder).glob("*.json"):
+    pack = agendaparse.AgendaPack.from_json(path.read_text("utf8"))
+    for name in (*LISTS, "membership", "agenda", "rag_tables", "work_plans"):
+        frames[path.stem, name] = pack.to_frame(name, brief=True)
+    pack.to_frame("meeting", brief=True)
+Path(folder, "frames.pickle").write_bytes(pickle.dumps(frames))
+try:
+    pack.to_frame("decisions", brief=True)
+except agendaparse.UsageError as error:
+    print(error)
+"""
+
+
+@pytest.mark.extended
+def test_with_pandas_alone_a_pack_gives_the_frames_of_an_archive(pack, tmp_path):
+    packs = [pack, *map(agendaparse.parse_text, (MINUTES, DEBATE, DASHBOARD, SCORECARD, AGENDA))]
+    for index, each in enumerate(packs):
+        (tmp_path / f"{index}.json").write_text(each.to_json(), "utf8")
+    missing = {module for modules in MODULES_OF_EXTRA.values() for module in modules} - {"numpy", "pandas"}
+    result = subprocess.run(
+        [sys.executable, "-c", WITH_PANDAS_ALONE, tmp_path, *missing], capture_output=True, text=True
+    )
+    assert "to_frame('resolutions', brief=True) needs only pandas" in result.stdout, result.stderr
+
+    frames = pickle.loads((tmp_path / "frames.pickle").read_bytes())
+    warnings.filterwarnings("ignore", "`applications` is empty")
+    archives = [linked_tables([each]) for each in packs]
+    for (index, name), frame in frames.items():
+        expected = archives[int(index)][TABLE_OF_FIELD.get(name, name)].to_frame(brief=True)
+        assert frame.dtypes.map(str).equals(expected.dtypes.map(str))  # without pyarrow, "str" has another storage
+        assert_frame_equal(by_date(frame).astype(expected.dtypes), expected, check_column_type=False, obj=name)
+    assert {name for (_, name), frame in frames.items() if len(frame)} == {*LISTS, *TABLE_OF_FIELD}
+
+
+@pytest.mark.parametrize("form", [{"brief": True}, {"tidy": True}], ids=str)
+def test_an_archive_is_in_the_order_of_its_meetings(form):
+    dates = ("on 4 June 2030", "in the hall", "on 7 May 2030", "on 9 July 2029")
+    text = "Minutes of the Harbour Committee held {}\n1. Pier {n}\nRESOLVED to let it.\n2. Fees {n}\nRESOLVED to wait."
+    minutes = linked_tables([agendaparse.parse_text(text.format(date, n=n)) for n, date in enumerate(dates)])["minutes"]
+    expected = [f"{title} {n}" for n in (3, 2, 0, 1) for title in ("Pier", "Fees")]
+    frame = minutes.to_frame(**form)
+    assert (frame.title.tolist(), list(frame.index)) == (expected, list(range(8)))
+    assert minutes.to_frame("title", tidy=True).title.tolist() == expected
+
+
+@pytest.mark.parametrize(
+    ("typed", "advice"),
+    [
+        ("atendance", "Did you mean 'attendance' or 'attendance_rates'?"),
+        ("Member votes", "Did you mean 'member_votes'?"),
+        ("rag", "Did you mean 'rag_rows' or 'rag_periods'"),
+        ("zebras", "The main tables are"),
+    ],
+)
+def test_a_mistyped_table_gets_the_nearest_names(pack, typed, advice):
+    with pytest.raises(UsageError) as of_pack:
+        pack.to_frame(typed, brief=True)
+    tables = Tables(linked_tables([pack])["minutes"].catalogue)
+    with pytest.raises(KeyError) as by_key:
+        tables[typed]
+    with pytest.raises(AttributeError) as by_attribute:
+        getattr(tables, typed)
+    for message in (of_pack.value.remedy, str(by_key.value), str(by_attribute.value)):
+        assert advice in message
+        assert "payments" not in message

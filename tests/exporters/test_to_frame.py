@@ -43,6 +43,6 @@ def test_an_empty_frame_has_its_columns(name, column):
     assert list(parse_text("A note.").to_frame(name)[column]) == []
 
 
-def test_an_unknown_name_gets_the_list(pack):
-    with pytest.raises(UsageError, match=r"'councillors'.* attendance, .* membership, "):
+def test_an_unknown_name_gets_the_main_tables(pack):
+    with pytest.raises(UsageError, match=r"'councillors'.*\n.* 'members', .* 'attendance', "):
         pack.to_frame("councillors")

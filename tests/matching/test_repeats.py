@@ -1,7 +1,6 @@
 """An indicator that is printed twice is counted once by every route, and two services' rows stay two."""
 
 import datetime as dt
-import sys
 from unittest.mock import Mock
 
 import pytest
@@ -104,11 +103,9 @@ def test_a_timeline_has_one_line_for_an_indicator():
     assert "counted once" in axes.get_xlabel()
 
 
-def test_the_rows_of_a_lone_report_have_its_meeting(monkeypatch):
+def test_the_rows_of_a_lone_report_have_its_meeting():
     pack = pack_of(EXCEPTIONS)
     assert pack.rag_frame()[["committee", "date"]].to_numpy().tolist() == [["Cabinet", dt.date(2030, 11, 4)]]
-    monkeypatch.setitem(sys.modules, "agendaparse.archive.writing.meeting_context", None)  # without the extra
-    assert pack.rag_frame().date.tolist() == [dt.date(2030, 11, 4)]
 
 
 def test_an_indicator_that_is_printed_three_times_is_counted_once():

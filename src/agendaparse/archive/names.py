@@ -5,8 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import unicodedata
 from functools import cache, lru_cache
-
-from rapidfuzz.distance import OSA
+from itertools import zip_longest
 
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
@@ -153,7 +152,15 @@ def spelling_rank(name: str) -> tuple[int, int, str]:
 
 def differ_by_a_letter(name: str, other: str) -> bool:
     """Whether two names differ only in one letter that is added, changed or swapped with the next."""
-    return OSA.distance(name.casefold(), other.casefold(), score_cutoff=1) == 1
+    first, second = name.casefold(), other.casefold()
+    if first == second or abs(len(first) - len(second)) > 1:
+        return False
+    at = next(index for index, (left, right) in enumerate(zip_longest(first, second)) if left != right)
+    first, second = first[at:], second[at:]
+    is_added = first[1:] == second or first == second[1:]
+    is_changed = first[1:] == second[1:]
+    is_swapped = first[:2][::-1] + first[2:] == second
+    return is_added or is_changed or is_swapped
 
 
 def differ_by_words(name: str, other: str) -> bool:

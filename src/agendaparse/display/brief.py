@@ -17,7 +17,7 @@ _MINUTE: Final = ("minute_number", "minute_title")
 _DECISION: Final = ("number", "title", "text", "kind", "basis")
 _APPLICATION: Final = ("reference", "site", "proposal", "applicant")
 
-CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
+TABLE_CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
     "meetings": ("council", "time", "venue", "kind", "not_held"),
     "members": ("name", "role", "party", "ward"),
     "agenda_items": ("number", "title", "description", "exempt", "withdrawn"),
@@ -52,12 +52,16 @@ CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
     "files": ("name", "status", "reason", "pages", "needs_review", "council"),
     "links": ("kind", "evidence"),
     "copies": ("differs", "whole_file"),
-    # The results of queries, which are not tables.
+}
+"""The first columns for each table of an archive."""
+
+CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
+    **TABLE_CONTENT,
     "hits": ("number", "title", "snippet", "kind", "item_title"),
     "timeline": ("text", "kind", "outcome", "is_about"),
     "rag_history": ("period", "title", "status", "direction", "target", "actual", "commentary"),
 }
-"""The first columns for each kind of record, under the name of its table."""
+"""The first columns for each table, and for the results of queries."""
 
 CONTEXT: Final = ("meeting_date", "committee", "citation")
 """The columns that follow the content in every brief frame."""

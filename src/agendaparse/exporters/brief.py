@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse import models
 from agendaparse.archive.query.citations import Citation, lines_of_row
+from agendaparse.archive.writing.meeting_context import context_of_origin
 from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
 from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns
 from agendaparse.display.frames import DTYPES, cell_value, check_repeats, warning_column
@@ -67,15 +68,17 @@ _COMPUTED: Final[dict[tuple[type, str], Callable[[Any], str | None]]] = {
 """The texts that are not fields. A report only recommends the outcome of an application."""
 
 
-def brief_frame(kind: type | None, records: Sequence[Any], *, repeats: bool | None = None) -> pd.DataFrame:
-    """See `RecordTuple.to_frame`. `kind` is the type of the records, if it is known."""
+def brief_frame(
+    kind: type | None, records: Sequence[Any], *, repeats: bool | None = None, table: str | None = None
+) -> pd.DataFrame:
+    """See `RecordTuple.to_frame`. `kind` is the type of the records, and `table` their table, if these are known."""
     pandas = import_pandas()
     columns: dict[str, pd.Series] = {}
     last: dict[str, pd.Series] = {}
     if kind is not None:
         check_repeats(kind, repeats)
         kind, records = _rows_of(kind, records, repeats=bool(repeats))
-        table = _table_of(kind, records)
+        table = table or _table_of(kind, records)
         content = CONTENT[table] if table else _first_fields(kind)
         columns = {name: _column(kind, name, records) for name in content}
         for name in AFTER_CONTEXT.get(table or "", ()):
@@ -156,10 +159,6 @@ def _meeting_of(record: Any) -> tuple[dt.date | None, str | None]:
     if origin is None:
         has_meeting = hasattr(record, "committee") or hasattr(record, "citation")
         return (getattr(record, "date", None), getattr(record, "committee", None)) if has_meeting else (None, None)
-    try:
-        from agendaparse.archive.writing.meeting_context import context_of_origin
-    except ImportError:  # pandas was installed without the extra `archive`
-        return origin.date, origin.committee
     context = context_of_origin(origin)
     return context.date, context.committee
 

@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 import datetime as dt
-import warnings
 from typing import TYPE_CHECKING, get_args
 
 from agendaparse.archive.open import archive_needed
+from agendaparse.archive.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
+from agendaparse.archive.writing.meeting_context import context_of
+from agendaparse.display.brief import TABLE_CONTENT
 from agendaparse.display.cells import flat
 from agendaparse.display.rag_frames import rag_rows_frame
 from agendaparse.display.tidy import readable, tidy_frame
-from agendaparse.errors import AgendaParseWarning, UsageError
+from agendaparse.errors import UsageError
 from agendaparse.exporters.brief import brief_frame
+from agendaparse.exporters.pack_lists import LISTS, records_of
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
 from agendaparse.models.minute_warnings import WARNING_CODES, are_warnings_known
-from agendaparse.models.navigation import meeting_date
 from agendaparse.models.pack import minor_version
 from agendaparse.models.parents import parent_pack
+from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
 
@@ -28,7 +31,6 @@ if TYPE_CHECKING:
 CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
 """Columns for the meeting, agenda item and table of a row."""
 
-_CALLER = 4  # the stack level of the code that called `AgendaPack.to_frame`
 _LISTED_SINCE = 13  # the minor version of the JSON that added `AgendaItem.applications`
 
 _FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
@@ -46,21 +48,34 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
         if brief:
             return _brief_field_frame(pack, name)
         return frame_in_released_order(name, _field_frame(pack, name, tidy=tidy), tidy=tidy)
-    with archive_needed():
-        from agendaparse.archive.definitions.schema import TABLE_OF_FIELD, TABLES
+    table = TABLE_OF_FIELD.get(name, name)
+    if table not in TABLE_CONTENT:
+        names = [*TABLE_CONTENT, *TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE]
+        raise UsageError(f"There is no table {name!r}.", remedy=suggest_tables(name, names))
+    if note := _note_on_table(pack, table):
+        warn_caller(note)
+    if brief and table in LISTS:
+        kind, _ = LISTS[table]
+        return brief_frame(kind, records_of(pack, table), table=table)
+    return _linked_frame(pack, table, tidy=tidy, brief=brief)
+
+
+def _note_on_table(pack: AgendaPack, table: str) -> str | None:
+    """Say what a table leaves out and how to get it, or return None."""
+    if table == "applications" and not records_of(pack, table) and records_of(pack, "agenda_applications"):
+        return NO_DECIDED_APPLICATIONS
+    if table == "agenda_applications" and pack.agenda and minor_version(pack.schema_version) < _LISTED_SINCE:
+        return "This result was stored before version 0.15, so its agenda lists no applications. Parse it again."
+    return None
+
+
+def _linked_frame(pack: AgendaPack, table: str, *, tidy: bool, brief: bool) -> pd.DataFrame:
+    """A table of an archive that has only this pack."""
+    with archive_needed(_what_needs_archive(table)):
         from agendaparse.archive.query.brief import brief_table
-        from agendaparse.archive.query.table_notes import warn_about_table
         from agendaparse.archive.query.tidy import tidy_table
-    names = {*TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
-    if name not in names:
-        raise UsageError(
-            f"There is no table {name!r}. The names are: {', '.join(sorted(names))}.", remedy="Use one of these."
-        )
-    reader = _tables_of(pack)[TABLE_OF_FIELD.get(name, name)]
-    warn_about_table(reader.name, reader.catalogue, stacklevel=_CALLER)
-    if name == "agenda_applications" and pack.agenda and minor_version(pack.schema_version) < _LISTED_SINCE:
-        message = "This result was stored before version 0.15, so its agenda lists no applications. Parse it again."
-        warnings.warn(AgendaParseWarning(message), stacklevel=_CALLER)
+
+        reader = _tables_of(pack)[table]
     if brief:
         frame = brief_table(reader)
     elif tidy:
@@ -68,6 +83,14 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
     else:
         frame = _flat_frame(reader)
     return frame if are_warnings_known(pack.minutes) else frame.drop(columns=WARNING_CODES, errors="ignore")
+
+
+def _what_needs_archive(table: str) -> str:
+    """The start of the error for a missing library, with the call that works without it if there is one."""
+    simpler = "resolutions" if table == "decisions" else table
+    if simpler in LISTS:
+        return f"to_frame({simpler!r}, brief=True) needs only pandas. Frames that link records"
+    return f"Tables that link records, such as {table!r},"
 
 
 def _flat_frame(reader: TableReader) -> pd.DataFrame:
@@ -84,8 +107,8 @@ def _flat_frame(reader: TableReader) -> pd.DataFrame:
 
 def _tables_of(pack: AgendaPack) -> dict[str, TableReader]:
     """The tables of a pack. They are built once and kept on the pack, which is frozen."""
-    with archive_needed():
-        from agendaparse.archive.export.rowsets import linked_tables
+    from agendaparse.archive.export.rowsets import linked_tables
+
     tables: dict[str, TableReader] | None = getattr(pack, "_tables", None)
     if tables is None:
         tables = linked_tables([pack.model_copy()])  # a shallow copy, so that the tables do not keep the pack alive
@@ -145,10 +168,6 @@ def rag_frame(pack: AgendaPack, *, tidy: bool = False, repeats: bool | None = No
 def _meeting_of(pack: AgendaPack) -> Meeting:
     """The meeting on a pack's front sheet. What that lacks comes from the papers, as it does in an archive."""
     printed = pack.meeting or Meeting()
-    try:
-        from agendaparse.archive.writing.meeting_context import context_of
-    except ImportError:  # pandas was installed without the extra `archive`
-        return printed.model_copy(update={"date": meeting_date(pack)})
     inferred = context_of(pack, source=pack.source.name)
     names = ("council", "committee", "date")
     return printed.model_copy(update={name: getattr(printed, name) or getattr(inferred, name) for name in names})

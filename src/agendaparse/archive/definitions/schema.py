@@ -31,14 +31,6 @@ TABLES: Final[Mapping[str, ArchiveTable]] = MappingProxyType(
 RECORD_TABLES: Final = tuple(table.name for table in _RECORDS)
 """The tables of what documents contain. NAME leaves out copies, and `all_NAME` includes them."""
 
-TABLE_OF_FIELD: Final = {
-    "membership": "members",
-    "agenda": "agenda_items",
-    "rag_tables": "rag_rows",
-    "work_plans": "work_plan_entries",
-}
-"""The table for each list of `AgendaPack` that has another name in an archive."""
-
 RECORD_ID: Final = r"^([^/]+/(?:meeting|[^/]+/[^/]+))(?:/.*)?$"
 """Matches an `id`. Group 1 is the id of its top-level record ("3f2a…/minutes/0"), which is the unit of copies."""
 

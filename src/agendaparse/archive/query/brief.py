@@ -9,7 +9,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.row_names import lookups_of
-from agendaparse.archive.query.tidy import read_columns, with_pandas_types
+from agendaparse.archive.query.tidy import in_date_order, read_columns, with_pandas_types
 from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT
 from agendaparse.display.columns import one_line
 
@@ -30,7 +30,7 @@ _TIDY_NAMES: Final = {
 """The columns that have another name in a table's tidy frame."""
 
 
-def brief_table(reader: TableReader) -> pd.DataFrame:
+def brief_table(reader: TableReader, *, by_date: bool = False) -> pd.DataFrame:
     """Read a table as a brief frame. The meeting is empty for rows that have none, such as those of `persons`."""
     renamed = _TIDY_NAMES.get(reader.name, {})
     content = {name: renamed.get(name, name) for name in CONTENT[reader.name]}
@@ -51,7 +51,8 @@ def brief_table(reader: TableReader) -> pd.DataFrame:
     columns["citation"] = pa.array([str(citation) or None for citation in citations], pa.string())
     for name in last:
         columns[name] = _ratings(reader) if name == "ratings" else table[name]
-    return with_pandas_types(pa.table(columns))
+    brief = pa.table(columns)
+    return with_pandas_types(in_date_order(brief, reader) if by_date else brief)
 
 
 def _ratings(reader: TableReader) -> pa.Array:

@@ -9,6 +9,7 @@ from typing import Any
 from agendaparse.archive.query.stored_files import has_agenda_applications, has_minute_links
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.table_names import NO_DECIDED_APPLICATIONS
 from agendaparse.errors import AgendaParseWarning
 from agendaparse.utils.advice import warn_caller
 
@@ -22,10 +23,7 @@ def warn_about_table(name: str, catalogue: Catalogue, *, stacklevel: int) -> Non
 def note_on_table(name: str, catalogue: Catalogue) -> str | None:
     """Say what a table leaves out and how to get it, or return None."""
     if name == "applications" and not catalogue.rows(name) and catalogue.rows("agenda_applications"):
-        return (
-            "`applications` is empty, because it covers only minutes and reports. "
-            "The applications that an agenda lists are in the table `agenda_applications`."
-        )
+        return NO_DECIDED_APPLICATIONS
     if name == "agenda_applications" and (count := _older_agendas(catalogue)):
         return (
             f"`agenda_applications` leaves out the agendas that were stored before version 0.15: {count:,}. "

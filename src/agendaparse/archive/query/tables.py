@@ -14,7 +14,7 @@ import pyarrow.dataset as ds
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
-from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLE_OF_FIELD, TABLES
+from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.agenda_applications import distinct_applications
@@ -32,6 +32,7 @@ from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
+from agendaparse.archive.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.advice import warn_caller
@@ -223,7 +224,7 @@ class TableReader(ArchiveResult):
             *columns: The columns, in the order wanted.
             tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, and pandas' own
                 types, so that dates compare with text and resample. It ends with names for the ids, such as `file`,
-                `minute_number` and `person_name`.
+                `minute_number` and `person_name`. Its rows are in the order of their meetings' dates, undated last.
             brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
                 `committee` and `citation`.
 
@@ -238,9 +239,9 @@ class TableReader(ArchiveResult):
         if brief and columns:
             raise UsageError("A brief frame has fixed columns.", remedy="To choose your own, pass tidy=True instead.")
         if brief:
-            frame = brief_table(self)
+            frame = brief_table(self, by_date=True)
         elif tidy:
-            frame = tidy_table(self, columns)
+            frame = tidy_table(self, columns, by_date=True)
         else:
             frame = frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
         if WARNING_CODES in columns:
@@ -386,8 +387,9 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
 
 
 def _no_such_table(name: str) -> str:
-    advice = f"use {TABLE_OF_FIELD[name]!r}" if name in TABLE_OF_FIELD else f"it has {', '.join(TABLES)}"
-    return f"an archive has no table {name!r}; {advice}"
+    if name in TABLE_OF_FIELD:
+        return f"an archive has no table {name!r}; use {TABLE_OF_FIELD[name]!r}"
+    return f"an archive has no table {name!r}. {suggest_tables(str(name), TABLES)}"
 
 
 def _iso_date(column: str, text: str) -> dt.date:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
     from agendaparse.archive.query.tables import TableReader
 
+_DATE: Final = "meeting_date"
 _LAST: Final = (
     "meeting_date", "committee", "council", "page", "label", "file", "url", "first_line", "last_line", "page_file",
 )  # fmt: skip
@@ -40,11 +41,23 @@ _WITH_SEQUENCE: Final = ("decisions", "resolutions", "motions", "votes", "paymen
 _INDEX_IN_ID: Final = r"/(?:resolutions|motions|rows)/(?P<index>\d+)"
 
 
-def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame:
+def tidy_table(reader: TableReader, columns: Sequence[str] = (), *, by_date: bool = False) -> pd.DataFrame:
     """Read a table as a tidy frame. Columns that are named are all returned, in the order given."""
     sequence = ["sequence"] if reader.name in _WITH_SEQUENCE else []
     names = columns or _tidy_columns(reader.about, [*_lookups(reader.about), *sequence])
-    return with_pandas_types(read_columns(reader, names))
+    table = read_columns(reader, names)
+    return with_pandas_types(in_date_order(table, reader) if by_date else table)
+
+
+def in_date_order(table: pa.Table, reader: TableReader) -> pa.Table:
+    """Sort the rows that were read from a table by their meetings' dates, with the undated ones last.
+
+    The sort is stable, so each paper's rows stay in printed order.
+    """
+    if _DATE not in reader.columns:
+        return table
+    dates = table[_DATE] if _DATE in table.column_names else reader.to_arrow(_DATE)[_DATE]
+    return table.take(pc.sort_indices(dates))
 
 
 def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
