@@ -78,6 +78,41 @@ def test_works_in_unusual_words(works):
     assert subject(f"The application was for {works}.") == (SITE, works)
 
 
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The Committee considered a further application for {}.",
+        "The Planner presented another application for {}.",
+        "After an earlier application, this similar application was for {}.",
+        "The application was for {} at Low Farm, Back Road.",
+        "The application at Mill Lane for {} had been called in.",
+        "Members had an application for {} at The Forge, Mill Lane.",
+    ],
+)
+def test_the_minute_may_call_its_case_by_other_names(sentence):
+    assert subject(sentence.format(WORKS)) == (SITE, WORKS)
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "A further application for {} would follow.",
+        "Members considered an earlier application for {}.",
+        "This application followed another application for {}.",
+        "The application at Hill Farm for {} would be heard in June.",
+        "The Hill Farm application, which proposed {}, would be heard in June.",
+        "Permission was sought for {} at Hill Farm, Overton.",
+        "The Planner said that application 31/0500/FUL for {} would be heard in June.",
+    ],
+)
+def test_the_proposal_of_another_case(sentence):
+    assert subject("The Planner spoke.", sentence.format(WORKS)) == (SITE, None)
+
+
+def test_a_proposal_is_not_cut_inside_brackets():
+    assert subject("The application was for Fernlea (14 – 16 Ash Road).", title="31/0412/FUL")[1] is None
+
+
 def test_a_proposal_below_several_notes():
     notes = ["Councillor Roe left the room.", "Councillor Lee took the chair.", "Members had seen the site."]
     assert subject(*notes, "It was an application to convert a barn.") == (SITE, "to convert a barn")
@@ -243,6 +278,7 @@ def test_a_reference_far_below_a_full_title():
         "Councillor Oak moved that the application be refused. There was no seconder.|The next motion was carried.",
         "The proposal that the application be approved was not agreed.",
         "Members voted to approve the application, which was lost.",
+        "Members voted to approve the application. On a show of hands, this was lost.",
         "Members voted to refuse the application. This was narrowly defeated.",
         "Members voted to approve the application.|Three were in favour.|The vote was lost.",
         "It was recommended for approval. Members voted to accept the recommendation. The vote was not carried.",
@@ -259,6 +295,10 @@ def test_a_failed_motion_decides_nothing(debate):
     [
         "Members voted to refuse the application following an amendment, which was lost.",
         "Members voted to refuse the application. Councillor Oak moved a further reason. This was lost.",
+        "Members voted to refuse the application. Councillor Oak asked for a further reason, but this was lost.",
+        "Members voted to refuse the application after a request for a site visit, which was defeated.",
+        "Members voted to refuse the application. A further reason was put. It was defeated.",
+        "Cy Oak moved that the application be refused. It was lost. Members agreed that the application be refused.",
         "Members voted to refuse the application. The site once had a hedge, which was lost.",
         "Councillor Oak moved refusal. The Committee refused the application as it failed to protect trees.",
     ],

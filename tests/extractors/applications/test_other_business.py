@@ -195,9 +195,44 @@ def test_a_stray_address_leaves_a_regular_list_its_sites():
 )
 def test_the_minute_on_interests_has_no_unnumbered_application(opening, sites):
     minute = (
-        f"{opening} this planning application: Erection of a porch at 4 Mill Lane, Wickmere. "
-        "Cllr Roe proposed to approve the requests, seconded by Cllr Lee, all were in favour."
+        f"{opening} this planning application: Erection of a porch at 4 Mill Lane, Wickmere. Members had no objection."
     )
     head = "Wickmere Parish Council\n\nMinutes of the meeting held on 7 May 2031\n\nPresent: Cllr Roe"
     pack = agendaparse.parse_text(f"{head}\n\n1. Apologies\n\nNone.\n\n2. {minute}\n\n3. Close\n\n9 pm")
     assert [found.site for found in pack.minutes[0].item(2).applications] == sites
+
+
+MENTION = "Residents spoke about a planning application for a barn at Hill Farm, Wickmere."
+
+
+def minute_with(title, *paragraphs, body="Parish Council"):
+    head = f"Wickmere Parish Council\n\nMinutes of the {body} meeting held on 7 May 2031\n\nPresent: Cllr Roe"
+    parts = [head, "1. Apologies", "None.", f"2. {title}", *paragraphs, "3. Close", "9 pm"]
+    return agendaparse.parse_text("\n\n".join(parts)).minutes[0].item(2)
+
+
+@pytest.mark.parametrize("body", ["Parish Council", "Planning Committee"])
+@pytest.mark.parametrize(
+    "remark", ["An oak will be felled if the application is approved.", "Mr Ash objected.", "The rota was approved."]
+)
+def test_a_passing_mention_is_no_application(remark, body):
+    assert not minute_with("Open Forum", MENTION, remark, body=body).applications
+
+
+def test_a_passing_mention_costs_no_decision():
+    decision = "The purchase of a bench was approved."
+    assert [found.text for found in minute_with("Chair's Report", MENTION, decision).resolutions] == [decision]
+
+
+@pytest.mark.parametrize(
+    ("title", "comment"),
+    [
+        ("Open Forum", "Approved."),
+        ("Open Forum", "The Council agreed to object."),
+        ("Open Forum", "RESOLVED to raise no objection."),
+        ("Open Forum", "The district had since refused the application."),
+        ("Planning", "Cllr Roe had no objection."),
+    ],
+)
+def test_an_application_in_a_sentence_with_its_comment(title, comment):
+    assert [found.proposal for found in minute_with(title, MENTION, comment).applications] == ["a barn"]

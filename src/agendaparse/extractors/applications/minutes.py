@@ -22,6 +22,7 @@ from agendaparse.extractors.applications.unnumbered import (
     continues_list,
     is_listed_with_comment,
     is_listed_without_comment,
+    is_passing_mention,
     is_property,
     lines_of_other_cases,
 )
@@ -242,6 +243,8 @@ def consulted_applications(
         if _is_payment(draft, topic):
             continue
         stated = _comment(draft, decisions)
+        if stated and not _has_planning_title(topic) and is_passing_mention(draft, stated.raw):
+            stated = None
         if not draft.references and (topic.is_planning_item or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
         if draft.references:
@@ -276,6 +279,11 @@ def _is_unnumbered_application(
     if any(id(part.line) in other_cases for part in entry.parts if part.details):
         return False
     return is_listed_without_comment(draft, topic.list_title, is_planning_item=is_on_planning)
+
+
+def _has_planning_title(topic: Topic) -> bool:
+    """Whether a minute is on applications by its own title, unlike "Public Comment" at a planning committee."""
+    return topic.is_planning_item and bool(heads_applications(topic.list_title) or REGULATORY_BODY.search(topic.title))
 
 
 def _is_on_interests(topic: Topic) -> bool:

@@ -9,7 +9,7 @@ from agendaparse.extractors.applications.drafts import Draft
 from agendaparse.extractors.applications.headings import NARRATIVE, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.comments import read_comment
+from agendaparse.grammar.applications.comments import concludes_on_application, read_comment
 from agendaparse.grammar.applications.labels import OTHER_CASE, heads_applications
 from agendaparse.grammar.applications.outcomes import StatedOutcome
 from agendaparse.grammar.applications.subjects import (
@@ -119,3 +119,15 @@ def is_listed_with_comment(draft: Draft, comment: StatedOutcome, *, is_planning_
     if is_planning_item:
         return address_score(site) > 0 or starts_proposal(proposal) or is_verdict
     return address_score(site) > 0 and (is_verdict or is_called_application)
+
+
+def is_passing_mention(draft: Draft, comment: str) -> bool:
+    """Whether only a sentence describes an application, and its supposed comment may be on anything in the minute.
+
+    A chair's report may mention "a planning application for a barn at Hill Farm", and then that a bench "was approved".
+    """
+    if draft.references or draft.labelled or draft.site or draft.proposal:
+        return False
+    is_verdict = not split_remark(comment)[0]
+    is_resolved = any(line.decision is not None and comment in line.text for line in draft.remarks)
+    return not (is_verdict or concludes_on_application(comment, is_resolved=is_resolved))

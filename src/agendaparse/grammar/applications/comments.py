@@ -8,12 +8,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import (
     ADVISORY,
     decision_sentences,
+    is_about_application,
     names_outcome,
     narrates_outcome,
     read_outcome,
 )
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import names_street
+from agendaparse.grammar.debates.predicates import find_predicates
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.names.words import ORGANISATIONS
 
@@ -75,6 +77,17 @@ def read_comment(text: str) -> str | None:
         if is_notice and not (read_outcome(comment) or find_references(following) or names_street(following)):
             return f"{comment}. {following}"
     return comment
+
+
+def concludes_on_application(comment: str, *, is_resolved: bool) -> bool:
+    """Whether a comment is the council's own view, or states what became of an application.
+
+    "Mr Ash objected", "the budget was approved" and "if the application is approved" are neither.
+    """
+    if ADVISORY.search(comment) or _NO_CONCERNS.search(comment):
+        return is_resolved or _strength(comment) >= _Strength.CONCLUSION
+    is_fact = any(verb.status != "conditional" and verb.is_narrated for verb in find_predicates(comment))
+    return is_about_application(comment) and (is_resolved or is_fact)
 
 
 def _strength(sentence: str) -> _Strength:

@@ -22,7 +22,9 @@ from agendaparse.grammar.applications.subjects import (
     starts_proposal,
 )
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import has_open_bracket, sentences
+from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
+from agendaparse.grammar.text import folded_words
 
 MAX_DESCRIPTION_CHARS = 1500  # that are searched for the end of a description
 MAX_CANDIDATES = 4  # in one sentence
@@ -100,6 +102,21 @@ _OTHER_CASE = regex.compile(
         (?:application|proposal|scheme)\b""",
     regex.IX,
 )
+_INTRODUCES_CASE = regex.compile(  # the words before "application" that make it the minute's own; matched backwards
+    r"""(?r)\b(?: this                                                   # "this further| application"
+                | (?: considered | presented | introduced | received | heard | concerned | (?:given|related)\ to
+                    | report\ on | before\ \w+ | (?:this|it)\ (?:was|is) )\ (?:an?|another) )
+        \ (?:(?:further|similar|separate)\ )?(?:(?:full|outline|planning|revised|retrospective)\ ){0,2}
+    """,
+    regex.IX,
+)
+_DEFINES_CASE = regex.compile(r"(?:application|proposal) (?:was|is|sought|seeks)\b", regex.IGNORECASE)
+_PLACE_OF_CASE = regex.compile(  # "the application at Hill Farm", "the Hill Farm application"
+    r"""\b(?:at|on|in)\ (?:\p{Ll}+\ ){0,3}(?P<place>(?:\d+\ )?\p{Lu}\w+(?:\ \p{Lu}\w+){0,4})
+      | \b[Tt]he\ (?P<place>(?:\p{Lu}\w+\ ){1,4})(?=(?:planning\ )?(?:application|proposal|scheme)\b)""",
+    regex.VERBOSE,
+)
+_KINDS_OF_PLACE = {*CERTAIN_STREET_WORDS, "the", "land", "farm", "house", "cottage"}
 _WAS_DECIDED = regex.compile(
     r" (?:had been|was) (?:previously )?(?:refused|approved|granted|withdrawn|dismissed) (?:in|on|at appeal|last)\b"
 )
@@ -124,25 +141,46 @@ def is_narrated(text: str) -> bool:
     return _SENTENCE.match(text) is not None and not starts_proposal(text)
 
 
-def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[int, Subject]]:
-    """Yield each proposal that a paragraph describes, with any site after it, and the offset of what introduces it.
+def narrated_subjects(text: str, site: str | None) -> Iterator[tuple[range, Subject]]:
+    """Yield each proposal that a paragraph describes, with any site after it, and the offsets of what introduces it.
 
     Args:
         text: "The application, which was for a porch at 4 Mill Lane, had been called in."
         site: The site in the heading, if there is one.
     """
     for offset, sentence in sentences(text):
-        other_case = _OTHER_CASE.search(sentence)
         for lead_in in islice(_BEFORE_DESCRIPTION.finditer(sentence, overlapped=True), MAX_CANDIDATES):
-            if other_case and other_case.start() < lead_in.end():
-                break
             words = _description(sentence[lead_in.end() : lead_in.end() + MAX_DESCRIPTION_CHARS])
             subject = split_subject(words, named=True) if lead_in["dash"] else _split_at_site(words, site)
             if subject.site:
                 subject = subject._replace(site=_MORE_WORKS.sub("", subject.site))
+            if _is_other_case(lead_in, subject, site):
+                continue
             least = OTHER_WORDS if lead_in["works"] is None else NAMES_WORKS
             if rank_as_works(subject.proposal) >= least and (subject.site or not lead_in["dash"]):
-                yield offset + lead_in.start(), subject
+                yield range(offset + lead_in.start(), offset + lead_in.end()), subject
+
+
+def _is_other_case(lead_in: regex.Match[str], subject: Subject, site: str | None) -> bool:
+    """Whether a description is of "an earlier application", or of one at another site than the heading's."""
+    sentence = lead_in.string
+    is_introduced = _INTRODUCES_CASE.match(sentence, 0, lead_in.start()) is not None
+    if _OTHER_CASE.search(sentence, lead_in.start() if is_introduced else 0, lead_in.end()):
+        return True
+    if site is None or not address_score(site) or _DEFINES_CASE.match(lead_in.group()):
+        return False
+    named = _PLACE_OF_CASE.finditer(sentence, 0, lead_in.end())
+    places = [place["place"] for place in named if place.end() >= lead_in.start()]
+    return any(_is_elsewhere(place, site) for place in filter(None, (*places, subject.site)))
+
+
+def _is_elsewhere(place: str, site: str) -> bool:
+    """Whether a place shares no name with a site, apart from the village: "Hill Farm, Overton", "Low Farm, Overton"."""
+    address, _, village = place.rpartition(",")
+    words = address if address and not address_score(village) else place
+    capitalised = " ".join(word for word in words.split() if word[0].isupper())
+    names = set(folded_words(capitalised)) - _KINDS_OF_PLACE
+    return bool(names) and names.isdisjoint(folded_words(site))
 
 
 def rank_as_works(proposal: str | None) -> int:
@@ -169,6 +207,8 @@ def _description(rest: str) -> str:
 def _split_at_site(words: str, site: str | None) -> Subject:
     """Split a description where it repeats the site of the heading, or else before an address at its end."""
     subject = split_description(words)
+    if has_open_bracket(subject.proposal or ""):  # "Fernlea (4 Mill Lane)"
+        return Subject(None, clean(words))
     if site is None and subject.site is None and all(named := split_subject(words)):  # "a mast at Buck Pike"
         return named
     start = words.lower().rfind(f" at {site.partition(',')[0].lower()}") if site else -1

@@ -15,10 +15,13 @@ from agendaparse.grammar.debates.outcome_words import CARRIED, DEFEATED, LOST
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.debates.refusals import may_refuse, refusal_as_approval
 from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
+
+RESULT_SENTENCES = 4  # after a vote, in which its counts and its result are looked for
 
 _CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESOLVED: a) That"
     r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )|\s(?=\[[A-Z]\] )"
@@ -178,12 +181,15 @@ _VOTE_RESULT = regex.compile(
     regex.IX,
 )
 _VOTED = regex.compile(r"\bvoted\b", regex.IGNORECASE)
-_AFTER_VOTE = regex.compile(  # the defeat of what was voted on, or else another question
-    rf"""\b(?: (?P<lost> (?: this | it | (?<=\bvoted\b.{{1,300}})which | (?:the|this)\ (?:vote|motion|proposal) )
-                         \ was\ (?:declared\ |\w+ly\ )?{DEFEATED} )
-             | moved | proposed(?=\ (?:by|that|to)\b) | motion | amendment | carried )\b""",
+_WAS_LOST = rf"(?:this|it|which|(?:the|this)\ (?:vote|motion|proposal))\ was\ (?:declared\ |\w+ly\ )?{DEFEATED}\b"
+_AFTER_VOTE = regex.compile(  # in the sentence of a vote: its defeat, or else the start of another matter
+    rf"""\b(?: (?P<lost> {_WAS_LOST} )
+             | (?: after | following\ an? | having | despite | (?:al)?though | while | (?:and|but)\ (?:an?|{ANY_TITLE})
+                 | moved | proposed(?=\ (?:by|that|to)\b) | motion | amendment | carried )\b )""",
     regex.IX,
 )
+_STATES_DEFEAT = regex.compile(rf"(?:(?:however|(?:up)?on\ [\w ]{{1,30}}?),?\ )?{_WAS_LOST}", regex.IX)
+_COUNTS_VOTES = regex.compile(r"\b(?:in favour|against|abst(?:ained|entions?))\b", regex.IGNORECASE)
 _DETAIL = regex.compile(
     r"""
     (?: to\ approve\  )?
@@ -342,7 +348,7 @@ def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | Non
 
     Args:
         text: The paragraphs of a minute.
-        failed: The wording of the motions that are known to have failed. It decides nothing, however it is phrased.
+        failed: The wording of the motions that are known to have failed. A sentence with only that decides nothing.
     """
     void = [clause for wording in failed for clause in decision_sentences(wording)]
     found: StatedOutcome | None = None
@@ -360,24 +366,30 @@ def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | Non
             stated = read_decision(sentence)
             if stated and " be " in sentence and not narrates_outcome(sentence):  # worded as a motion
                 moved = stated
-                stated = None if contains_any(sentence, void) else stated
+                stated = None if sentence in void else stated
             found = stated or found
     return found
 
 
 def _without_lost_votes(text: str) -> list[str]:
     """The sentences of a narrative, except one like "Members voted to approve it" if "This was lost" follows."""
-    kept: list[str] = []
-    put: int | None = None  # the position of the vote that awaits its result
-    for sentence in decision_sentences(text):
-        if vote := _VOTED.search(sentence):
-            put = len(kept)
-        kept.append(sentence)
-        if put is not None and (after := _AFTER_VOTE.search(sentence, vote.end() if vote else 0)):
-            if after["lost"]:
-                del kept[put]
-            put = None
-    return kept
+    parts = list(decision_sentences(text))
+    return [part for at, part in enumerate(parts) if not _is_lost_vote(part, parts[at + 1 : at + 1 + RESULT_SENTENCES])]
+
+
+def _is_lost_vote(sentence: str, following: Sequence[str]) -> bool:
+    """Whether a vote's defeat is the next thing said, apart from its counts. A later one may be of a condition."""
+    vote = _VOTED.search(sentence)
+    if vote is None:
+        return False
+    if after := _AFTER_VOTE.search(sentence, vote.end()):
+        return bool(after["lost"])
+    for later in following:
+        if _STATES_DEFEAT.match(later):
+            return True
+        if not _COUNTS_VOTES.search(later):
+            break
+    return False
 
 
 def _rejects_motion(sentence: str) -> bool:
