@@ -79,7 +79,9 @@ GRANTED = "Resolved: That the application be approved.|"
     ("text", "further"),
     [
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}", [], id="last minute"),
-        pytest.param(f"{REPORT}{CASE}## Updates{NOTE}## Ward View{NOTE}{GRANTED}## 9. Buoys|", ["Buoys"], id="two"),
+        pytest.param(
+            f"{REPORT}{CASE}## Updates{NOTE}## Public Speakers{NOTE}{GRANTED}## 9. Buoys|", ["Buoys"], id="two"
+        ),
         pytest.param(f"{REPORT}{CASE}{GRANTED}{CASE}## Updates{NOTE}{GRANTED}", [], id="second application"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}The Committee refused the application.", [], id="no cue"),
         pytest.param(f"{REPORT}{CASE}Cllr Oak moved approval.|## Updates{NOTE}{GRANTED}", [], id="after a motion"),
@@ -90,6 +92,7 @@ GRANTED = "Resolved: That the application be approved.|"
         pytest.param(f"{REPORT}{CASE}## Updates|{CASE}{GRANTED}", ["Updates"], id="its own application"),
         pytest.param(f"{REPORT}{CASE}## 9 Ash Road, Overton{NOTE}{GRANTED}", ["Ash Road, Overton"], id="numbered"),
         pytest.param(f"{REPORT}{CASE}## Land at Ash Road{NOTE}{GRANTED}", ["Land at Ash Road"], id="address"),
+        pytest.param(f"{REPORT}{CASE}## Cemetery{NOTE}{GRANTED}", ["Cemetery"], id="other business"),
         pytest.param(f"{REPORT}{CASE}## Grant Applications{NOTE}{GRANTED}", ["Grant Applications"], id="other list"),
         pytest.param(f"{REPORT}{CASE}## Any Other Business{NOTE}{GRANTED}", ["Any Other Business"], id="late item"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}## 10. Buoys|", ["Updates", "Buoys"], id="lost number"),

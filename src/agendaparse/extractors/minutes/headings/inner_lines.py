@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
+from agendaparse.extractors.applications.headings import is_on_proceedings
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, continuity
 from agendaparse.extractors.minutes.blocks import cues_in
@@ -14,9 +15,8 @@ from agendaparse.extractors.minutes.series import find_decision_series
 from agendaparse.grammar.applications.labels import mentions_permission
 from agendaparse.grammar.applications.outcomes import is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
-from agendaparse.grammar.meetings.minutes_words import OTHER_BUSINESS_TITLE, has_standing_words
+from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.text import folded_words
 
 
@@ -51,22 +51,23 @@ def without_parts_of_titles(headings: Sequence[HeadingCandidate]) -> list[Headin
 
 
 def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
-    """Drop the unnumbered subheadings, such as "Updates", between an application and the decision on it."""
+    """Drop the stages of a hearing, such as "Updates" or "Speakers", between an application and the decision on it."""
     numbered = [at for at, heading in enumerate(headings) if heading.number is not None]
     parts: set[int] = set()
     for start, end in pairwise([*numbered, len(headings)]):
         is_last = end == len(headings)
-        if end == start + 1:
-            continue
         if not (is_last or _is_next(headings[start], headings[end])):
             continue  # a heading between them may be a minute that lost its number
-        heard = _in_hearings(blocks, headings[start].index, len(blocks) if is_last else headings[end].index)
-        for heading in headings[start + 1 : end]:
-            if OTHER_BUSINESS_TITLE.match(heading.title) or is_address(heading.title):
-                break
-            if heading.index in heard:
-                parts.add(heading.index)
+        stages = {heading.index for heading in takewhile(_is_stage, headings[start + 1 : end])}
+        if stages:
+            parts |= stages & _in_hearings(
+                blocks, headings[start].index, len(blocks) if is_last else headings[end].index
+            )
     return [heading for heading in headings if heading.index not in parts]
+
+
+def _is_stage(heading: HeadingCandidate) -> bool:
+    return is_on_proceedings(heading.title)
 
 
 def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
@@ -79,8 +80,6 @@ def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
             opened = None
         elif _heads_application(blocks[index].full_text):
             opened = index
-        elif _heads_other_applications(blocks[index].full_text):
-            opened = None
     return heard
 
 
@@ -97,11 +96,6 @@ def _heads_application(text: str) -> bool:
     if is_narrative(text):
         return False
     return mentions_permission(text) or any(reference.certain for reference in find_references(text))
-
-
-def _heads_other_applications(text: str) -> bool:
-    """Whether a line is like "Grant Applications", so that the next decision is not on the application above it."""
-    return text.lower().endswith(" applications") and not is_narrative(text)
 
 
 def _is_part_of_title(line: str, title: str) -> bool:
