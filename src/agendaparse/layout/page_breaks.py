@@ -9,7 +9,7 @@ from agendaparse.document import Block, Item
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
-from agendaparse.grammar.sentences import ends_in_abbreviation
+from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 from agendaparse.grammar.values import has_digits
 from agendaparse.layout.block_builder import make_block
 
@@ -20,12 +20,11 @@ FULL_LINE = 0.92  # share of its paragraph's width
 MIN_FULL_LINE_CHARS = 70
 EDGE_TOLERANCE = 4.0  # points between the indents of the two halves
 SIZE_TOLERANCE = 0.6  # points between their font sizes
-MAX_CELL_WORDS = 3
-MIN_COLUMN_OFFSET = 60.0  # points between the left edges of two cells of a row; an indent is less
 
 _SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _CUT_NAME = regex.compile(r"(?r)\p{Lu}\S+ \p{Lu}\S+(?: \([^()]*\))?[,;] \p{Lu}\p{Ll}+")  # "Ann Ash, Ben"
 _REST_OF_NAME = regex.compile(r"\p{Lu}[\p{L}'’-]+(?: \([^()]*\))?(?:[,;]| and| &) \p{Lu}")  # "Elm, Cy Fir"
+_SIDE_OF_VOTE = regex.compile(r"(?:(?:\w+ )?vot\w+ |those )?for", regex.IGNORECASE)
 _FOOTNOTE_MARK = regex.compile(r"[*†‡⁰¹²³⁴-⁹]|\d{1,2}(?:\s|(?=\p{Lu}\p{Ll}))")
 
 
@@ -35,23 +34,20 @@ def add_block(items: list[Item], block: Block) -> None:
     while at > max(0, len(items) - MAX_FOOTNOTES) and _is_footnote_above(items[at], block):
         at -= 1
     above = items[at] if at >= 0 else None
-    if isinstance(above, Block) and continues_paragraph(above, block) and not _stands_alone(items, at, block):
+    if isinstance(above, Block) and continues_paragraph(above, block) and not _is_side_of_vote(items, at, block):
         items[at] = join_blocks(above, block)
     else:
         items.append(block)
 
 
-def _stands_alone(items: Sequence[Item], at: int, below: Block) -> bool:
+def _is_side_of_vote(items: Sequence[Item], at: int, below: Block) -> bool:
     """Whether the last words of a page only seem to break off: "For" as a caption, or in the row "Ann Ash   For"."""
     above = items[at]
-    if not isinstance(above, Block) or below.text[0].islower() or len(above.text.split()) > MAX_CELL_WORDS:
+    if not isinstance(above, Block) or below.text[0].islower() or not _SIDE_OF_VOTE.fullmatch(above.text):
         return False
-    if above.text.isalpha() and above.text[0].isupper():
-        return True
     before = items[at - 1] if at else None
-    if not isinstance(before, Block) or before.pages != above.pages:
-        return False
-    return above.left - max(before.left, below.left) > MIN_COLUMN_OFFSET
+    # The first word of a sentence may be set apart at the end of a justified line.
+    return not (isinstance(before, Block) and is_finished(before.text) and before.is_left_of(above))
 
 
 def _is_footnote_above(item: Item, block: Block) -> bool:
