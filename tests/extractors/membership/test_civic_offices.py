@@ -101,6 +101,7 @@ def test_the_title_of_a_mayor_in_a_sentence(text, office):
     [
         ("Parish", "Borough Cllr Jo Gull (Mayor)", None),
         ("Parish", "Cllr Jo Gull (Deputy Mayor)", None),
+        ("Parish", "Cllr Jo Gull (Mayor)", "chair"),
         ("Community", "Cllr Jo Gull (Provost)", None),
         ("Town", "District Cllr Jo Gull (Deputy Mayor)", None),
         ("Town", "Cllr Jo Gull (Mayor of the Borough)", None),
@@ -125,6 +126,8 @@ def test_the_mayor_of_a_principal_council_has_no_role_at_a_local_one(kind, entry
         ("Cllr Ash (Town Mayor), Borough Cllr Elm (Deputy Mayor)", ["chair", None]),
         ("Cllr Ash (Chair), Cllr Elm (Deputy Mayor)", ["chair", None]),
         ("Cllr Elm (Deputy Mayor), Cllr Ash", [None, None]),
+        ("Cllr Elm (Deputy Mayor), Cllr Ash (Mayor)", ["vice_chair", "chair"]),
+        ("Cllr Ash (Chair), Cllr Elm (Mayor)", ["chair", None]),
         ("Cllr Elm (Deputy Mayor), Cllr Ash (Mayor) (Chair)", ["vice_chair", "chair"]),
     ],
 )

@@ -93,10 +93,11 @@ def _is_own_office(council: str, member: PostHolder, office: regex.Match[str]) -
 
 
 def _has_own_mayor(council: str, listed: Sequence[PostHolder], offices: dict[int, regex.Match[str]]) -> bool:
-    """Whether a local council has a mayor: it is a town, or the mayor leads its list or has its name."""
+    """Whether the offices in a local council's list are its own. A lone deputy or a provost may be a borough's."""
     for index, office in offices.items():
-        is_town = not {"town", "tref"}.isdisjoint(folded_words(f"{council} {office.group()}"))
-        leads = listed[index].role == "chair" or (index == 0 and not office["deputy"])
+        words = folded_words(office.group())
+        is_town = not {"town", "tref"}.isdisjoint([*folded_words(council), *words])
+        leads = listed[index].role == "chair" or (not office["deputy"] and (index == 0 or "mayor" in words))
         if is_town or leads or office["place"]:
             return True
     return False
