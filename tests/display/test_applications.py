@@ -2,7 +2,6 @@
 
 import pytest
 
-from agendaparse.display.parts import parts_of
 from agendaparse.models import AgendaPack, Application, MinuteItem, Minutes, Report, Source
 
 pytestmark = pytest.mark.extended
@@ -13,15 +12,14 @@ REPORT = Report(title="Porch", applications=[Application(site="4 Mill Lane", out
 
 def test_the_summary_keeps_decisions_and_recommendations_apart():
     item = MinuteItem(applications=[Application(site="9 Ash Road", outcome_raw="No objection")])
-    decided, proposed, *_ = map(
-        str, parts_of(AgendaPack(source=SOURCE, minutes=[Minutes(items=[item])], reports=[REPORT]))
-    )
+    pack = AgendaPack(source=SOURCE, minutes=[Minutes(items=[item])], reports=[REPORT])
+    _, decided, proposed, *_ = str(pack).split("\n\n")
     assert all(text in decided for text in ("in the minutes", "9 Ash Road", "No objection"))
     assert all(text in proposed for text in ("in the reports", "4 Mill Lane", "recommended", "refused"))
 
 
 def test_a_pack_without_applications_has_no_such_part():
-    assert list(parts_of(AgendaPack(source=SOURCE))) == []
+    assert "Applications" not in str(AgendaPack(source=SOURCE))
 
 
 def test_a_report_shows_its_application():

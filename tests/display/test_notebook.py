@@ -47,11 +47,11 @@ def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:
         assert item.title.replace("&", "&amp;") in html
 
 
-def test_a_pack_starts_with_what_was_found_and_names_the_kind_of_each_entry(pack: AgendaPack) -> None:
-    html = (shown(pack) or "").partition("</style>")[2]
-    assert html.startswith(
-        f"<div><p>{len(pack.membership)} members, {len(pack.agenda)} agenda items, 1 set of minutes, "
-    )
+def test_a_pack_starts_with_its_meeting_and_names_the_kind_of_each_entry(pack: AgendaPack) -> None:
+    html = shown(pack) or ""
+    council, committee, _, found, *_ = (line.text for line in fromstring(html).find("div/div"))
+    assert (council, committee) == (pack.meeting.council, pack.meeting.committee)
+    assert found.startswith(f"{len(pack.membership)} members, {len(pack.agenda)} agenda items, 1 set of minutes, ")
     assert "16 RAG rows" in html
     assert html.count("<summary>Report") == len(pack.reports)
     assert html.count("<summary>RAG table") == 1
@@ -70,7 +70,7 @@ def test_a_report_shows_its_key_decision_people_and_lead_in() -> None:
         portfolio_holders=[{"name": "Ann Ash", "raw": "Ann Ash"}],
         recommendations=[{"lead_in": "Cabinet is asked to note:", "text": "the plan."}],
     )
-    for text in ("Key decision", ">No<", "Edna Firth, Ext. 12", "Ann Ash", "asked to note: the plan."):
+    for text in ("Not a key decision", "Edna Firth, Ext. 12", "Ann Ash", "asked to note: the plan."):
         assert text in shown(report)
 
 
@@ -79,23 +79,26 @@ def test_a_part_on_its_own_is_expanded(pack: AgendaPack) -> None:
     parts = [*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans]
     assert len({type(part) for part in parts}) == 4
     for part in parts:
-        assert '<details open="open">' in (shown(part) or "")
+        assert fromstring(shown(part))[1].xpath("self::details[@open] | self::div[div/h3]")
 
 
 def test_the_lists_of_a_pack_are_tables_however_it_was_made(pack: AgendaPack) -> None:
     copied = pack.model_copy(update={"agenda": tuple(pack.agenda)})
     for one in (pack, copied, AgendaPack.from_json(pack.to_json()), pickle.loads(pickle.dumps(pack))):
         assert one == pack
-        for records in (one.agenda, one.agenda[:2], one.membership, one.sections, one.reports[0].recommendations):
+        for records in (one.agenda, one.agenda[:2], one.membership, one.sections):
             assert (shown(records) or "").count("<tr>") == 1 + len(records)
+        assert shown(one.reports[0].recommendations).count("<blockquote") == len(one.reports[0].recommendations)
         assert count_parts(shown(one.reports)) == len(one.reports)
     assert "Nothing was found." in shown(pack.agenda[:0])
 
 
-def test_the_decisions_and_attendance_of_minutes_are_tables(pack: AgendaPack) -> None:
+def test_the_decisions_of_minutes_are_quoted_and_their_attendance_is_a_table(pack: AgendaPack) -> None:
     minutes = pack.minutes[0]
     decisions, groups = minutes.decisions(), minutes.attendance_by_status()
-    for value, rows in ((decisions, decisions), (groups, minutes.attendance), (groups["present"], groups["present"])):
+    assert shown(decisions).count("<blockquote") == len(decisions)
+    assert pickle.loads(pickle.dumps(decisions)) == decisions
+    for value, rows in ((groups, minutes.attendance), (groups["present"], groups["present"])):
         assert (shown(value) or "").count("<tr>") == 1 + len(rows)
         assert pickle.loads(pickle.dumps(value)) == value
     assert isinstance(groups, dict)

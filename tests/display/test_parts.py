@@ -50,32 +50,34 @@ def printed(record: Model, *, colour: bool = False) -> str:
 
 
 def test_the_end_of_a_meeting_is_not_shown_as_its_start() -> None:
-    def when(text):
-        about, *_ = part(minutes_of(text)).body
-        return dict(about.rows)["When"]
-
     without_start = MINUTES.replace(" commencing at 7.00 pm", "")
-    assert when(without_start) == "Monday 3 March 2031, ended at 21:26"
-    assert when(without_start.replace(" AT 9.26 PM", "")) == "Monday 3 March 2031"
+    assert "\nMonday 3 March 2031 · ended at 21:26 · Moot" in str(minutes_of(without_start))
+    assert "\nMonday 3 March 2031 · Moot" in str(minutes_of(without_start.replace(" AT 9.26 PM", "")))
 
 
 def test_minutes_show_attendance_and_decisions() -> None:
-    about, items, actions = part(minutes_of(MINUTES)).body
-    assert actions.title == "Actions (1)"
-    assert dict(about.rows) == {
-        "When": "Monday 3 March 2031, 19:00 to 21:26",
-        "Where": "Moot Hall, Hazelmoor",
-        "Present (4)": "Cllr. Ash (Chair), Cllr. Elm (Vice-Chair), Cllr. Dr. Oak, Cllr. Yew",
-        "Apologies (1)": "Cllr. Fir",
-    }
-    assert [row[2] for row in items.rows] == [
-        ["Declared by Cllr. Yew: he was a member of the boat club"],
-        [
-            "Motion (Cllr. Ash / Cllr. Elm): carried, 3 for, 1 against: that a boat be bought.",
-            "RECOMMENDED to Cabinet: That it be recommended to Cabinet that a) a boat be bought; and b) two oars be "
-            "found.",
-            "Action: Clerk to ask for prices. (Clerk)",
-        ],
+    assert str(minutes_of(MINUTES)).split("\n") == [
+        "Minutes · HAZELMOOR DISTRICT COUNCIL",
+        "Parks Committee",
+        "Monday 3 March 2031 · 19:00–21:26 · Moot Hall, Hazelmoor",
+        "2 items · 1 decision · 1 vote",
+        "",
+        "Attendance: 4 present, 1 apology",
+        "Present    Cllr. Ash (Chair), Cllr. Elm (Vice-Chair), Cllr. Dr. Oak, Cllr. Yew",
+        "Apologies  Cllr. Fir",
+        "",
+        "14  Declarations of interest · PDF p. 1",
+        "    Interest · Cllr. Yew",
+        "      he was a member of the boat club",
+        "16  The boat · PDF p. 1",
+        "    Motion · Cllr. Ash · Carried 3–1",
+        "      that a boat be bought.",
+        "    RECOMMENDED to Cabinet: That it be recommended to Cabinet that",
+        "      a) a boat be bought; and",
+        "      b) two oars be found.",
+        "    Action · Clerk",
+        "      Clerk to ask for prices.",
+        "Actions (1)",
     ]
 
 
@@ -88,12 +90,13 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
             {"text": "The report was noted.", "basis": "narrative", "kind": "noted"},
         ],
     )
-    assert part(Minutes(items=(item,))).body[1].rows[0][2] == [
-        "Declared by Ash (personal; items 4, 5; stayed): an interest",
-        "Motion: carried",
-        "Motion: lost: to sell it",
-        "Decided: to buy a boat",
-        "Noted: The report was noted.",
+    assert str(Minutes(items=(item,))).partition("Untitled\n")[2].split("\n") == [
+        "  Interest · Ash · personal · items 4, 5 · stayed",
+        "  Motion · Carried",
+        "  Motion · Lost",
+        "    to sell it",
+        "  Decided: to buy a boat",
+        "  Noted: The report was noted.",
     ]
 
 
@@ -125,8 +128,7 @@ def test_a_summary_lists_all_red_rows_before_the_first_amber_ones() -> None:
 def test_a_report_starts_with_its_summary_and_recommendations() -> None:
     report = Report(author="Clerk", executive_summary="It leaks.", recommendations=[{"to": "Cabinet", "text": "Mend."}])
     for text in (printed(report), str(report)):
-        assert " ".join(text.split()).startswith("Report Summary It leaks. Recommendation To Cabinet: Mend. By")
-        assert "Clerk" in text
+        assert " ".join(text.split()) == "Report Clerk It leaks. Recommendation to Cabinet: Mend."
 
 
 def test_notes_share_one_line_and_warnings_keep_their_message() -> None:

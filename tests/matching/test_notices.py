@@ -6,7 +6,6 @@ import pytest
 
 import agendaparse
 from agendaparse.corrections import correct
-from agendaparse.display.parts import meeting_lines
 from agendaparse.matching.notices import change_in, notice_in, with_status
 from tests.archive.papers import minutes
 from tests.corrections.changes import change
@@ -82,11 +81,15 @@ def test_a_correction_reaches_the_archive(notice, field, value, expected):
 
 @pytest.mark.parametrize(
     ("notice", "words"),
-    [(CANCELLED, "CANCELLED · 2030-06-04"), ("POSTPONED", "POSTPONED · 2030-06-04"), (MOVED, "MOVED to 2030-06-11")],
+    [
+        (CANCELLED, "CANCELLED · Tuesday 4 June 2030"),
+        ("POSTPONED", "POSTPONED · Tuesday 4 June 2030"),
+        (MOVED, "MOVED to 2030-06-11"),
+    ],
 )
 def test_the_displays_say_so(notice, words):
     pack = agendaparse.parse(agenda(notice), form="text")
-    assert meeting_lines(pack)[1].startswith(words)
+    assert f"\n{words}" in str(pack)
     assert words in pack._repr_html_()
 
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from agendaparse.display.printed_lines import blocks_at, gist, is_same_wording, split_lines
-from agendaparse.display.view import Entry, Line, Outline, OutlineLine, Tally
+from agendaparse.display.view import Content, Entry, Line, Outline, OutlineLine, Tally
 from agendaparse.display.wording import cited, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
-from agendaparse.models.parents import Debate, origin_of
+from agendaparse.models.parents import Debate, Origin, ParentMotion, origin_of
 
 MOTION_KINDS = {
     "original": "Motion",
@@ -68,18 +68,34 @@ def motion_gist(motion: Motion) -> str:
     return gist(motion_lines(motion), _debate(motion).original if motion.kind == "amendment" else None)
 
 
-def motion_entry(motion: Motion, shown: int | None = None) -> Entry:
+def motion_entry(motion: Motion, shown: int | None = None, *, with_wording: bool = True) -> Entry:
     """A motion with its movers, its wording and its result, which unfolds to the voters."""
     movers = (("moved by", motion.proposer), ("seconded by", motion.seconder))
-    detail = joined((", ".join(f"{verb} {person}" for verb, person in movers if person), _source_of_wording(motion)))
-    struck = Line(f"Struck out: {' … '.join(motion.struck)}", "faint") if motion.struck else None
-    body = [Outline(motion_lines(motion), shown=shown), struck, _result(motion)]
-    return _entry(motion)._replace(body=body, detail=detail, note=cited(motion.where))
+    moved = ", ".join(f"{verb} {person}" for verb, person in movers if person)
+    body: list[Content] = [
+        Outline(motion_lines(motion), shown=shown) if with_wording else None,
+        Line(f"Struck out: {' … '.join(motion.struck)}", "faint") if motion.struck else None,
+        _result(motion),
+    ]
+    detail = joined((moved, with_wording and _source_of_wording(motion)))
+    # The evidence of a substantive motion may start at the original, which has its wording.
+    vote_place = cited(motion.vote.where) if motion.vote and motion.kind == "substantive" else ""
+    return _entry(motion)._replace(body=body, detail=detail, note=vote_place or cited(motion.where))
+
+
+def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
+    """A vote, under the wording of its motion if that is known."""
+    origin = origin_of(vote) or Origin()
+    motion = origin.motion or ParentMotion()
+    debate = origin.debate or Debate(vote.where)
+    lines = split_lines(motion.text or debate.decision or "", blocks=blocks_at(vote, debate.where))
+    body = [Outline(lines, shown=shown), vote_tally(vote, motion.outcome)]
+    return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited(vote.where))
 
 
 def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:
     """A motion with its mover and its result on one line, and the start of its wording below."""
-    detail = joined((motion.proposer, _source_of_wording(motion) if with_wording else None))
+    detail = joined((motion.proposer, with_wording and _source_of_wording(motion)))
     body = [Line(motion_gist(motion))] if with_wording else []
     return _entry(motion)._replace(body=body, detail=detail, note=_result(motion))
 

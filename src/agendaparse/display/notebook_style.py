@@ -62,6 +62,7 @@ _ENTRIES = """
 & .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }
 & .ruled + :not(.ruled) { margin-top: 0; padding-top: .4em; border-top: 1px solid var(--rule); max-width: 52em; }
 & .ruled > dd > :last-child { margin-bottom: .1em; }
+& .entry.leaf { margin: .25em 0; padding-left: 1.06em; }
 & .nested { margin-left: .4em; padding-left: 1.1em; border-left: 1px solid var(--rule); }
 & .entry:is(.stop, .decided) { margin: 0; }
 & .entry:is(.stop, .decided) > dd { position: relative; padding: 0 0 1em 1.1em; border-left: 1px solid var(--rule); }

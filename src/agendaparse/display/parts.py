@@ -3,48 +3,44 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import singledispatch
 
 from agendaparse.checks.quality import warnings_in
-from agendaparse.display.columns import one_line
+from agendaparse.display.minutes_views import business_view, item_view, meeting_view
 from agendaparse.display.record_tables import (
-    actions_table,
     agenda_table,
     applications_table,
-    items_table,
+    coloured_tables,
     members_table,
-    paragraphs_table,
+    printed_table,
     rag_rows_table,
     sections_table,
     short_headers,
 )
+from agendaparse.display.report_views import recommendation_view, report_view
 from agendaparse.display.status import COLOURS, ordered_counts, repeats_note, status_word
 from agendaparse.display.view import (
-    Cell,
-    ColouredCell,
+    MAX_PARTS,
     Content,
     DisplayPart,
     DisplayTable,
+    Heading,
     Line,
     StatusCell,
     labelled,
+    not_shown,
     shortened,
     status_cell,
 )
 from agendaparse.display.wording import (
-    ATTENDED,
-    attendees,
+    body_name,
     cited,
-    contact_line,
     joined,
     long_date,
     meeting_status,
-    outcome_lines,
     titled,
-    warning_note,
 )
-from agendaparse.full_text.cells import cells_of
 from agendaparse.matching.repeats import find_repeats, repeated_rows
 from agendaparse.models import (
     AgendaPack,
@@ -53,33 +49,23 @@ from agendaparse.models import (
     Member,
     MinuteItem,
     Minutes,
+    Motion,
     Quality,
     RagRow,
     RagTable,
+    Recommendation,
     Report,
+    Resolution,
     SectionBlock,
     Table,
+    Vote,
     WorkPlan,
 )
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.grouping import group_pairs
 
-MAX_SUMMARY_CHARS = 240  # of a report's own summary, in the summary of its pack
-MAX_TITLE_CHARS = 120  # of a red or amber row there
+MAX_TITLE_CHARS = 120  # of a red or amber row, in the summary of a pack
 MAX_AMBER_ROWS = 20  # of one table there
-_YES_OR_NO = {True: "Yes", False: "No", None: None}
-
-
-def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
-    """Two lines about a pack's meeting: the committee and council, and the date, time and venue."""
-    meeting = pack.meeting or next(iter(pack.minutes), None)
-    if meeting is None:
-        return pack.source.name or "A document", "No meeting was found."
-    time = meeting.commenced if isinstance(meeting, Minutes) else meeting.time
-    clock = f"{time:%H:%M}" if time else None
-    extra = "supplement" if getattr(meeting, "supplement", False) else None
-    bodies = joined(dict.fromkeys((meeting.committee, meeting.council)))
-    return bodies, joined((pack.meeting and meeting_status(pack.meeting), meeting.date, clock, meeting.venue, extra))
 
 
 def describe_contents(pack: AgendaPack) -> str:
@@ -101,12 +87,71 @@ def describe_contents(pack: AgendaPack) -> str:
     return found or "No members, agenda items, minutes, reports or RAG rows were found"
 
 
-def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
-    """The parts of a pack, in display order."""
+def pack_view(pack: AgendaPack, max_papers: int | None = MAX_PARTS) -> DisplayPart:
+    """A pack: its heading, which is always first, and then a fold for each part.
+
+    A file that is only one set of minutes, or only one report, has that paper's heading and shows it unfolded.
+    """
+    is_flagged = pack.quality is not None and pack.quality.needs_review
+    notes = (
+        Line(describe_contents(pack), "faint"),
+        Line(describe_quality(pack.quality), "flagged" if is_flagged else "faint"),
+        Line(describe_model(pack), "faint"),
+    )
+    papers = (*pack.minutes, *pack.reports)
+    if pack.meeting or pack.agenda or len(papers) != 1:
+        heading = _meeting_heading(pack)
+        paper = DisplayPart("", [])
+        others = [*_papers(pack.minutes, "minutes", max_papers), *_papers(pack.reports, "reports", max_papers)]
+    else:
+        heading, paper = _only_paper(papers[0])
+        others = []
+    body = [
+        heading._replace(facts=[*heading.facts, *notes]),
+        paper,
+        *_front_parts(pack),
+        *others,
+        *_papers(pack.rag_tables, "rag_tables", max_papers),
+        *_papers(pack.work_plans, "work_plans", max_papers),
+        *_closing_parts(pack),
+    ]
+    return DisplayPart("", body)
+
+
+def _meeting_heading(pack: AgendaPack) -> Heading:
+    meeting = pack.meeting or next(iter(pack.minutes), None)
+    if meeting is None:
+        return Heading("", pack.source.name or "A document", ["No meeting was found."])
+    time = meeting.commenced if isinstance(meeting, Minutes) else meeting.time
+    supplement = "supplement" if pack.meeting and pack.meeting.supplement else None
+    status = pack.meeting and meeting_status(pack.meeting)
+    when = joined((status, long_date(meeting.date), time and f"{time:%H:%M}", meeting.venue, supplement))
+    title = body_name(meeting.committee, meeting.council) or "Meeting"
+    return Heading(meeting.council or "", title, [Line(when, "flagged" if status else "")])
+
+
+def _only_paper(paper: Minutes | Report) -> tuple[Heading, DisplayPart]:
+    """The heading of a paper, and the rest of its view. Text prints as much of it as of any paper in a pack."""
+    view = meeting_view(paper) if isinstance(paper, Minutes) else report_view(paper)
+    heading, *body = view.body
+    assert isinstance(heading, Heading)
+    call = "pack.minutes[0].items" if isinstance(paper, Minutes) else "pack.reports[0].to_markdown()"
+    return heading, DisplayPart("", body, (view.summary or ())[1:], call=call)
+
+
+def _papers(papers: Sequence[object], field: str, limit: int | None) -> Iterator[Content]:
+    shown = papers[:limit]
+    for index, part in enumerate(map(part_of, shown)):
+        yield part and part._replace(is_folded=True, call=f"pack.{field}[{index}]")
+    yield not_shown(len(papers) - len(shown), "paper", f"pack.{field}[{len(shown)}:]")
+
+
+def _front_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
     if pack.membership:
-        yield DisplayPart("Members", [members_table(pack.membership)], _members_summary(pack.membership)).folded()
+        members = [members_table(pack.membership)]
+        yield DisplayPart("Members", members, _members_summary(pack.membership), call="pack.membership").folded()
     if pack.agenda:
-        yield DisplayPart("Agenda", (agenda_table(pack.agenda),))
+        yield DisplayPart("Agenda", [agenda_table(pack.agenda)], call="pack.agenda")
     if listed := [found for item in pack.agenda for found in item.applications]:
         yield DisplayPart("Applications on the agenda", [applications_table(listed, "note")]).folded()
     decided = [found for minutes in pack.minutes for item in minutes.items for found in item.applications]
@@ -114,14 +159,14 @@ def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
         yield DisplayPart("Applications in the minutes", [applications_table(decided, "outcome")]).folded()
     if proposed := [found for report in pack.reports for found in report.applications]:
         yield DisplayPart("Applications in the reports", [applications_table(proposed, "recommended")]).folded()
-    for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
-        part = part_of(record)
-        assert part is not None
-        yield part.folded()
+
+
+def _closing_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
     if pack.sections:
         tables = (block.table for blocks in coloured_blocks(pack) for block in blocks)
         sections = sections_table(pack.sections)
-        yield DisplayPart("Sections", [sections, *_coloured(filter(None, tables))], [sections]).folded()
+        body = [sections, *coloured_tables(filter(None, tables))]
+        yield DisplayPart("Sections", body, [sections], call="pack.sections").folded()
     if pack.diagnostics:
         yield _diagnostics_part(pack.diagnostics).folded()
 
@@ -132,10 +177,6 @@ def _members_summary(members: Sequence[Member]) -> list[Content] | None:
         return None
     by_role = group_pairs((member.role.replace("_", " "), str(member.person)) for member in members)
     return [labelled((role, ", ".join(names)) for role, names in by_role.items())]
-
-
-def _coloured(tables: Iterable[Table]) -> list[DisplayPart]:
-    return [_printed_table(table).folded() for table in tables if table.colours]
 
 
 def coloured_blocks(pack: AgendaPack) -> Iterator[list[SectionBlock]]:
@@ -195,19 +236,6 @@ def part_of(record: object) -> DisplayPart | None:
 
 
 @part_of.register
-def _pack(pack: AgendaPack) -> DisplayPart:
-    committee, when_and_where = meeting_lines(pack)
-    is_flagged = pack.quality is not None and pack.quality.needs_review
-    lines = (
-        Line(describe_contents(pack)),
-        Line(committee, "strong"),
-        Line(when_and_where, "flagged" if pack.meeting and pack.meeting.not_held else "faint"),
-        Line(describe_quality(pack.quality), "flagged" if is_flagged else "faint"),
-    )
-    return DisplayPart("", [*lines, *parts_of(pack)])
-
-
-@part_of.register
 def _item_papers(papers: ItemPapers) -> DisplayPart:
     item = papers.item
     records = (*papers.reports, *papers.minutes, *papers.rag_tables, *papers.work_plans)
@@ -223,93 +251,21 @@ def _item_papers(papers: ItemPapers) -> DisplayPart:
     return DisplayPart(joined((item.number and f"Item {item.number}", item.title, item.pages)), body)
 
 
-@part_of.register
-def _minute(item: MinuteItem) -> DisplayPart:
-    marks = (item.exempt and "exempt", item.deferred and "deferred")
-    title = joined((f"Minute {item.number or ''}".strip(), item.title, *marks, cited(item.where)))
-    return DisplayPart(
-        title,
-        [
-            Line(note, "flagged") if (note := warning_note(item)) else None,
-            labelled([("Group", item.group), ("Agenda item", item.agenda_item)]),
-            *map(Line, outcome_lines(item)),
-            applications_table(item.applications, "outcome"),
-            DisplayPart("Text", [paragraphs_table(item.paragraphs)]) if item.paragraphs else None,
-            *(_printed_table(table).folded() for table in item.tables),
-        ],
-    )
-
-
-@part_of.register
-def _minutes(minutes: Minutes) -> DisplayPart:
-    times = " to ".join(f"{time:%H:%M}" for time in (minutes.commenced, minutes.concluded) if time)
-    if minutes.concluded and not minutes.commenced:
-        times = f"ended at {times}"
-    by_status = minutes.attendance_by_status()
-    details = [
-        ("When", ", ".join(part for part in (long_date(minutes.date), times) if part)),
-        ("Where", minutes.venue),
-    ]
-    details += [
-        (f"{name} ({len(by_status[key])})", attendees(by_status[key]))
-        for key, name in ATTENDED.items()
-        if key in by_status
-    ]
-    details += [("Next meeting", long_date(minutes.next_meeting))]
-    draft = "draft, not yet confirmed" if minutes.draft else None
-    title = joined((f"Minutes of {minutes.date or 'an undated meeting'}", minutes.committee or minutes.council, draft))
-    summary = [labelled(details), items_table(minutes.items)]
-    body: list[Content] = [*summary]
-    if actions := minutes.actions():
-        body.append(DisplayPart(f"Actions ({len(actions)})", [actions_table(actions)]).folded())
-    return DisplayPart(title, [*body, *_coloured(table for item in minutes.items for table in item.tables)], summary)
-
-
-@part_of.register
-def _report(report: Report) -> DisplayPart:
-    opening = [("Summary", report.executive_summary), ("Purpose", report.purpose)]
-    proposals: list[tuple[str, Cell]] = [
-        (
-            "Recommendation",
-            [f"To {recommendation.to}:", recommendation.full_text] if recommendation.to else recommendation.full_text,
-        )
-        for recommendation in report.recommendations
-    ]
-    proposals.append(("Decision", report.decision))
-    header: list[tuple[str, Cell]] = [
-        ("Item", report.agenda_item),
-        ("By", report.author),
-        ("For", report.committee),
-        ("Status", report.status),
-        ("Key decision", _YES_OR_NO[report.key_decision]),
-        ("Portfolio holders", [str(person) for person in report.portfolio_holders]),
-        ("Contacts", [contact_line(contact) for contact in report.contact_officers]),
-    ]
-    body: list[Content] = [labelled([*opening, *proposals, ("Reason", report.reason_for_recommendation), *header])]
-    if report.applications:
-        body.append(applications_table(report.applications, "recommended"))
-    if report.implications:
-        implications = DisplayTable((), [(implication.kind, implication.text) for implication in report.implications])
-        body.append(DisplayPart("Implications", [implications]).folded())
-    brief = [(label, shortened(text, MAX_SUMMARY_CHARS)) for label, text in opening if text][:1]
-    about = Line(joined(f"{label}: {one_line(value)}" for label, value in header if value), "faint")
-    title = joined((titled("Report", report.title), cited(report.where)))
-    return DisplayPart(title, [*body, *_coloured(report.tables)], [labelled([*brief, *proposals]), about])
-
-
-@part_of.register
-def _printed_table(table: Table) -> DisplayPart:
-    rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
-    heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
-    notes = DisplayTable((), [[table.notes]] if table.notes else [])
-    return DisplayPart(joined((titled("Table", table.title), cited(table.where))), (DisplayTable(heading, rows), notes))
+part_of.register(AgendaPack, pack_view)
+part_of.register(Minutes, meeting_view)
+part_of.register(MinuteItem, item_view)
+part_of.register(Motion | Vote | Resolution, business_view)
+part_of.register(Report, report_view)
+part_of.register(Recommendation, recommendation_view)
+part_of.register(Table, printed_table)
 
 
 @part_of.register
 def _rag_table(table: RagTable) -> DisplayPart:
-    title = joined((titled("RAG table", table.title), table.period, cited(table.where)))
+    title = joined((titled("RAG table", table.title), table.period))
     totals = _rag_totals(table)
-    return DisplayPart(title, [*totals, rag_rows_table(table.rows)], [*totals, *_rows_of_concern(table)])
+    summary = [*totals, *_rows_of_concern(table)]
+    return DisplayPart(title, [*totals, rag_rows_table(table.rows)], summary, note=cited(table.where))
 
 
 def _rag_totals(table: RagTable) -> list[Content]:

@@ -7,16 +7,16 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from agendaparse.display.status import ARROWS, status_word
-from agendaparse.display.view import Cell, DisplayTable, Line, shortened, status_cell
+from agendaparse.display.view import ColouredCell, DisplayPart, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import (
     attendee,
     cited,
     declarer,
     interest_details,
     joined,
-    outcome_lines,
-    warning_note,
+    titled,
 )
+from agendaparse.full_text.cells import cells_of
 from agendaparse.models import (
     Action,
     AgendaItem,
@@ -25,14 +25,12 @@ from agendaparse.models import (
     Declaration,
     Diagnostic,
     Member,
-    MinuteItem,
     MinuteParagraph,
     RagRow,
-    Recommendation,
     ReportParagraph,
-    Resolution,
     Section,
     SectionBlock,
+    Table,
     TextChunk,
 )
 from agendaparse.models.common import line_span
@@ -78,23 +76,6 @@ def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
     )
 
 
-def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
-    """Minutes with what was declared, moved and decided in each."""
-    rows = [(item.number, _marked_title(item), list(outcome_lines(item)), cited(item.where)) for item in items]
-    return DisplayTable(("", "minute", "decisions", ""), rows)
-
-
-def _marked_title(item: MinuteItem) -> Cell:
-    """The title of a minute, with its warnings below it."""
-    if note := warning_note(item):
-        return [Line(_minute_title(item) or ""), Line(note, "flagged")]
-    return _minute_title(item)
-
-
-def _minute_title(item: MinuteItem) -> str | None:
-    return f"{item.title or ''} (deferred)".lstrip() if item.deferred else item.title
-
-
 def applications_table(applications: Sequence[Application], outcome_header: str) -> DisplayTable:
     """Applications with their outcomes, or with the printed comment where there is none."""
     rows = [
@@ -102,13 +83,6 @@ def applications_table(applications: Sequence[Application], outcome_header: str)
         for case in applications
     ]
     return DisplayTable(("application", "site", "proposal", outcome_header, ""), rows)
-
-
-def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
-    rows = [
-        (decision.kind, decision.to, decision.text, decision.basis, cited(decision.where)) for decision in decisions
-    ]
-    return DisplayTable(("kind", "to", "decision", "basis", ""), rows)
 
 
 def actions_table(actions: Sequence[Action]) -> DisplayTable:
@@ -126,9 +100,17 @@ def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
     return DisplayTable(("declared by", "kind", "in", "", "interest", ""), rows)
 
 
-def _recommendations_table(recommendations: Sequence[Recommendation]) -> DisplayTable:
-    rows = [(entry.to, entry.full_text, cited(entry.where)) for entry in recommendations]
-    return DisplayTable(("to", "recommendation", ""), rows)
+def printed_table(table: Table) -> DisplayPart:
+    """A table as it is printed, with its colours and notes."""
+    rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
+    heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
+    notes = DisplayTable((), [[table.notes]] if table.notes else [])
+    return DisplayPart(titled("Table", table.title), (DisplayTable(heading, rows), notes), note=cited(table.where))
+
+
+def coloured_tables(tables: Iterable[Table]) -> list[DisplayPart]:
+    """A fold for each table that has colours, which its text does not show."""
+    return [printed_table(table).folded() for table in tables if table.colours]
 
 
 def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
@@ -191,8 +173,7 @@ def _short_header(header: str) -> str:
     return _EXAMPLE.split(name)[0].rstrip(" ,:;-–") or name
 
 
-def paragraphs_table(paragraphs: Sequence[MinuteParagraph]) -> DisplayTable:
-    """The full text of a minute."""
+def _paragraphs_table(paragraphs: Sequence[MinuteParagraph]) -> DisplayTable:
     return DisplayTable((), [(paragraph.label, paragraph.text) for paragraph in paragraphs])
 
 
@@ -226,16 +207,13 @@ _TABLES: dict[type, Callable[[Any], DisplayTable]] = {
     AgendaItem: agenda_table,
     Member: members_table,
     Attendance: _attendance_table,
-    MinuteItem: items_table,
-    Resolution: _decisions_table,
     Action: actions_table,
     Declaration: _declarations_table,
-    Recommendation: _recommendations_table,
     Diagnostic: _diagnostics_table,
     Section: sections_table,
     SectionBlock: _blocks_table,
     RagRow: rag_rows_table,
-    MinuteParagraph: paragraphs_table,
+    MinuteParagraph: _paragraphs_table,
     ReportParagraph: _report_paragraphs_table,
     TextChunk: _chunks_table,
 }

@@ -6,8 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from agendaparse.display.columns import Column, fields_of, is_internal, minute_columns, one_line
+from agendaparse.display.minutes_views import business_list_view, items_view
 from agendaparse.display.parts import part_of
 from agendaparse.display.record_tables import table_of
+from agendaparse.display.report_views import recommendations_view
 from agendaparse.display.view import (
     MAX_PARTS,
     MAX_ROWS,
@@ -22,7 +24,18 @@ from agendaparse.display.view import (
     status_cell,
 )
 from agendaparse.display.wording import cited, joined
-from agendaparse.models import Minutes, RagTable, Report, Table, WorkPlan
+from agendaparse.models import (
+    MinuteItem,
+    Minutes,
+    Motion,
+    RagTable,
+    Recommendation,
+    Report,
+    Resolution,
+    Table,
+    Vote,
+    WorkPlan,
+)
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.parents import InMinute
 from agendaparse.models.rag import RagStatus
@@ -43,11 +56,17 @@ def view_of(result: object) -> DisplayPart:
 
 
 def list_view(records: Sequence[Any]) -> DisplayPart:
-    """The view of some records of one type: a row for each, or a part for each if they have tables of their own."""
+    """The view of some records of one type: a part for each paper, and an entry or a row for any other."""
     if not records:
         return DisplayPart("", [Line("Nothing was found.")])
     if isinstance(records[0], Minutes | Report | RagTable | WorkPlan | Table):
         return parts_view(records, view_of)
+    if isinstance(records[0], MinuteItem):
+        return items_view(records)
+    if isinstance(records[0], Motion | Vote | Resolution):
+        return business_list_view(records)
+    if isinstance(records[0], Recommendation):
+        return recommendations_view(records)
     shown = records[:MAX_ROWS]
     table = table_of(shown) or _fields_table(shown)
     if isinstance(shown[0], InMinute):

@@ -8,16 +8,10 @@ from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
 
-from agendaparse.display.parts import (
-    describe_contents,
-    describe_model,
-    describe_quality,
-    meeting_lines,
-    parts_of,
-)
+from agendaparse.display.parts import pack_view
 from agendaparse.display.status import COLOURS, DARK
 from agendaparse.display.text_layout import lay_out
-from agendaparse.display.view import Cell, DisplayPart, DisplayTable, StatusCell, text_of
+from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line, StatusCell, text_of
 from agendaparse.models import AgendaPack, Source
 
 MIN_PROSE_CHARS = 160  # a column with longer lines gets most of the width
@@ -28,21 +22,13 @@ _STYLES = {"strong": "bold", "faint": "dim", "flagged": "yellow"}
 
 
 def print_summary(pack: AgendaPack, console: Console) -> None:
-    """Print what was found in a pack, then its meeting, quality, members, agenda, papers and diagnostics."""
-    committee, when_and_where = meeting_lines(pack)
-    is_flagged = pack.quality is not None and pack.quality.needs_review
-    lines = [
-        Text(describe_contents(pack)),
-        Text(committee, style="bold"),
-        Text(when_and_where),
-        Text(_describe_file(pack.source), style="dim"),
-        Text(describe_quality(pack.quality), style="yellow" if is_flagged else ""),
-    ]
-    if model := describe_model(pack):
-        lines.append(Text(model))
-    console.print(Panel(Group(*lines), title=Text(pack.source.name or "document"), title_align="left"))
-    for part in parts_of(pack):
-        print_part(part, console)
+    """Print the view of a pack with all its papers. Its heading is in a panel, with the facts of its file."""
+    view = pack_view(pack, max_papers=None)
+    heading, *parts = view.body
+    lines = [_text(content) for _, content in lay_out(DisplayPart("", [heading])) if isinstance(content, Line)]
+    about_file = Text(_describe_file(pack.source), style="dim")
+    console.print(Panel(Group(*lines, about_file), title=Text(pack.source.name or "document"), title_align="left"))
+    print_part(view._replace(body=parts), console)
 
 
 def print_part(part: DisplayPart, console: Console) -> None:
@@ -52,8 +38,7 @@ def print_part(part: DisplayPart, console: Console) -> None:
             table = _table(content.trimmed(max_rows=None))
             console.print(Padding(table, (0, 0, 0, len(margin)), expand=False) if margin else table)
             continue
-        text = Text(text_of(content), style=_STYLES.get(content.style, ""))
-        for index, line in enumerate(text.wrap(console, max(console.width - len(margin), MIN_LINE_CHARS))):
+        for index, line in enumerate(_text(content).wrap(console, max(console.width - len(margin), MIN_LINE_CHARS))):
             line.rstrip()
             console.print(Text.assemble(" " * len(margin) if index else margin, line))
     console.print()
@@ -81,4 +66,4 @@ def _table(grid: DisplayTable) -> Table:
 def _text(cell: Cell) -> Text:
     if isinstance(cell, StatusCell):
         return Text(cell.text, style=f"{'white' if cell.status in DARK else 'black'} on {COLOURS[cell.status]}")
-    return Text(text_of(cell))
+    return Text(text_of(cell), style=_STYLES.get(cell.style, "") if isinstance(cell, Line) else "")

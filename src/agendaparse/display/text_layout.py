@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import dropwhile
+from itertools import dropwhile, pairwise
 from typing import NamedTuple
 
 from agendaparse.display.view import (
@@ -35,12 +35,14 @@ _BLANK = Row("", Line(""))
 
 
 def lay_out(view: DisplayPart) -> Iterator[Row]:
-    """The rows of a view, with no blank line at the start and never two together."""
-    previous = None
+    """The rows of a view, with no blank line at either end and never two together."""
+    is_after_blank = False
     for row in dropwhile(lambda row: row is _BLANK, _part(view)):
-        if row is not _BLANK or previous is not _BLANK:
+        if row is not _BLANK:
+            if is_after_blank:
+                yield _BLANK
             yield row
-        previous = row
+        is_after_blank = row is _BLANK
 
 
 def _part(part: DisplayPart) -> Iterator[Row]:
@@ -56,9 +58,8 @@ def _part(part: DisplayPart) -> Iterator[Row]:
 
 def _body(body: Sequence[Content]) -> Iterator[Row]:
     gutter = margin_width(body)
-    for content in body:
-        if is_empty(content):
-            continue
+    shown = [content for content in body if not is_empty(content)]
+    for previous, content in pairwise([None, *shown]):
         match content:
             case DisplayPart():
                 yield from _part(content)
@@ -72,6 +73,8 @@ def _body(body: Sequence[Content]) -> Iterator[Row]:
                 yield Row("", Line(content.text, "strong"))
                 yield from _indented(_body([content.voters]), _INDENT)
             case Entry():
+                if isinstance(previous, DisplayPart) and previous.printed:
+                    yield _BLANK
                 yield from _entry(content, gutter)
 
 

@@ -187,8 +187,8 @@ class Entry(NamedTuple):
         margin: Its number or date, in a gutter.
         detail: A few faint words after the title.
         note: Its page or its result, at the right. Text does not print the voters of such a result.
-        style: "ruled" has a rule above it, and "nested" is indented. "stop" has a hollow dot on the line of a
-            timeline, and "decided" a filled one.
+        style: "ruled" has a rule above it, and "nested" is indented. "leaf" is aligned with the folds beside it.
+            "stop" has a hollow dot on the line of a timeline, and "decided" a filled one.
     """
 
     title: str | Line
@@ -196,7 +196,7 @@ class Entry(NamedTuple):
     margin: str = ""
     detail: str = ""
     note: str | Tally | None = None
-    style: Literal["", "ruled", "nested", "stop", "decided"] = ""
+    style: Literal["", "ruled", "nested", "leaf", "stop", "decided"] = ""
 
     @property
     def title_line(self) -> Line:
@@ -210,7 +210,7 @@ class DisplayPart(NamedTuple):
     Attributes:
         title: Its title, which may be empty.
         body: Its lines, tables and parts. None stands for one that it lacks.
-        summary: What text shows of it when it is folded; None for the whole body.
+        summary: What text shows of it when it is folded or has no title; None for the whole body.
         is_folded: Whether a notebook shows only its title, until that is clicked.
         is_section: Whether its title is a subheading, which cannot be clicked.
         note: A count or a page, beside the title.
@@ -238,7 +238,9 @@ class DisplayPart(NamedTuple):
     @property
     def printed(self) -> Sequence[Content]:
         """The content to show as text, which cannot be unfolded."""
-        return self.summary if self.is_folded and self.summary is not None else self.body
+        if self.summary is not None and (self.is_folded or not self.title):
+            return self.summary
+        return self.body
 
 
 Content = Line | DisplayTable | Heading | Outline | Tally | Entry | DisplayPart | None

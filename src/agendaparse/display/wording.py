@@ -1,25 +1,25 @@
-"""The phrases that displays use for people, decisions, motions and pages."""
+"""The phrases that displays use for people, meetings, decisions and pages."""
 
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
-from agendaparse.display.view import shortened
+from agendaparse.display.view import Line
 from agendaparse.models import (
     Attendance,
     AttendanceStatus,
     Contact,
     Declaration,
     Meeting,
-    MinuteItem,
-    Motion,
     Where,
 )
+from agendaparse.models.common import Record
 from agendaparse.models.minute_warnings import warning_codes
+from agendaparse.models.navigation import file_of
+from agendaparse.models.parents import Origin, origin_of
 from agendaparse.utils.plurals import plural
 
-MAX_MOTION_CHARS = 240  # enough to identify a motion
 ATTENDED: dict[AttendanceStatus, str] = {
     "present": "Present", "virtual": "Attending remotely", "also_present": "Also present", "officer": "Officers",
     "apologies": "Apologies", "absent": "Absent",
@@ -27,24 +27,6 @@ ATTENDED: dict[AttendanceStatus, str] = {
 DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
 _WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
 _WITHDREW = {True: "withdrew", False: "stayed", None: None}
-_MOTIONS = {"original": "Motion", "amendment": "Amendment", "substantive": "Substantive motion"}
-
-
-def outcome_lines(item: MinuteItem) -> Iterator[str]:
-    """One line for each declaration, motion, resolution and action of a minute."""
-    for declared in item.declarations:
-        details = "; ".join(filter(None, interest_details(declared)))
-        yield f"Declared by {declarer(declared)}{details and f' ({details})'}: {declared.interest or 'an interest'}"
-    recorded = {resolution.motion_index: resolution.text.casefold() for resolution in item.resolutions}
-    for index, motion in enumerate(item.motions):
-        is_repeated = (motion.text or "").casefold().rstrip(".") in recorded.get(index, "")
-        yield _motion_line(motion, "" if is_repeated else motion.text or "")
-    for decision in item.resolutions:
-        addressee = f" to {decision.to}" if decision.to else ""
-        yield f"{decision_label(decision.kind, decision.basis)}{addressee}: {decision.text}"
-    for action in item.actions:
-        owner = ", ".join(part for part in (action.owner, action.due) if part)
-        yield f"Action: {action.text}{f' ({owner})' if owner else ''}"
 
 
 def decision_label(kind: str, basis: str | None) -> str:
@@ -65,24 +47,22 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
     return kind and kind.replace("_", "-"), numbers, _WITHDREW[declaration.withdrew]
 
 
-def _motion_line(motion: Motion, text: str) -> str:
-    movers = " / ".join(str(person) for person in (motion.proposer, motion.seconder) if person is not None)
-    result: list[str] = [motion.outcome] if motion.outcome else []
-    if motion.vote is not None:
-        sides = (("for", motion.vote.ayes), ("against", motion.vote.noes), ("abstaining", motion.vote.abstentions))
-        counted = [f"{side.count} {name}" for name, side in sides if side.count is not None]
-        result += counted
-        if motion.vote.unanimous and not counted:
-            result.append("unanimously")
-    text = shortened(text, MAX_MOTION_CHARS)
-    head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
-    return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"
+def warning_line(record: object) -> Line | None:
+    """The mark of a record whose minute has a warning: "Needs review: vote-count-mismatch"."""
+    codes = warning_codes(record)
+    return Line(f"Needs review: {codes}", "flagged") if codes else None
 
 
-def warning_note(item: MinuteItem) -> str:
-    """The mark of a minute that has a warning, "Needs review: vote-count-mismatch", or nothing."""
-    codes = warning_codes(item)
-    return f"Needs review: {codes}" if codes else ""
+def meeting_of(record: object) -> str:
+    """The body and the date of a record's meeting, or nothing if it is in no pack."""
+    origin = origin_of(record) or Origin()
+    return joined((body_name(origin.committee, origin.council), short_date(origin.date)))
+
+
+def source_line(record: Record) -> Line:
+    """The name of the file that a record is from, if that is known."""
+    origin = origin_of(record) or Origin()
+    return Line(file_of(record) or origin.file or "", "faint")
 
 
 def meeting_status(meeting: Meeting) -> str | None:

@@ -161,7 +161,8 @@ def _debates(item: MinuteItem) -> Iterator[Debate]:
     """What each motion of a minute needs to know of the others, and of the decisions."""
     motions: Sequence[Motion] = _records(item, "motions")
     decisions: Sequence[Resolution] = _records(item, "resolutions")
-    recorded = {decision.motion_index: decision.text for decision in reversed(decisions)}
+    # A decision whose basis is the motion may say only "The motion was carried".
+    recorded = {decision.motion_index: decision.text for decision in reversed(decisions) if decision.basis != "motion"}
     main = [index for index, motion in enumerate(motions) if motion.kind in ("original", "substantive")]
     put_later = {index for index, following in pairwise(main) if motions[following].kind == "substantive"}
     original = None

@@ -1,0 +1,257 @@
+"""The views of a meeting's minutes, of one minute, and of its motions, votes and decisions, alone or listed."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from agendaparse.display.business import (
+    brief_motion_entry,
+    decision_outline,
+    motion_entry,
+    vote_entry,
+)
+from agendaparse.display.printed_lines import blocks_at, contains_wording, split_lines
+from agendaparse.display.record_tables import actions_table, applications_table, coloured_tables, printed_table
+from agendaparse.display.view import (
+    MAX_ROWS,
+    Content,
+    DisplayPart,
+    Entry,
+    Heading,
+    Line,
+    Outline,
+    fold,
+    is_empty,
+    labelled,
+    not_shown,
+    section,
+)
+from agendaparse.display.wording import (
+    ATTENDED,
+    attendees,
+    body_name,
+    cited,
+    counted,
+    declarer,
+    interest_details,
+    joined,
+    long_date,
+    meeting_of,
+    short_date,
+    source_line,
+    warning_line,
+)
+from agendaparse.models import Action, Application, Declaration, MinuteItem, Minutes, Motion, Resolution, Vote
+
+# How many lines are in sight before the rest are folded.
+LINES_IN_MEETING = 4
+LINES_IN_ITEM = 40
+LINES_BEFORE_DEBATE = 8
+LINES_IN_LIST = 8
+LINES_OF_MOTION = 3
+
+Business = Motion | Vote | Resolution
+
+
+def meeting_view(
+    minutes: Minutes,
+    *,
+    council: str | None = None,
+    committee: str | None = None,
+    date: dt.date | None = None,
+    footer: Sequence[Content] | None = None,
+) -> DisplayPart:
+    """A meeting with its attendance and its items.
+
+    Args:
+        minutes: Its minutes.
+        council: The name of the council, instead of the printed one.
+        committee: The name of the body, instead of the printed one.
+        date: The date, instead of the printed one.
+        footer: What follows the items, instead of the name of the file.
+    """
+    council = council or minutes.council
+    body = body_name(committee or minutes.committee, council)
+    date = date or minutes.date
+    kind = "Draft minutes" if minutes.draft else "Minutes"
+    votes = sum(motion.vote is not None for item in minutes.items for motion in item.motions)
+    counts = (
+        counted(len(minutes.items), "item"),
+        counted(len(minutes.decisions()), "decision"),
+        counted(votes, "vote"),
+    )
+    facts = (joined((long_date(date), _times(minutes), minutes.venue)), Line(joined(counts), "faint"))
+    main: list[Content] = [
+        Heading(joined((kind, council)), body or "Meeting", facts),
+        _attendance(minutes),
+        *map(_item_entry, minutes.items),
+        Line(f"Next meeting: {long_date(minutes.next_meeting)}") if minutes.next_meeting else None,
+    ]
+    actions = minutes.actions()
+    rest = [
+        fold(f"Actions ({len(actions):,})", [actions_table(actions)]),
+        *coloured_tables(table for item in minutes.items for table in item.tables),
+        *([source_line(minutes)] if footer is None else footer),
+    ]
+    title = joined((kind, body or council, short_date(date)))
+    return DisplayPart(title, [*main, *rest], main, note=cited(minutes.where), call="minutes.items")
+
+
+def _times(minutes: Minutes) -> str:
+    times = "–".join(f"{time:%H:%M}" for time in (minutes.commenced, minutes.concluded) if time)
+    return f"ended at {times}" if minutes.concluded and not minutes.commenced else times
+
+
+def _attendance(minutes: Minutes) -> DisplayPart | None:
+    by_status = minutes.attendance_by_status()
+    groups = {name: by_status[status] for status, name in ATTENDED.items() if status in by_status}
+    if not groups:
+        return None
+    counts = ", ".join(_attendance_count(name, len(entries)) for name, entries in groups.items())
+    names = labelled((name, attendees(entries)) for name, entries in groups.items())
+    return DisplayPart(f"Attendance: {counts}", [names]).folded()
+
+
+def _attendance_count(name: str, count: int) -> str:
+    singular = {"Officers": "officer", "Apologies": "apology"}
+    return f"{count} {singular.get(name, name.lower()) if count == 1 else name.lower()}"
+
+
+def _item_entry(item: MinuteItem) -> Entry:
+    """A minute among others. One without business takes one line."""
+    motions = (
+        brief_motion_entry(motion, with_wording=not _is_in_decision(item, index))
+        for index, motion in enumerate(item.motions)
+    )
+    body: list[Content] = [
+        warning_line(item),
+        *map(_interest_entry, item.declarations),
+        *motions,
+        *(decision_outline(decision, LINES_IN_MEETING) for decision in item.resolutions),
+        fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
+        *map(_action_entry, item.actions),
+    ]
+    title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
+    line = Line(title, "" if all(map(is_empty, body)) else "strong")
+    return Entry(line, body, item.number or "", note=cited(item.where), style="ruled")
+
+
+def _is_in_decision(item: MinuteItem, index: int) -> bool:
+    """Whether the decision that records a motion has all its wording, if it has any."""
+    recording = (decision for decision in item.resolutions if decision.motion_index == index)
+    return any(contains_wording(decision.text, item.motions[index].text) for decision in recording)
+
+
+def _marks(item: MinuteItem) -> list[str]:
+    return [mark for mark, applies in (("exempt", item.exempt), ("deferred", item.deferred)) if applies]
+
+
+def _interest_entry(declaration: Declaration) -> Entry:
+    detail = joined((declarer(declaration), *interest_details(declaration)))
+    return Entry("Interest", [Line(declaration.interest or "")], detail=detail)
+
+
+def _action_entry(action: Action) -> Entry:
+    return Entry("Action", [Line(action.text)], detail=joined((action.owner, action.due)))
+
+
+def _applications_title(applications: Sequence[Application]) -> str:
+    """The number of applications and their outcomes: "3 applications: 2 granted, 1 refused"."""
+    outcomes = Counter(application.outcome for application in applications if application.outcome)
+    decided = ", ".join(f"{count} {outcome}" for outcome, count in outcomes.most_common())
+    return ": ".join(filter(None, (counted(len(applications), "application"), decided)))
+
+
+def item_view(item: MinuteItem) -> DisplayPart:
+    """One minute: its decision, then its debate, and then its full text."""
+    number = f"Minute {item.number or ''}".strip()
+    about = joined((item.group, item.agenda_item and f"Agenda item {item.agenda_item}"))
+    heading = Heading(
+        joined((meeting_of(item), number, cited(item.where))),
+        joined((item.title or number, *_marks(item))),
+        [Line(about, "faint")],
+    )
+    shown = LINES_BEFORE_DEBATE if len(item.motions) > 1 else LINES_IN_ITEM
+    business: list[Content] = [
+        *(decision_outline(decision, shown) for decision in item.resolutions),
+        *_debate(item),
+        *map(_interest_entry, item.declarations),
+        applications_table(item.applications, "outcome"),
+        *map(_action_entry, item.actions),
+    ]
+    body = [
+        heading,
+        warning_line(item),
+        *business,
+        _full_text(item, is_folded=not all(map(is_empty, business))),
+        *(printed_table(table).folded() for table in item.tables),
+        source_line(item),
+    ]
+    return DisplayPart(joined((number, item.title)), body, note=cited(item.where), call="item.to_markdown()")
+
+
+def _debate(item: MinuteItem) -> Iterator[Content]:
+    if len(item.motions) == 1:
+        yield motion_entry(item.motions[0], LINES_OF_MOTION, with_wording=not _is_in_decision(item, 0))
+    else:
+        entries = [motion_entry(motion, LINES_OF_MOTION) for motion in item.motions]
+        yield section("Debate", entries, counted(len(entries), "motion"))
+
+
+def _full_text(item: MinuteItem, *, is_folded: bool) -> Content:
+    """The paragraphs of a minute, each in its printed lines."""
+    lines = []
+    for paragraph in item.paragraphs:
+        own = split_lines(paragraph.text, blocks=blocks_at(item, paragraph.where))
+        if paragraph.label and own:
+            first, *others = own
+            own = [first._replace(label=paragraph.label, text=first.full_text)]
+            own += [line._replace(depth=line.depth + 1) for line in others]
+        lines += own
+    text = Outline(lines, style="paragraphs")
+    if not is_folded or not lines:
+        return text
+    return DisplayPart(f"Full text ({counted(len(item.paragraphs), 'paragraph')})", [text]).folded()
+
+
+def items_view(items: Sequence[MinuteItem]) -> DisplayPart:
+    """Some minutes, as a meeting shows them."""
+    return DisplayPart("", [*map(_item_entry, items[:MAX_ROWS]), not_shown(len(items) - MAX_ROWS, "minute")])
+
+
+def business_view(record: Business) -> DisplayPart:
+    """A whole motion, vote or decision, under the title of its minute."""
+    number = record.minute_number and f"Minute {record.minute_number}"
+    place = cited(record.where) if isinstance(record, Resolution) else None  # the others cite their own
+    context = joined((meeting_of(record), number, place))
+    heading = Heading(context, record.minute_title or number or "Minute") if context or record.minute_title else None
+    return DisplayPart("", [heading, warning_line(record), _block(record, is_listed=False), source_line(record)])
+
+
+def business_list_view(records: Sequence[Business]) -> DisplayPart:
+    """Motions, votes or decisions under the titles of their minutes, with their meetings if these differ."""
+    shown = records[:MAX_ROWS]
+    has_one_meeting = len(set(map(meeting_of, shown))) == 1
+    entries = []
+    for (meeting, number, title), group in groupby(shown, _minute_of):
+        own = list(group)
+        body = [warning_line(own[0]), *(_block(record, is_listed=True) for record in own)]
+        place = cited(own[0].where) if isinstance(own[0], Resolution) else None
+        entries.append(Entry(title or "", body, number or "", "" if has_one_meeting else meeting, place, "ruled"))
+    context = Line(meeting_of(shown[0]), "faint") if has_one_meeting else None
+    noun = "decision" if isinstance(shown[0], Resolution) else type(shown[0]).__name__.lower()
+    return DisplayPart("", [context, *entries, not_shown(len(records) - MAX_ROWS, noun)])
+
+
+def _minute_of(record: Business) -> tuple[str, str | None, str | None]:
+    return meeting_of(record), record.minute_number, record.minute_title
+
+
+def _block(record: Business, *, is_listed: bool) -> Content:
+    if isinstance(record, Resolution):
+        return decision_outline(record, LINES_IN_LIST if is_listed else None)
+    shown = LINES_OF_MOTION if is_listed else None
+    return motion_entry(record, shown) if isinstance(record, Motion) else vote_entry(record, shown)
