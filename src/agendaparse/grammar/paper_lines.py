@@ -12,7 +12,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supplement_heading
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name, may_name_body
 from agendaparse.grammar.meetings.paper_words import cues_in
-from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.parse import is_job_title, is_person_name
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.names.words import CHAIR_WORDS
 from agendaparse.grammar.numbers.item_numbers import named_item
@@ -127,6 +127,7 @@ _CHAIR_LISTED = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_AFTER_SIGNER = regex.compile(r",| [-–] ")
 _MINUTE_NUMBER = regex.compile(r"^\d\d[./]\d\d[./]\d\d (?=\p{Lu})")  # "31.05.04 Allotments" has no date
 _CONTACT = regex.compile(
     r"""
@@ -293,6 +294,8 @@ def _heads_report_form(line: str, cues: Collection[str]) -> bool:
 
 
 def _is_issuer(line: str) -> bool:
-    """Whether a line only names a council or committee, and is not a signature: "Ann Ash, Chief Executive"."""
-    name, comma, _ = line.partition(",")
-    return (is_committee(line) or is_council_name(line)) and not (comma and is_person_name(" ".join(name.split()[:2])))
+    """Whether a line only names a council or committee, and is not a signature: "Chief Executive, Ambry Council"."""
+    if not (is_committee(line) or is_council_name(line)):
+        return False
+    signer, *rest = _AFTER_SIGNER.split(line, maxsplit=1)
+    return not (rest and (is_person_name(" ".join(signer.split()[:2])) or is_job_title(signer)))

@@ -9,6 +9,7 @@ import pytest
 from agendaparse import parse
 from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.numbers.pages import find_page_range, item_stamp
 from agendaparse.models.agenda import full_numbers
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
@@ -207,3 +208,11 @@ def test_bulleted_members_that_end_in_commas_keep_their_own_roles():
     names = ("Chair: Ann Ash,", "Vice-Chair: Bo Elm,", "Councillor Ida Yew,", "and Councillor Tom Fir")
     pack = saved_agenda(f"<div>Members:</div><ul>{''.join(f'<li>{name}</li>' for name in names)}</ul>")
     assert [member.role for member in pack.membership] == ["chair", "vice_chair", "member", "member"]
+
+
+@pytest.mark.parametrize(
+    ("line", "committee"),
+    [("Our Ref Harbour Committee 03.06.31", None), ("Ref. Cabinet", None), ("Refuse Committee", "Refuse Committee")],
+)
+def test_a_reference_line_names_no_committee(line, committee):
+    assert body_in_heading(line) == committee

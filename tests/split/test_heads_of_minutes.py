@@ -1,0 +1,43 @@
+"""In a text without page marks, minutes start at their own title, and the front sheet keeps its last lines."""
+
+import pytest
+
+from agendaparse import parse_text
+
+FRONT = "# Elmbury Borough Council\n\n## Cabinet\n\n3 June 2031 at 7pm\n\n## Agenda\n\n1. Apologies\n\n2. Minutes"
+BUSINESS = "**Present:** Councillors Roe (Chair) and Lee\n\n## 21 Fees\n\nRESOLVED that the fees be frozen."
+DATED = "| 6.00 pm | 6 May 2031 |\n|---|---|"
+
+
+def pack_with(*lines):
+    return parse_text("\n\n".join([FRONT, "Published on Friday, 23 May 2031.", *lines, BUSINESS]))
+
+
+@pytest.mark.parametrize(
+    "head", [DATED, f"{DATED}\n\nTown Hall", "6 May 2031\n\n| Start | 6.00 pm |\n|---|---|\n| End | 7.10 pm |"]
+)
+def test_a_small_table_above_those_present(head):
+    pack = pack_with("# CABINET", head)
+    assert [item.number for item in pack.agenda] == ["1", "2"]
+    assert [(str(minutes.date), len(minutes.items)) for minutes in pack.minutes] == [("2031-05-06", 1)]
+
+
+def test_a_table_above_the_title_stays_in_the_front_sheet():
+    pack = pack_with("| Room | Seats |\n|---|---|\n| Hall | 40 |", "# Minutes of the Cabinet held on 6 May 2031")
+    assert [section.blocks[0].kind for section in pack.sections] == ["heading", "heading"]
+
+
+@pytest.mark.parametrize(
+    ("line", "is_signature"),
+    [
+        ("Chief Executive, Elmbury Borough Council", True),
+        ("Chief Executive of Elmbury Borough Council", True),
+        ("Borough Solicitor - Elmbury Borough Council", True),
+        ("Head of Legal Services, Elmbury Borough Council", True),
+        ("Elmbury Borough Council", False),
+    ],
+)
+def test_a_signature_is_not_the_head_of_the_minutes(line, is_signature):
+    pack = pack_with(f"**{line}**", "## CABINET", "Minutes of the meeting held on 6 May 2031")
+    assert pack.minutes[0].council == "Elmbury Borough Council"
+    assert (pack.sections[0].blocks[-1].text == line) is is_signature
