@@ -10,11 +10,15 @@ WORKS = "the erection of a hay barn"
 GRANTED = "RESOLVED that planning permission be granted."
 
 
-def applications(*paragraphs, title=TITLE):
+def minutes_with(*paragraphs, title):
     top = "Elmbury Borough Council\nPlanning Committee\nMinutes of the meeting held on 4 May 2031"
     parts = [top, "Present: Councillors Roe, Lee and Oak", "1. Apologies", "There were none.", f"2. {title}"]
     [minutes] = extract_minutes(text="\n\n".join([*parts, *paragraphs, "3. Urgent Business", "There was none."]))
-    return [application for item in minutes.items for application in item.applications]
+    return minutes
+
+
+def applications(*paragraphs, title=TITLE):
+    return [application for item in minutes_with(*paragraphs, title=title).items for application in item.applications]
 
 
 def subject(*paragraphs, title=TITLE):
@@ -329,3 +333,41 @@ def test_a_listed_proposal_outranks_a_mention_of_the_same_application(entries):
         *first, "31/0500/FUL", "Erection of a porch at 9 Ash Road", *last, title="Planning Applications"
     )
     assert (found[0].reference, found[0].proposal) == ("31/0412/FUL", "Erection of a hay barn")
+
+
+VARIED = "To vary condition 2 of permission 29/0100/FUL"
+
+
+@pytest.mark.parametrize(
+    ("title", "remark", "reference"),
+    [
+        (f"{VARIED} at {SITE} - 31/0412/FUL", "The Planner spoke.", "31/0412/FUL"),
+        (f"{VARIED} at {SITE}, 31/0412/FUL", "The Planner spoke.", "31/0412/FUL"),
+        (f"{VARIED} (31/0412/FUL) - {SITE}", "The Planner spoke.", "31/0412/FUL"),
+        (f"Details under consent (29/0100/OUT) - 31/0412/REM - {SITE}", "The Planner spoke.", "31/0412/REM"),
+        (f"{VARIED}, 29/0200/FUL at {SITE}", "The Planner spoke.", None),
+        (f"{VARIED} at {SITE}", "Members asked about 29/0100/FUL.", None),
+        (f"Erection of a porch at {SITE}", "The house was built under permission 29/0100/FUL.", None),
+        (f"Erection of a porch at {SITE}", "Members had a report on 31/0412/FUL.", "31/0412/FUL"),
+        (f"Erection of a porch at {SITE}", "Officers advised the grant of permission 31/0412/FUL.", "31/0412/FUL"),
+    ],
+)
+def test_an_earlier_permission_is_not_the_reference(title, remark, reference):
+    assert [found.reference for found in applications(remark, GRANTED, title=title)] == [reference]
+
+
+@pytest.mark.parametrize(
+    ("title", "words", "is_motion"),
+    [
+        (TITLE, "Boat store and slipway.", False),
+        (TITLE, "To erect a boat store.", False),
+        (SITE, "Erection of a boat store.", False),
+        (TITLE, "That a site visit be held.", True),
+        (TITLE, "Refusal on highway grounds.", True),
+        ("Shelters", "Erection of a bus shelter.", True),
+    ],
+)
+def test_the_works_under_proposal_are_no_motion(title, words, is_motion):
+    moved = "A motion was moved by Councillor Oak, seconded by Councillor Lee, and lost."
+    [motion] = minutes_with("Proposal", words, moved, GRANTED, title=title).items[1].motions
+    assert (motion.text == words) is is_motion

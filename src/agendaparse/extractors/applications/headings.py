@@ -75,6 +75,13 @@ _MENTION = regex.compile(
     )\s*$""",
     regex.IX,
 )
+_EARLIER_PERMISSION = regex.compile(  # matched backwards
+    r"""(?r)\b(?: (?:(?<!(?:grant|refusal)\ )of|under|by|on|to|following)
+                  \ (?:the\ )?(?:(?:outline|planning)\ ){0,2}(?:permission|consent|approval)
+                | (?:previous|earlier|original|extant|existing)\ (?:\w+\ )?(?:permission|consent|approval|application) )
+        \ """,
+    regex.IX,
+)
 _REMARK = regex.compile(
     r"""(?:^|\s*[-–—:.,]\s+|\ [-–]|\s+(?=(?-i:\p{Lu})))(?=
           no\ (?:(?-i:\p{Lu}{1,3}C)\ )?(?:objections?|comments?|observations?)  # also "No PC objection"
@@ -134,6 +141,11 @@ def cites_next(text: str) -> bool:
     return _MENTION.search(text) is not None
 
 
+def cites_permission(text: str) -> bool:
+    """Whether a reference after a text is that of an earlier case, even in a sentence: "under outline consent "."""
+    return _EARLIER_PERMISSION.match(text) is not None
+
+
 def _is_heading(text: str) -> bool:
     """Whether a text is short and is no sentence. A description may have a verb: "Removal of a wall that is unsafe"."""
     return len(text.split()) <= MAX_HEADING_WORDS and (
@@ -149,9 +161,19 @@ def _own_references(heading: FieldLine, found: list[ApplicationNumber], *, is_ti
         return []
     if not (bracketed or is_title) and ((closing := _closing_reference(text, found)) or starts_proposal(text)):
         found = closing
-    if not found or cites_next(text[: found[0].start]):
-        return []  # "Variation of condition 2 of 29/0412/FUL to allow ..."
+    if not found:
+        return []
+    before = text[: found[0].start]
+    if cites_next(before) or cites_permission(before.removesuffix("(") if len(found) > 1 else before):
+        # "Variation of condition 2 of 29/0412/FUL to allow ...", unless its own number is set off after that
+        own = (at for at in range(1, len(found)) if _is_set_off(text[found[at - 1].end : found[at].start]))
+        return found[next(own, len(found)) :]
     return found[bracketed[-1] :] if bracketed and starts_proposal(text) else found
+
+
+def _is_set_off(between: str) -> bool:
+    """Whether the text since the last cited number starts a new detail, and does not continue their list."""
+    return between.rstrip().endswith(("(", " -", " –")) or (between.endswith(", ") and address_score(between) > 0)
 
 
 def _closing_reference(works: str, found: list[ApplicationNumber]) -> list[ApplicationNumber]:

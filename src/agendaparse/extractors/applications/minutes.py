@@ -10,7 +10,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.applications.addresses import with_whole_addresses
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.entries import ApplicationEntry, split_entries
-from agendaparse.extractors.applications.headings import leads_line
+from agendaparse.extractors.applications.headings import cites_next, cites_permission, leads_line
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.extractors.applications.list_headings import (
     find_list_outcomes,
@@ -488,11 +488,25 @@ def _mentioned_reference(draft: Draft, stated: StatedOutcome | None) -> list[App
     """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
     if stated is None:
         return []
-    mentioned = [reference for line in draft.remarks for reference in find_references(line.text) if reference.certain]
+    printed = [(line, reference) for line in draft.lines for reference in find_references(line.text)]
+    cited = {reference.text for line, reference in printed if _is_cited(reference, line, draft)}
+    mentioned = [
+        reference
+        for line in draft.remarks
+        for reference in find_references(line.text)
+        if reference.certain and reference.text not in cited
+    ]
     candidates = [reference for reference in mentioned if reference.text in stated.raw] or [
         reference for reference in mentioned if draft.subject.site or (stated.outcome and reference.is_planning)
     ]
     return candidates[:1] if len({reference.text for reference in candidates}) == 1 else []
+
+
+def _is_cited(reference: ApplicationNumber, line: FieldLine, draft: Draft) -> bool:
+    """Whether a number is an earlier case's. A sentence may report "on" its own case, but a heading would not."""
+    before = line.text[: reference.start]
+    is_in_proposal = reference.text in (draft.labelled.get("proposal") or draft.proposal or "")
+    return cites_permission(before) or (is_in_proposal and cites_next(before))
 
 
 def _may_be_application(draft: Draft, decisions: Sequence[str]) -> bool:

@@ -389,7 +389,7 @@ class EventReader:
             question.sources[:0] = sources_of([decision.first, *decision.continuation])
         elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
             question.kind = motion.kind if motion.kind == "amendment" else question.kind
-            if question.text is None and not describes_application(motion.wording):
+            if question.text is None and not describes_application(motion.wording, self._heading):
                 _add_wording(question, until_debate(motion.wording))
 
     def _add_statement(self, question: Question, before: str, index: int) -> None:

@@ -12,6 +12,10 @@ from agendaparse.extractors.minutes.body.continuation import MAX_CAPTION_WORDS, 
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import split_labelled
+from agendaparse.grammar.applications.outcomes import names_outcome
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import describes_building_works, starts_proposal
+from agendaparse.grammar.applications.works import is_public_works
 from agendaparse.grammar.debates.announcements import Announcement, is_caption_with_owner, is_edit
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import find_moves, has_move
@@ -168,10 +172,17 @@ def until_debate(blocks: Sequence[Block]) -> list[Block]:
     return [*blocks[:end], *takewhile(lambda block: not is_proceedings(block.text), blocks[end:])]
 
 
-def describes_application(blocks: Sequence[Block]) -> bool:
-    """Return whether the blocks below "Proposal:" are the fields of a planning application, and so no motion."""
+def describes_application(blocks: Sequence[Block], heading: Block | None) -> bool:
+    """Return whether the blocks below "Proposal:" are the works or fields of a planning application, and no motion."""
+    first = blocks[0].text if blocks else ""
+    if heading is not None and any(reference.is_planning for reference in find_references(heading.full_text)):
+        return starts_proposal(first) or not (is_operative(first) or names_outcome(first))
+    if is_operative(first):
+        return False
     fields = (field for block in blocks for field, _ in split_labelled(block.text))
-    return not any(is_operative(block.text) for block in blocks[:1]) and not {"site", "applicant"}.isdisjoint(fields)
+    return not {"site", "applicant"}.isdisjoint(fields) or (
+        describes_building_works(first) and not is_public_works(first)
+    )
 
 
 def announced_wording(body: Sequence[Block], index: int, starts: Set[int], announcement: Announcement) -> list[Block]:
