@@ -264,7 +264,7 @@ def _statement(opening: str, subject: Subject, who: str, words: str) -> Statemen
     predicate = words[aside.end() :] if (aside := _APPOSITION.match(words)) else words
     force = Force.PROCEDURE if subject.kind == "group" and _RULE.search(words) else _force(opening, predicate)
     interest = _trimmed(_INTRODUCTION.sub("", predicate, count=1))
-    details = read_interest(words).completed_by(read_interest(opening))
+    details = read_interest(words, opening).completed_by(read_interest(opening))
     if force is Force.ENTRY:  # it may start with a number alone
         details = details.completed_by(read_interest(interest or ""))
     if interest is None or (names_business(opening) and not details.items):

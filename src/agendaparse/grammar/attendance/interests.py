@@ -54,13 +54,19 @@ _MOVEMENT = regex.compile(
                                     | from\s(?:{_PLACE}|(?:\w+\s){{0,2}}(?:item|consideration|discussion)) ) \b )
       | (?: vacat\w+ | exit\w* | (?:retir\w+|withdrawn|\w+sel(?:f|ves)) \s from | step\w*\sout\sof ) \s {_PLACE}
       | absent\w* \s \w+sel(?:f|ves) | g?adael | g?adawodd | g?adawsant
-      | (?: absent | (?:not|\w+n['’]t) \s (?:be\s)? (?:present|in\s{_PLACE}) | out\sof\s{_PLACE} )
+      | (?P<away> absent | (?:not|\w+n['’]t) \s (?:be\s)? (?:present|in\s{_PLACE}) | out\sof\s{_PLACE} )
         (?= \s (?:(?:in|from)\s{_PLACE}\s)? (?:for|during|while|whilst|when) \b ) )
     | (?P<unclear> le(?:ft|aving) | withdr(?:ew|awing) | (?:retir|depart)(?:ed|ing) | (?:went|stepped)\sout\w* ) \b
     | (?: remain | stay ) (?:s|ed|ing)? \b                                      # not "remained open-minded"
       (?= \s? (?:$|[-–,;.)]) | \s (?: (?:in|at|within)\s{_PLACE}
                                   | and | but | to | for | during | only | present | throughout )\b )
     )"""
+)
+_OTHER_CAUSE = regex.compile(  # of an absence
+    r"""\b (?: late | arriv\w+ | delayed | joined | apolog\w+ ) \b
+      | (?: ^ | (?<=\b(?:absent|present)\b[^.]{0,80}) \b )  # "As she was ill, she was absent", "absent as she was ill"
+        (?: as(?!\ an?\b) | because | since | (?:owing|due)\ to ) \b (?! [^,.]{0,60} \binterest )""",
+    regex.IX,
 )
 _CLAUSE = regex.compile(r"(?ir)(?:(?!\b(?:and|but|so|however|therefore)\b)[^,;.()–])*")
 _FOR_A_TIME = regex.compile(r"[\w\s]{0,40}\buntil\b")  # "did not leave until the vote"
@@ -141,12 +147,17 @@ class ItemMention(NamedTuple):
     end: int
 
 
-def read_interest(text: str) -> InterestDetails:
-    """Read the class, the item numbers and the withdrawal from the words of one declaration."""
+def read_interest(text: str, opening: str = "") -> InterestDetails:
+    """Read the class, the item numbers and the withdrawal from the words of one declaration.
+
+    Args:
+        text: The words after the member's name.
+        opening: Those before it, which may say why the member was absent.
+    """
     items = dict.fromkeys(mention.number for mention in find_item_mentions(text))
     classes = find_classes(text)
     is_one_class = classes and not {"pecuniary", "non_pecuniary"} <= set(classes)
-    return InterestDetails(classes[0] if is_one_class else None, tuple(items), _withdrew(text))
+    return InterestDetails(classes[0] if is_one_class else None, tuple(items), _withdrew(text, opening))
 
 
 def read_row(cells: Sequence[tuple[str, str]]) -> InterestDetails:
@@ -210,7 +221,7 @@ def _in_digits(number: str) -> str:
     return str(NUMBER_WORDS.get(number.lower(), number))
 
 
-def _withdrew(text: str) -> bool | None:
+def _withdrew(text: str, opening: str) -> bool | None:
     """Whether the member left. One who stayed to speak and then left did; being allowed to stay says nothing."""
     stayed = False
     for match in _MOVEMENT.finditer(text):
@@ -218,6 +229,8 @@ def _withdrew(text: str) -> bool | None:
         is_negated = _NOT.search(clause) is not None
         if not is_negated and _NOT_AN_EVENT.search(clause):
             continue
+        if match["away"] and _OTHER_CAUSE.search(opening + text):
+            continue  # one who had not yet come did not leave
         if match["unclear"]:  # "stayed to speak and then retired"
             stayed = stayed and is_negated
         elif bool(match["left"]) != is_negated:
