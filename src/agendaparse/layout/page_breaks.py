@@ -19,6 +19,7 @@ MARK_SIZE_RATIO = 0.75  # of a footnote's number to its text, at most
 FULL_LINE = 0.92  # share of its paragraph's width
 MIN_FULL_LINE_CHARS = 70
 EDGE_TOLERANCE = 4.0  # points between the indents of the two halves
+MAX_INDENT_STEP = 12.0  # points; a nested list is indented further
 SIZE_TOLERANCE = 0.6  # points between their font sizes
 
 _SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
@@ -36,8 +37,18 @@ def add_block(items: list[Item], block: Block) -> None:
     above = items[at] if at >= 0 else None
     if isinstance(above, Block) and continues_paragraph(above, block) and not _is_side_of_vote(items, at, block):
         items[at] = join_blocks(above, block)
+    elif isinstance(above, Block) and _is_rest_of_list_item(above, block):
+        items.append(replace(block, kind="paragraph"))
     else:
         items.append(block)
+
+
+def _is_rest_of_list_item(above: Block, below: Block) -> bool:
+    """Whether a tagged item without a marker is the rest of the last page's. Word starts a new list for that text."""
+    if below.tag != "LI" or below.label is not None or above.label is None:
+        return False
+    is_nested = above.text.endswith((":", ":-")) or below.left > above.indent + MAX_INDENT_STEP  # its bullet is drawn
+    return on_later_page(above.pages, below.pages) and not is_nested
 
 
 def _is_side_of_vote(items: Sequence[Item], at: int, below: Block) -> bool:

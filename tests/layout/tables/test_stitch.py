@@ -244,6 +244,22 @@ def test_a_cell_or_a_caption_at_the_foot_of_a_page_is_no_open_sentence(cells, be
     assert len(stitch([*row, paragraph(2, below)])) == count
 
 
+@pytest.mark.parametrize(
+    ("above", "page", "step", "has_bullet"),
+    [
+        ("1. That fees follow the 2031", 2, 0, False),
+        ("1. That fees follow the 2031", 1, 0, True),
+        ("1. That fees follow the 2031", 2, 30, True),
+        ("1. That fees follow these:", 2, 0, True),
+        ("Fees follow these.", 2, 0, True),
+    ],
+)
+def test_the_rest_of_a_list_item_has_no_bullet(above, page, step, has_bullet):
+    first = paragraph(1, above, 760)
+    rest = replace(paragraph(page, "Harbour Index.", x=first.indent + step), kind="list_item", tag="LI")
+    assert stitch([first, rest])[-1].bullet is has_bullet
+
+
 def test_a_paragraph_continues_after_the_footnotes_of_its_page():
     first, rest = paragraph(1, "That the hall be let to the", 760), paragraph(2, "scouts for ten years.")
     note = paragraph(1, "1 See the lease of 2021", 800, first.style._replace(size=first.style.size - 3))
