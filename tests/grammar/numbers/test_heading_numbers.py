@@ -2,7 +2,14 @@
 
 import pytest
 
-from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, parse_range, step_between
+from agendaparse import parse_text
+from agendaparse.grammar.numbers.heading_numbers import (
+    parse_lone_number,
+    parse_number,
+    parse_range,
+    step_between,
+    without_own_number,
+)
 
 
 @pytest.mark.parametrize(
@@ -79,3 +86,27 @@ def test_a_number_alone_in_its_cell(text, value):
 )
 def test_the_number_after_items_taken_together(together, following):
     assert step_between(parse_range(f"{together} Fees"), parse_number(following)) == 1
+
+
+@pytest.mark.parametrize(
+    ("number", "title", "expected"),
+    [
+        ("2", "2. Fees", "Fees"),
+        ("2", "2.0 Fees", "Fees"),
+        ("31/2", "31/2 Fees", "Fees"),
+        ("b", "b) Fees", "Fees"),
+        ("2", "2 Quay Road", "2 Quay Road"),
+        ("2", "2.5 Acre Field", "2.5 Acre Field"),
+        ("2", "3. Fees", "3. Fees"),
+        ("A", "A. Ash", "A. Ash"),
+    ],
+)
+def test_a_number_that_is_typed_twice(number, title, expected):
+    assert without_own_number(title, number) == expected
+
+
+def test_a_number_that_is_typed_twice_is_in_no_title():
+    items = "1. Apologies\n\nNone.\n\n2. 2. Fees\n\nNoted.\n\n3. Lido\n\nNoted."
+    agenda = parse_text(f"Elmbury Town Council\n\nAgenda\n\n{items}").agenda
+    [minutes] = parse_text(f"Minutes of the Cabinet held on 6 May 2031\n\nPresent: Cllr Roe\n\n{items}").minutes
+    assert (agenda[1].title, minutes.items[1].title) == ("Fees", "Fees")

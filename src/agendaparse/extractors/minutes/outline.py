@@ -36,6 +36,7 @@ from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.task_sentences import gives_task
 from agendaparse.grammar.meetings.minutes_words import item_reference
+from agendaparse.grammar.numbers.heading_numbers import without_own_number
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 from agendaparse.grammar.part_marks import is_note_of_tasks
 from agendaparse.grammar.sentences import is_finished
@@ -231,6 +232,7 @@ def _is_all_title(block: Block, title: str, rest: str, *, most_stand_alone: bool
 def _start_item(block: Block, title: str, rest: str, group: str | None) -> OutlineItem:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
     number = block.number.value if block.number else None
+    title = without_own_number(title, number)
     heading = OutlineItem(title or None, number, item_reference(block.text), group, [block], block.level)
     if rest:
         run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)

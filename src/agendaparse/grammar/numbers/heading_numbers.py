@@ -13,6 +13,7 @@ from agendaparse.grammar.numbers.labels import RANGE_SEPARATOR, Label, read_numb
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
 MAX_ITEMS_TOGETHER = 12
 
+_AFTER_REPEATED_NUMBER = regex.compile(r"(?:\.0|[.)])?\s+(?=\p{Lu})")
 _IN_RANGE = r"(?:\p{Lu}{1,5}[./]?)?\d{1,5}(?:[./]\d{1,4}){0,2}"
 _RANGE = regex.compile(
     rf"""
@@ -21,6 +22,21 @@ _RANGE = regex.compile(
     (?P<stop>[.:)])? (?:\s*[-–—])? (?:\s+(?=[\p{{Lu}}“"])|$)""",
     regex.VERBOSE,
 )
+
+
+def without_own_number(title: str, number: str | None) -> str:
+    """A title without a second copy of its number: "2. Fees" under 2. In "2 Quay Road" it may be a house's."""
+    if not number or not title.startswith(number):
+        return title
+    rest = title[len(number) :]
+    mark = _AFTER_REPEATED_NUMBER.match(rest)
+    if (
+        mark is None
+        or (number.isdecimal() and mark.group().isspace())
+        or (number.isalpha() and ")" not in mark.group())
+    ):
+        return title  # "A. Ash" under A may be a name
+    return rest[mark.end() :]
 
 
 def parse_number(text: str) -> Label | None:
