@@ -229,3 +229,11 @@ def test_a_warning_about_a_place_inside_a_minute(code, top, bottom, expected):
     items = [MinuteItem(where=(Where(page=1, bbox=(70, start, 300, start + 190)),)) for start in (100, 300)]
     found = Diagnostic(code=code, message="Look.", where=(Where(page=1, bbox=(60, top, 500, bottom)),))
     assert next(linked_by_place([found], [Minutes(items=items)])).item_index == expected
+
+
+def test_a_place_in_two_minutes_is_linked_to_neither():
+    items = [MinuteItem(where=(Where(lines=lines),)) for lines in ((3, 8), (8, 12))]
+    found = [
+        Diagnostic(code="decision-unclaimed", message="Look.", where=(Where(lines=(line, line)),)) for line in (7, 8)
+    ]
+    assert [linked.item_index for linked in linked_by_place(found, [Minutes(items=items)])] == [0, None]
