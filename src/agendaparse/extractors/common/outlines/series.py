@@ -66,6 +66,11 @@ def continuity(before: Label | None, after: Label | None) -> float:
     return SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP
 
 
+def is_next_heading(before: HeadingCandidate, after: HeadingCandidate) -> bool:
+    """Whether one heading has the number that directly follows another's."""
+    return continuity(before.number, after.number) == NEXT_NUMBER
+
+
 def find_series(
     lines: Sequence[HeadingCandidate], *, sparse: bool = False, ascending: bool = False
 ) -> tuple[list[HeadingCandidate], float]:

@@ -9,7 +9,7 @@ from itertools import pairwise, takewhile
 from agendaparse.document import Block
 from agendaparse.extractors.applications.headings import is_on_proceedings
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
-from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, continuity
+from agendaparse.extractors.common.outlines.series import is_next_heading
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.series import find_decision_series
 from agendaparse.grammar.applications.labels import mentions_permission
@@ -23,7 +23,7 @@ from agendaparse.grammar.text import folded_words
 def without_clauses(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Drop the short clauses of a decision that interrupt the items: "2. Materials" between minutes 22 and 23."""
     numbered = [heading for heading in headings if heading.number is not None]
-    if all(_is_next(*pair) for pair in pairwise(numbered)):
+    if all(is_next_heading(*pair) for pair in pairwise(numbered)):
         return list(headings)
     in_series = {index for series in find_decision_series(blocks) for index in series}
     items = [heading for heading in numbered if heading.index not in in_series]
@@ -32,7 +32,9 @@ def without_clauses(blocks: Sequence[Block], headings: Sequence[HeadingCandidate
         at = bisect_left(items, heading.index, key=lambda item: item.index)
         if at == 0 or heading.value.startswith(f"{items[at - 1].value}."):  # "22.1" may be a sub-item
             continue
-        is_stray = _is_next(items[at - 1], items[at]) if at < len(items) else heading.ordinal <= items[-1].ordinal
+        is_stray = (
+            is_next_heading(items[at - 1], items[at]) if at < len(items) else heading.ordinal <= items[-1].ordinal
+        )
         if is_stray:
             clauses.add(heading.index)
     return [heading for heading in headings if heading.index not in clauses]
@@ -45,7 +47,7 @@ def without_parts_of_titles(headings: Sequence[HeadingCandidate]) -> list[Headin
         heading.index
         for start, end in pairwise(numbered)
         for heading in headings[start + 1 : end]
-        if _is_next(headings[start], headings[end]) and _is_part_of_title(heading.title, headings[start].title)
+        if is_next_heading(headings[start], headings[end]) and _is_part_of_title(heading.title, headings[start].title)
     }
     return [heading for heading in headings if heading.index not in parts]
 
@@ -56,7 +58,7 @@ def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[Headin
     parts: set[int] = set()
     for start, end in pairwise([*numbered, len(headings)]):
         is_last = end == len(headings)
-        if not (is_last or _is_next(headings[start], headings[end])):
+        if not (is_last or is_next_heading(headings[start], headings[end])):
             continue  # a heading between them may be a minute that lost its number
         stages = {heading.index for heading in takewhile(_is_stage, headings[start + 1 : end])}
         if stages:
@@ -101,7 +103,3 @@ def _heads_application(text: str) -> bool:
 def _is_part_of_title(line: str, title: str) -> bool:
     words = set(folded_words(line))
     return len(words) > 1 and words < set(folded_words(title)) and not has_standing_words(line)
-
-
-def _is_next(before: HeadingCandidate, after: HeadingCandidate) -> bool:
-    return continuity(before.number, after.number) == NEXT_NUMBER
