@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -20,6 +20,7 @@ from agendaparse.layout.tables.columns import (
 )
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
+from agendaparse.layout.tables.rated_lines import row_edges
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
 from agendaparse.utils.grouping import group_pairs
 
@@ -35,9 +36,10 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     for run, index in runs_in_cells(grid, runs):
         rows.setdefault(grid.regions[index].row, {}).setdefault(index, []).append(run)
     stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
+    rated = _edges_of_rated_lines(grid, rows)
     if not stacked:
-        return grid
-    top = grid.ys[min(stacked)]
+        return _with_row_edges(grid, [y for edges in rated.values() for y in edges])
+    top = grid.ys[min([*stacked, *rated])]
     inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
     lines = runs_by_line(run for run in inside if run.box.mid_y > top)
     new_ys = _between_lines(lines)
@@ -49,6 +51,24 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     headers = _spanning_headers(grid, [run for run in inside if run.box.mid_y <= top], lines[0], new_xs)
     vertical = sorted([*grid.vertical, *vertical_edges([*inside, *headers], new_xs, ys)])
     return RuledGrid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
+
+
+def _edges_of_rated_lines(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]]) -> dict[int, list[float]]:
+    """The edges inside each drawn row whose lines have their own statuses."""
+    found = {}
+    for row, cells in rows.items():
+        if all(grid.regions[index].rowspan == 1 for index in cells):
+            is_body = 2 * (grid.ys[row + 1] - grid.ys[row]) > grid.ys[-1] - grid.ys[0]
+            if edges := row_edges([cells[index] for index in sorted(cells)], is_body=is_body):
+                found[row] = edges
+    return found
+
+
+def _with_row_edges(grid: RuledGrid, ys: Sequence[float]) -> RuledGrid:
+    if not ys:
+        return grid
+    added = [Edge(y, grid.xs[0], grid.xs[-1], False) for y in ys]
+    return replace(grid, ys=sorted([*grid.ys, *ys]), horizontal=sorted([*grid.horizontal, *added]))
 
 
 def _spanning_headers(
@@ -125,8 +145,9 @@ def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
 def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
     """Whether the cells of a drawn row have lines at the same heights.
 
-    One cell with a stack of numbers may be a list, so two are needed. Words must be on exactly the same baselines in
-    at least three cells, because wrapped texts would differ in their number of lines.
+    One cell with a stack of numbers may be a list, so two are needed, or a number for each line of the first cell.
+    Words must be on exactly the same baselines in at least three cells, because wrapped texts would differ in their
+    number of lines.
     """
     tall = [cell for cell in cells if len(cell) >= MIN_STACKED_LINES]
     if len(tall) < 2:
@@ -136,6 +157,9 @@ def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
         return True
     numbers = (_baselines(run for run in cell if is_numeric(run.text)) for cell in tall)
     stacks = [baselines for baselines in numbers if len(baselines) >= MIN_STACKED_LINES]
+    is_numbered = any(is_numeric(run.text) for run in cells[0])
+    if len(tall) > 2 and first in stacks and not is_numbered and all(_baselines(cell) <= first for cell in cells):
+        return True
     fullest = max(stacks, key=len, default=set())
     return len(stacks) > 1 and all(len(stack & fullest) >= SHARED_BASELINES * len(stack) for stack in stacks)
 

@@ -1,0 +1,64 @@
+"""Tables with rules between their columns, but none between their rows."""
+
+import pytest
+
+from agendaparse.layout.tables.ruled import find_ruled_tables
+from tests.layout.tables.build import Canvas
+
+XS = [50.0, 200.0, 320.0, 450.0]
+
+
+def cells_in(text):
+    """Rows between semicolons and cells between commas. "/" starts a further line."""
+    return [row.split(",") for row in text.split("; ")]
+
+
+def rows_read(text, *, ruled_rows=0):
+    """The rows of a table that has some text in one drawn row, between its header and some rows that are ruled."""
+    canvas = Canvas()
+    y = 130.0
+    for row in cells_in(text):
+        canvas.fill([[cell.replace("/", "\n") for cell in row]], XS, [y, y])
+        y += 8 + 12 * max(cell.count("/") + 1 for cell in row)
+    ys = [y + 30 * number for number in range(ruled_rows + 1)]
+    canvas.fill([["Action", "Lead", "Status"]], XS, [100, 130]).fill([["Wait", "Clerk", "Red"]] * ruled_rows, XS, ys)
+    [found] = find_ruled_tables(canvas.grid(XS, [100, 130, *ys]).page, canvas.page.runs)
+    rows = [[cell.text for cell in row] for row in found.table.rows]
+    return rows[1 : len(rows) - ruled_rows]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Dredge,Pilot,Red; Mend,,Green; Paint,Clerk,Amber",
+        "Dredge,Pilot,Red; Mend,Clerk,; Paint,Clerk,Amber",
+        "Dredge,Pilot,Red; Mend,Clerk,Green",
+        "Dredge,Pilot,Red; Mend,,Parts sent; Paint,Clerk,On track",
+        "Dredge,Pilot,Red; Mend the pier and/Long Wall,Clerk,Green; Paint,Head of/Marine,Amber",
+        "Water,Dredge,Red; ,Mend,Green; Land,Paint,Amber",
+        "Red,Dredge,Pilot; Green,Mend,; Amber,Paint,Clerk",
+        "Dredge,Pilot,4; Mend,,15; Paint,Clerk,6; Light,Clerk,7",
+    ],
+)
+def test_each_line_with_its_own_status_or_figure_is_a_row(text):
+    assert rows_read(text) == cells_in(text.replace("/", " "))
+
+
+def test_a_group_of_rows_between_rules_is_divided():
+    text = "Dredge,Pilot,Red; Mend,,Green; Paint,Clerk,Amber"
+    assert rows_read(text, ruled_rows=4) == cells_in(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "ruled_rows"),
+    [
+        ("Dredge the/inner/basin,Pilot,Red/Amber/Green", 0),
+        ("Dredge The/Inner/Basin,Pilot,Red/See the/Report", 0),
+        ("Dredge The/Inner Basin,Pilot,Red/Amber", 4),
+        ("Pier,Time/Cost/Quality,Red/Amber/Green", 4),
+        ("Dredge the/inner/basin,Pilot,1/2/3", 0),
+        ("1/2/3/4,Dredge/Mend/Paint/Light,Pilot/and/Clerk", 0),
+    ],
+)
+def test_other_stacks_stay_in_one_row(text, ruled_rows):
+    assert len(rows_read(text, ruled_rows=ruled_rows)) == 1
