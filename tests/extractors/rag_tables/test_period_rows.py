@@ -73,3 +73,31 @@ def test_references_are_no_periods_and_indicators_need_no_results():
     rows = ([*measure, *result] for result in (["Q1", "Red"], ["Q2", "Green"]) for measure in measures)
     found = read_one(table(["Ref", "Indicator", "Quarter", "RAG"], *rows))
     assert (found.period, [row.status for row in found.rows]) == ("Q2", ["green", "green"])
+
+
+@pytest.mark.parametrize(
+    ("header", "order"),
+    [
+        (["Project", "Quarter", "Milestone", "Status"], (0, 1, 2, 3)),
+        (["Project", "Quarter", "Status", "Deliverable"], (0, 1, 3, 2)),
+        (["Project", "Quarter", "Stage", "Status"], (0, 1, 2, 3)),
+    ],
+)
+def test_milestones_in_different_quarters_are_different_rows(header, order):
+    rows = [
+        ["Pier", "Q1 2031/32", "Survey the piles", "Red"],
+        ["Pier", "Q2 2031/32", "Let the tender", "Green"],
+        ["Lido", "Q1 2031/32", "Agree the design", "Amber"],
+        ["Lido", "Q2 2031/32", "Line the pool", "Green"],
+    ]
+    found = read_one(table(header, *([row[n] for n in order] for row in rows)))
+    assert [row.status for row in found.rows] == ["red", "green", "amber", "green"]
+
+
+@pytest.mark.parametrize(("position", "name", "texts"), [(5, "Action", "Wait Hire"), (2, "Boats", "4 7")])
+def test_what_a_scorecard_adds_to_each_period_makes_no_milestones(position, name, texts):
+    rows = [HEADER, *scorecard("Q1 2031/32", "Q2 2031/32")]
+    added = [
+        [*row[:position], text, *row[position:]] for row, text in zip(rows, [name, *texts.split() * 2], strict=True)
+    ]
+    assert [row.actual for row in read_one(table(*added)).rows] == ["71", "41"]

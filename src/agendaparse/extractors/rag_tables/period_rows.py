@@ -11,7 +11,7 @@ from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, T
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import oldest_first
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import column_role, names_indicators
+from agendaparse.grammar.tables.columns import FIGURE, column_role, names_indicators
 from agendaparse.grammar.tables.periods import Period, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.values import has_digits
@@ -28,12 +28,31 @@ def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[Bo
     if column is None:
         return None
     measures = group_by_name(rows, column) if column else []
+    if any(_are_milestones(header, measure, column) for measure in measures):
+        return None
     if not _mostly_recur(measures):
         measures = _scattered_measures(header, rows, column)
     if not _mostly_recur(measures):
         return None
     latest = [_latest_row(header, measure, column) for measure in measures]
     return None if None in latest else [row for row in latest if row is not None]
+
+
+def _are_milestones(header: TableHeader, rows: Sequence[BodyRow], period: int) -> bool:
+    """Whether the rows of one name each have their own title after the period: "Pier | Q1 | Survey the piles | Red".
+
+    A text that follows the results of a period, such as "Action", only comments on them.
+    """
+    roles = list(map(column_role, header.columns))
+    results = (n for n in range(period, len(roles)) if roles[n] in ("actual", "status"))
+    first_result = next(results)
+    has_figures = "actual" in roles or any(map(names_indicators, header.columns[:period]))
+    for column in range(period + 1, first_result if has_figures else len(roles)):
+        may_name_row = roles[column] == "title" or (roles[column] is None and column < first_result)
+        texts = {row.text(column) for row in rows}
+        if may_name_row and sum(has_words(text) and not FIGURE.fullmatch(text) for text in texts) > 1:
+            return True
+    return False
 
 
 def _mostly_recur(measures: Sequence[Sequence[BodyRow]]) -> bool:
