@@ -1,6 +1,7 @@
 """The conventions of pdfplumber, camelot, pandas and polars, and lists of all the tables of a file."""
 
 import io
+import re
 import warnings
 
 import pdfplumber
@@ -222,20 +223,57 @@ def test_camelots_merged_cells_and_joined_headers(tmp_path):
     assert values(table, "title") == ["Dredge"]
 
 
+def with_doubts(source, *names):
+    """Some values of each row, and the warnings about cells that may be merged."""
+    with warnings.catch_warnings(record=True) as raised:
+        warnings.simplefilter("always", AgendaParseWarning)
+        rows = [row for table in extract_rag_tables(source) for row in table.rows]
+    messages = [str(warning.message) for warning in raised if "find_tables" in str(warning.message)]
+    return [tuple(getattr(row, name) for name in names) for row in rows], messages
+
+
 @pytest.mark.parametrize(
-    ("row", "expected"),
+    ("row", "expected", "message"),
     [
-        ("H4,Light steps,~,Red", [("Boatman", "red")]),
-        ("H4,Light steps,~,~", [("Boatman", "green")]),
-        ("H4,Light steps,,", [(None, None)]),
-        ("2,Safer steps,~,~", [(None, None)]),
-        ("Comment,The paint came late.,~,~", []),
-        ("Land,~,~,~", []),
+        ("H4,Light steps,~,Red", [(None, "red")], "read as empty, .*: Lead of 'H4'\\."),
+        ("H4,Light steps,Warden,~", [("Warden", None)], "read as empty, .*: Status of 'H4'\\."),
+        ("H4,Light steps,~,~", [(None, None)], "read as empty, .*: Lead of 'H4', Status of 'H4'\\."),
+        ("~,Light steps,Warden,~", [("Warden", "green")], "read as merged .*: Status of 'Light steps'\\."),
+        ("H4,~,Warden,Red", [("Warden", "red")], None),
+        ("H4,Light steps,,", [(None, None)], None),
+        ("2,Safer steps,~,~", [(None, None)], None),
+        ("Comment,The paint came late.,~,~", [], None),
+        ("Land,~,~,~", [], None),
     ],
 )
-def test_the_side_from_which_pdfplumber_covers_a_cell(row, expected):
-    rows = [*PLAN, *grid(f"{row}; H9,Let kiosk,,Red")]
-    assert values(rows, "lead", "status")[3:-1] == expected
+def test_none_takes_a_value_from_above_only_in_a_row_that_starts_with_none(row, expected, message):
+    found, messages = with_doubts([*PLAN, *grid(f"{row}; H9,Let kiosk,,Red")], "lead", "status")
+    assert found[3:-1] == expected
+    assert [bool(re.search(message, text)) for text in messages] == ([True] if message else [])
+
+
+def test_a_title_may_be_merged_in_any_row():
+    assert values([*PLAN, *grid("H4,~,,Red")], "title")[-1] == "Paint the buoys"
+
+
+def test_only_a_doubt_about_a_rows_status_figure_or_owner_gives_a_warning():
+    rows = grid("Action,Boats,Note,Lead,Status; Dredge,4,Late,,Red; Mend the pier,5,~,Clerk,Green; Paint,6,,~,Green")
+    assert with_doubts([rows[:3], grid("Boat,Keel,Mast; Tern,9,; Gull,~,12")], "title")[1] == []
+    [message] = with_doubts([*rows, *grid("Light,~,,Clerk,Red")], "title")[1]
+    assert "Lead of 'Paint', Boats of 'Light'." in message
+
+
+@pytest.mark.parametrize("first", ["H3", "~"])
+@pytest.mark.parametrize("cells", ["12,Reported yearly,~", "New measure,~,~"])
+def test_a_note_across_the_figures_takes_no_status(first, cells):
+    rows = grid(f"Ref,Measure,Target,Actual,RAG,Note; H2,Lamps lit,40,30,Red,; {first},Buoys painted,{cells},In May")
+    found, messages = with_doubts([*rows, *grid("H4,Steps swept,20,22,Green,")], "title", "status")
+    assert (found[1], messages) == (("Buoys painted", None), [])
+
+
+def test_a_merged_status_is_given_without_a_warning_if_the_table_shows_it():
+    with pdfplumber.open(drawn(PLAN[:2] + grid("H2,Mend the pier,Clerk,"), [((3, 1), (3, 2))])) as pdf:
+        assert with_doubts(pdf.pages[0].find_tables(), "status") == ([("red",), ("red",)], [])
 
 
 def test_none_is_an_empty_cell_in_the_rows_of_a_workbook():
@@ -384,6 +422,55 @@ def test_the_names_that_polars_makes_up_are_dropped():
     for has_header in (True, False):
         [table], _ = read(polars.read_csv(text, has_header=has_header))
         assert table.columns == ("Action", "Note", "Note", "Status")
+
+
+@pytest.mark.parametrize("repeats", ["RAG.1 RAG.2", "RAG_1 RAG_2", "RAG0 RAG1", "RAG_duplicated_0 RAG_duplicated_1"])
+def test_each_name_for_a_repeated_header_gives_the_latest_status(repeats):
+    second, third = repeats.split()
+    body = grid("Berths let,4,Red,9,Green,8,Amber; Lamps lit,7,Green,5,Amber,2,Red")
+    frame = pd.DataFrame(body, columns=["Measure", "Q1", "RAG", "Q2", second, "Q3", third])
+    assert values(frame, "actual", "status") == [("8", "amber"), ("2", "red")]
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("Ref,Action,Lead,Status; H1,Dredge,Pilot,Red", "0-H2,1-Clerk,2-Clerk,3-Green"),
+        ("Harbour Plan,Col1,Col2,Col3; Ref,Action,Lead,Status; H1,Dredge,Pilot,Red", "H2,Mend,Col2,Green"),
+    ],
+)
+def test_the_names_that_pymupdf_makes_up_are_dropped(first, second):
+    frames = [pd.DataFrame(body, columns=names) for names, *body in map(grid, (first, second))]
+    [table], _ = read(frames)
+    assert (table.columns, [row.ref for row in table.rows]) == (tuple(HEADER), ["H1", "H2"])
+    assert table.rows[1].lead in ("Clerk", None)
+
+
+def test_a_header_may_start_with_its_position():
+    frame = pd.DataFrame(grid("Berths let,4,Red"), columns=["Measure", "1-year target", "Status"])
+    assert read(frame)[0][0].columns[1] == "1-year target"
+
+
+@pytest.mark.parametrize("time", [" 00:00:00", " 12:30:00", "T00:00:00.000"])
+def test_a_date_that_polars_wrote_as_text(time):
+    rows = grid(f"Action,Due,Status; Dredge,2031-03-04{time},Red; Mend the pier,Ongoing,Green")
+    assert [str(date) for date in values(rows, "due_date")] == ["2031-03-04", "None"]
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_scorecard_goes_on_with_words_in_place_of_figures(order):
+    parts = [
+        grid("Berths let,90%,94%,Green; Lamps lit,40,30,Red"),
+        grid("Pilots licensed,All,Most,Amber; Audit passed,Yes,Yes,Green"),
+    ][::order]
+    first = [["Indicator", "Target", "Actual", "RAG"], *parts[0]]
+    assert [len(table.rows) for table in read([first, parts[1]])[0]] == [4]
+    assert len(read([first, OTHER, parts[1]])[0][0].rows) == 2
+
+
+@pytest.mark.parametrize("counts", [",1,,1,,1,1", ",1,,1,n/a,1,1"])
+def test_a_box_of_totals_gives_no_row(counts):
+    assert values([grid(f"KPI Totals,GREEN,AMBER,RED,,,; {counts}"), PLAN], "ref") == REFS
 
 
 def test_a_header_that_pandas_doubled():

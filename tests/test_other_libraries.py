@@ -109,7 +109,7 @@ def test_pandas_suffix_for_a_repeated_header_is_dropped():
 
 
 def test_the_title_is_the_line_above_the_header_or_the_name_of_the_sheet():
-    sheets = {"Harbour": ROWS, "Sheet2": [["Quay Plan"], *ROWS], "Marina": [["", "", "", "Latest"], *ROWS]}
+    sheets = {"Harbour": ROWS, "Sheet2": [["Quay Plan"], *ROWS], "Marina": [("", "", "", "Latest"), *ROWS]}
     assert [table.title for table in extract_rag_tables(sheets)] == ["Harbour", "Quay Plan", "Marina"]
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from textwrap import shorten
 from typing import TypeVar
 
 from agendaparse.document import Table
@@ -17,12 +18,14 @@ from agendaparse.models.lists import RecordTuple
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.readers.grids import GivenTable
 from agendaparse.readers.grids.cells import is_rating, own_text, texts_in
+from agendaparse.readers.grids.doubtful_cells import DoubtfulCell
 from agendaparse.readers.grids.html import cells_by_row
-from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 T = TypeVar("T")
 
-MAX_NAMED = 10  # tables in one message
+MAX_NAMED = 10  # tables or cells in one message
+MAX_ROW_CHARS = 40  # that name a row in a message
 END_WORDS = 4  # that identify a title whose reference was split off, or whose second half is on the next page
 
 _GIVE_FILE = "If they are colours or icons, give the PDF or Word file itself."
@@ -36,6 +39,9 @@ _NO_COLUMN = (
     "words for a status, but no column in which enough of them rate the rows. "
     "To read a column as the status, name its header in a profile's `[rag_columns]`."
 )
+_FILLED = "None was read as merged with the cell above, whose value it got, because its row starts with None"
+_LEFT_EMPTY = "None was read as empty, although it may be merged with the cell above"
+_SHOW_MERGED = 'From pdfplumber, pass `find_tables()`, which shows the merged cells. In your own rows, use "" for None.'
 
 
 def with_given_names(found: RecordTuple[RagTable], tables: Sequence[GivenTable]) -> RecordTuple[RagTable]:
@@ -63,7 +69,8 @@ def warnings_about_tables(pack: AgendaPack, tables: Sequence[GivenTable], *, is_
 
     `is_only` says that the caller gave one table, which needs no name.
     """
-    by_cause = group_pairs((_cause(table), table) for table in _unread(pack, tables))
+    without_rows = {table.number: table for table in _unread(pack, tables)}
+    by_cause = group_pairs((_cause(table), table) for table in without_rows.values())
     replaced = {"nothing-recognised", "table-unclaimed"} if by_cause.keys() - {_NO_WORDS} else {"nothing-recognised"}
     if any(table.summary for table in pack.rag_tables):  # the totals were read after all
         by_cause.pop(_rejected(Objection.TOTALS), None)
@@ -71,6 +78,9 @@ def warnings_about_tables(pack: AgendaPack, tables: Sequence[GivenTable], *, is_
     for cause, unread in by_cause.items():
         subject = "The table has" if is_only else _subject(unread)
         found.append(Diagnostic(code="nothing-recognised", message=f"{subject} {cause}", part="rag_tables"))
+    found += _warnings_about_cells(
+        [cell for table in tables if table.number not in without_rows for cell in table.doubtful]
+    )
     if any(map(_may_have_top_grades, pack.rag_tables)):
         message = (
             "Every status of a table is 'A', which was read as amber. It may be the top grade of a scale instead. "
@@ -78,6 +88,16 @@ def warnings_about_tables(pack: AgendaPack, tables: Sequence[GivenTable], *, is_
         )
         found.append(Diagnostic(code="rag-column-uncertain", message=message, part="rag_tables"))
     return found
+
+
+def _warnings_about_cells(cells: Sequence[DoubtfulCell]) -> Iterator[Diagnostic]:
+    """A warning for the doubtful cells that were left empty, and one for those that were filled."""
+    for is_filled, alike in group_by(cells, lambda cell: cell.is_filled).items():
+        names = [f"{cell.column or 'a cell'} of {shorten(cell.row, MAX_ROW_CHARS)!r}" for cell in alike[:MAX_NAMED]]
+        if len(alike) > MAX_NAMED:
+            names.append(f"and {len(alike) - MAX_NAMED:,} more")
+        message = f"{_FILLED if is_filled else _LEFT_EMPTY}: {', '.join(names)}. {_SHOW_MERGED}"
+        yield Diagnostic(code="rag-column-uncertain", message=message, part="rag_tables")
 
 
 def _unread(pack: AgendaPack, tables: Sequence[GivenTable]) -> Iterator[GivenTable]:

@@ -23,9 +23,17 @@ CellsByColumn = Mapping[int, Cell]
 def with_header_spans(cells: list[Cell], width: int) -> list[Cell]:
     """The cells of a table, with the header cells merged again where their empty neighbours show a span."""
     rows = [{cell.column: cell for cell in cells if cell.row == row} for row in range(MAX_LEVELS)]
+    last = cells[-1].row if cells else 0
+    if 0 < last < MAX_LEVELS and _has_mostly_figures(rows[last]):
+        rows[last] = {}  # figures with nothing below them are the body, as in a box of totals
     header = _nested_header(rows, width) or _interleaved_header(rows[0], rows[1], width)
     depth = max((cell.row + cell.rowspan for cell in header), default=0)
     return _span_label_column([*header, *(cell for cell in cells if cell.row >= depth)])
+
+
+def _has_mostly_figures(row: CellsByColumn) -> bool:
+    texts = [cell.text for cell in row.values() if cell.text]
+    return 2 * sum(any(map(str.isalpha, text)) for text in texts) < len(texts)
 
 
 def _nested_header(rows: Sequence[CellsByColumn], width: int) -> list[Cell]:

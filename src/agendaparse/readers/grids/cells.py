@@ -18,14 +18,19 @@ _AFTER_ARTICLE = regex.compile(  # how a word after "A" or "I" can start, unlike
     r"(?:[b-df-hj-np-tv-z]|[bcfgps]l|[bcdfgptw]r|[cpstw]h|s[ckmnpqtw]|s[cpt]r|thr|kn|[dt]w)[aeiouy]|am\b"
 )
 _SHAPE = regex.compile(r"(?P<digits>\d+(?:,\d+)*)|\p{L}+")
+_TIMESTAMP = regex.compile(r"(?P<year>\d{4})-(?P<month>\d\d)-(?P<day>\d\d)[ T]\d\d:\d\d:\d\d(?:\.\d+)?")
 MAX_SHAPE_WORDS = 3
 
 
 class Cover(Enum):
-    """Stands for a cell that is part of a merged one, and says where that one starts."""
+    """Stands for a cell that is part of a merged one, and says where that one starts.
+
+    A list of rows shows only that a cell may be covered. It is likely to be, from above, if its row's first cell is.
+    """
 
     LEFT = auto()
     ABOVE = auto()
+    LIKELY_ABOVE = auto()
     UNKNOWN = auto()
 
     def __bool__(self) -> bool:
@@ -82,6 +87,8 @@ def text_of(value: object, *, keeps_spaces: bool = False) -> str:
     `keeps_spaces` says that the table has a space at the end of a wrapped line, as camelot's usually do.
     """
     if isinstance(value, str):
+        if date := _TIMESTAMP.fullmatch(value):  # from polars, if the column has any text
+            return f"{date['day']}/{date['month']}/{date['year']}"
         lines = value.splitlines()
         if len(lines) > 1 and _is_first_letter(lines[0], lines[1], keeps_spaces=keeps_spaces):
             lines[:2] = [lines[0] + lines[1]]

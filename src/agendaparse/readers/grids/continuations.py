@@ -6,10 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import combinations, dropwhile, islice
 
-from agendaparse.grammar.tables.columns import names_status
+from agendaparse.grammar.tables.columns import column_role, names_status
 from agendaparse.grammar.tables.headers import is_usual_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.readers.grids.cells import Grid, Row, is_rating, own_text, shape_of, texts_in
+from agendaparse.readers.grids.doubtful_cells import DoubtfulCell, decide_cells
 from agendaparse.readers.grids.headers import HeadedGrid, find_header
 from agendaparse.readers.grids.merged_cells import empty_columns, without_columns
 
@@ -18,6 +19,8 @@ MAX_INTERRUPTIONS = 3  # tables between two parts, such as those printed inside 
 MAX_COMPARED_ROWS = 50  # of a table, to learn what its columns hold
 MIN_PHRASE_WORDS = 3  # of a text that is seldom a header
 MAX_MISFITS = 0.25  # share of the columns that hold another kind of text in a part without a known status
+
+_RESULT_ROLES = ("target", "actual", "previous", "period", "tolerance", "due")  # "90%" on one page, "Yes" on the next
 
 
 @dataclass
@@ -29,12 +32,14 @@ class GivenTable:
         name: The name of its sheet, or empty.
         first: Its first part.
         later: The rows of each later part, in the columns of the first.
+        doubtful: The cells that may or may not have the value above them.
     """
 
     number: int
     name: str
     first: HeadedGrid
     later: list[list[Row]] = field(default_factory=list)
+    doubtful: list[DoubtfulCell] = field(default_factory=list)
 
     @property
     def rows(self) -> list[Row]:
@@ -60,6 +65,8 @@ def join_grids(grids: Sequence[Grid]) -> list[GivenTable]:
             tables.append(table)
         if table.later or not _is_fragment(table.first):
             recent = [table, *(other for other in recent if other is not table)][: MAX_INTERRUPTIONS + 1]
+    for table in tables:
+        table.doubtful = decide_cells(table.rows, table.first.header)
     return tables
 
 
@@ -119,6 +126,7 @@ class _Columns:
         header = list(map(own_text, rows[top]))
         body = rows[top + 1 : top + MAX_COMPARED_ROWS] + (table.later[-1] if table.later else [])
         self._texts = _texts_by_column(body, len(header))
+        self._results = {n for n, name in enumerate(header) if column_role(name) in _RESULT_ROLES}
         worded = [n for n, texts in enumerate(self._texts) if _are_statuses(texts)]
         headed = [n for n, name in enumerate(header) if names_status(name) and table.first.header is not None]
         is_headed = not set(headed).isdisjoint(worded)  # the others may be dates: "Ongoing"
@@ -134,7 +142,7 @@ class _Columns:
         if not misfits.isdisjoint(self.statuses) or not self._is_record(records[0]):
             return False
         if any(map(self._has_status, records)):
-            return 2 * len(misfits) < len(columns)
+            return 2 * len(misfits if needs_status else misfits - self._results) < len(columns)
         if needs_status or len(misfits) > MAX_MISFITS * len(columns):
             return False
         return any(map(_are_alike, self._texts, columns))

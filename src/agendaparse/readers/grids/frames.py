@@ -1,4 +1,4 @@
-"""The header and body of a pandas or polars frame, without what the library made up."""
+"""The header and body of a frame, without the names that pandas, polars or PyMuPDF made up."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.grids.cells import Cover, Row, text_of
 
-_UNNAMED = regex.compile(r"Unnamed: \d+(?:_level_\d+)?|__UNNAMED__\d+|_duplicated_\d+")  # for an empty header
+_UNNAMED = regex.compile(r"Unnamed: \d+(?:_level_\d+)?|__UNNAMED__\d+|_duplicated_\d+|Col\d+")  # for an empty header
 _POSITION = regex.compile(r"(?:column_)?\d{1,3}")  # for a column of a frame without a header; a year is longer
 _POLARS_REPEAT = regex.compile(r"_duplicated_\d+$")
 _NUMBER = regex.compile(r"(?!20\d\d$)[-£]?[\d,.]+|.* v?\d+(?<!20\d\d|(?i:quarter|qtr) \d)")  # "90", "Aim 1"
@@ -50,13 +50,28 @@ def _without_repeats(upper: Sequence[str], lower: Sequence[str]) -> Row:
 def _header_row(labels: Iterable[object]) -> list[str]:
     """The names of a frame's columns as they were printed; empty if they only number the columns."""
     names = ["" if _UNNAMED.fullmatch(name) else _POLARS_REPEAT.sub("", name) for name in map(text_of, labels)]
+    names = _without_positions(names)
     if all(_POSITION.fullmatch(name) for name in names if name):
         return []
     printed: list[str] = []
     seen: Counter[str] = Counter()
+    repeats: dict[str, str] = {}  # the names that a further column with an earlier header would have
     for name in names:
-        first, _, count = name.rpartition(".")
-        is_repeat = bool(first) and seen[first] > 0 and count == str(seen[first])  # a second "Status" is "Status.1"
-        printed.append(first if is_repeat and not _NUMBER.fullmatch(first) else name)
-        seen[printed[-1]] += 1
+        first = repeats.pop(name, name)
+        printed.append(first)
+        seen[first] += 1
+        if first and not _NUMBER.fullmatch(first):
+            repeats |= dict.fromkeys(_names_of_repeat(first, seen[first]), first)
     return printed
+
+
+def _names_of_repeat(name: str, earlier: int) -> tuple[str, ...]:
+    """What a repeated header is called. A second "RAG" is "RAG.1" in pandas, and "RAG_1" or "RAG0" in polars."""
+    return f"{name}.{earlier}", f"{name}_{earlier}", f"{name}{earlier - 1}"
+
+
+def _without_positions(names: list[str]) -> list[str]:
+    """If two names are alike, PyMuPDF puts its position before every name: "0-Measure", "1-RAG", "2-RAG"."""
+    if not all(name.startswith(f"{position}-") for position, name in enumerate(names) if name):
+        return names
+    return [name.partition("-")[2] for name in names]

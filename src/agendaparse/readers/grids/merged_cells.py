@@ -22,7 +22,7 @@ MIN_RECORD_TEXTS = 3  # in a row that is no heading with its label
 
 
 def printed_rows(rows: Sequence[Row]) -> list[Row]:
-    """The rows that have any text, with the side from which each covered cell is covered."""
+    """The rows that have any text, with the side from which each covered cell is covered, if they show it."""
     filled = _without_lines(rows, [n for n, row in enumerate(rows) if not any(row)], Cover.ABOVE)
     if not any(isinstance(cell, Cover) for row in filled for cell in row):
         return filled
@@ -120,15 +120,30 @@ def _with_columns_joined(rows: Sequence[Row]) -> list[Row]:
 
 
 def _with_sides(row: Row, above: Row) -> Row:
-    """Decide from which side the cells of a row are covered, where that is unknown."""
+    """Find the cells of a row that are covered from the left, or probably from above, where that is unknown."""
     if Cover.UNKNOWN not in row:
         return row
     spans_columns = not above or _spans_columns(row, above)
     decided = list(row)
     for column, cell in enumerate(row):
-        if cell is Cover.UNKNOWN:
-            decided[column] = Cover.LEFT if spans_columns or above[column] is Cover.LEFT else Cover.ABOVE
+        if cell is not Cover.UNKNOWN:
+            continue
+        if spans_columns or above[column] is Cover.LEFT or _follows_note(decided, above, column):
+            decided[column] = Cover.LEFT
+        elif isinstance(row[0], Cover):
+            decided[column] = Cover.LIKELY_ABOVE
     return decided
+
+
+def _follows_note(row: Row, above: Row, column: int) -> bool:
+    """Whether a covered cell is right of words that are in a column of figures: "Reported yearly" below "30"."""
+    start = column - 1
+    while start > 0 and row[start] is Cover.LEFT:
+        start -= 1
+    if start <= 0:
+        return False
+    text = own_text(row[start])
+    return bool(text) and not shape_of(text) and bool(shape_of(own_text(above[start])))
 
 
 def _spans_columns(row: Row, above: Row) -> bool:
