@@ -17,6 +17,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.model_reader.columns import blocks_in_rows
+from agendaparse.utils.grouping import group_pairs
 
 Location = tuple[int | None, Box | None]
 """A page and a box on it."""
@@ -41,6 +42,7 @@ class NumberedEntry:
         same_row: Whether it follows another entry in a row.
         empty_cells: The number of empty cells directly before it in its row.
         source_lines: The lines of a text file that a running head or logo is from.
+        beside: The block that it is a note on, such as the paragraph beside the owner of an action.
     """
 
     number: int
@@ -52,6 +54,7 @@ class NumberedEntry:
     same_row: bool = False
     empty_cells: int = 0
     source_lines: tuple[SourceLine, ...] = ()
+    beside: Block | None = None
 
 
 class Position(NamedTuple):
@@ -173,7 +176,7 @@ class NumberedText:
             elif marker is not None:
                 text = rendered[marker.end() : following.start() if following else None].partition("\n")[0]
                 entries.append(NumberedEntry(int(marker["number"]), text.rstrip(" |"), page))
-        return cls(entries)
+        return cls(sorted(entries, key=lambda entry: entry.number))
 
     def occurrences(self, words: Sequence[str]) -> list[int]:
         """The index of the first word of each occurrence of some words."""
@@ -231,23 +234,35 @@ class NumberedText:
 
 def render(entries: Sequence[NumberedEntry]) -> str:
     """Write entries for a request: one to a line, the cells of a row on one line, and a marker for each page."""
+    numbers = {entry.number for entry in entries}
+    shown = {id(entry.block) for entry in entries if entry.block}
+    notes = group_pairs((id(entry.beside), entry) for entry in entries if id(entry.beside) in shown)
     parts: list[str] = []
     page = None
-    previous = None
     for entry in entries:
-        if previous is not None and entry.number != previous + 1:
+        if id(entry.beside) in shown:
+            continue
+        own_notes = notes.get(id(entry.block), ())
+        left = [note for note in own_notes if note.number < entry.number]
+        right = [note for note in own_notes if note.number > entry.number]
+        follows = (left[0] if left else entry).number - 1 in numbers
+        if parts and not follows:
             parts.append(f"\n{_GAP}")
         new_page = entry.page is not None and entry.page != page
         if new_page:
             page = entry.page
             parts.append(f"\n=== page {page} ===")
-        parts.append(" | " if entry.same_row and not new_page and previous == entry.number - 1 else "\n")
-        parts.append("| " * entry.empty_cells)
-        text = _BRACKETED_NUMBER.sub("(", entry.text)  # so that the paper cannot imitate the numbering
-        hint = f" {entry.hint}" if entry.hint else ""
-        parts.append(f"[{entry.number}{hint}] {text}")
-        previous = entry.number
+        parts.append(" | " if entry.same_row and follows and not new_page else "\n")
+        if not left:
+            parts.append("| " * entry.empty_cells)
+        parts.append(" | ".join(" ".join(map(_numbered, cell)) for cell in (left, [entry], right) if cell))
     return "".join(parts).lstrip("\n")
+
+
+def _numbered(entry: NumberedEntry) -> str:
+    text = _BRACKETED_NUMBER.sub("(", entry.text)  # so that the paper cannot imitate the numbering
+    hint = f" {entry.hint}" if entry.hint else ""
+    return f"[{entry.number}{hint}] {text}"
 
 
 def entries_of(
@@ -274,11 +289,18 @@ def entries_of(
             entries.append(
                 NumberedEntry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
             )
-    for block, same_row, empty_cells in blocks_in_rows(items):
+    for block, same_row, empty_cells, beside in blocks_in_rows(items):
         if text := " ".join(block.full_text.split()):
             number = block.first_page if paged else None
             entry = NumberedEntry(
-                first + len(entries), text, number, _hint(block), block, same_row=same_row, empty_cells=empty_cells
+                first + len(entries),
+                text,
+                number,
+                _hint(block),
+                block,
+                same_row=same_row,
+                empty_cells=empty_cells,
+                beside=beside,
             )
             entries.append(entry)
     return entries
