@@ -21,6 +21,11 @@ def is_capitals(text: str) -> bool:
     return len(letters) > 3 and all(c.isupper() for c in letters)
 
 
+def upper_first(text: str) -> str:
+    """The text as the start of a sentence. Unlike `str.capitalize`, this leaves the other letters alone."""
+    return text[:1].upper() + text[1:]
+
+
 def name_case(text: str) -> str:
     """Convert the upper-case name of a body or place to title case: "CABINET" becomes "Cabinet".
 

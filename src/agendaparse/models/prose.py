@@ -7,15 +7,27 @@ from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from agendaparse.models.minutes import MinuteItem
     from agendaparse.models.report import Implication, Part, Report
 
 OPENING_CHARS = 40  # with its heading, these identify an implication. Further on, the labels of its lists may differ
+NAMING_CHARS = 60  # of a title by which a message names a minute
 REASON_WORDS = ("reason", "rationale", "justification")
 
 
 def with_number(number: str | None, text: str | None) -> str:
     """A heading or a paragraph after its printed number, if it has one: "2.1 The pier leaks"."""
     return " ".join(filter(None, (number, text)))
+
+
+def minute_name(item: MinuteItem) -> str:
+    """How a message refers to a minute: "minute 12", or by the start of its title if it has no number."""
+    if item.number:
+        return f"minute {item.number}"
+    if not item.title:
+        return "a minute without a title"
+    title = item.title if len(item.title) <= NAMING_CHARS else f"{item.title[:NAMING_CHARS]}…"
+    return f"the minute “{title}”"
 
 
 def report_passages(report: Report) -> Iterator[str]:

@@ -6,7 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from agendaparse.diagnostics import Severity
 from agendaparse.diagnostics.parts import DiagnosticPart
+from agendaparse.grammar.capitals import upper_first
 from agendaparse.models import Diagnostic, Evidence, MinuteItem
+from agendaparse.models.prose import minute_name
 
 QUOTED_CHARS = 60
 
@@ -55,6 +57,5 @@ def cut_short(field: str, value: str, where: Evidence) -> Diagnostic:
 
 def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int, where: Evidence = ()) -> Diagnostic:
     """A diagnostic for a minute that has more cues for something than records of it. It cites `where`, or the item."""
-    name = f"Minute {item.number}" if item.number else f"The minute {quoted(item.title or '')}"
-    message = f"{name} seems to mention {what}, which was not extracted."
+    message = f"{upper_first(minute_name(item))} seems to mention {what}, which was not extracted."
     return Diagnostic(code=code, message=message, where=where or item.where, counts={"cues": cues, "found": found})

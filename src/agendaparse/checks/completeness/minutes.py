@@ -10,8 +10,10 @@ from agendaparse.checks.completeness.headings import check_headings
 from agendaparse.checks.completeness.printed import Blocks, committee_line
 from agendaparse.checks.completeness.values import check_bodies, check_titles
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.capitals import upper_first
 from agendaparse.models import Diagnostic, Minutes
 from agendaparse.models.minute_links import in_item
+from agendaparse.models.prose import minute_name
 
 MIN_EMPTY_ITEMS = 3
 EMPTY_ITEM_SHARE = 0.5  # a heading over sub-items is empty too, so a few are normal
@@ -78,7 +80,7 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
             yield Diagnostic(
                 code="heading-unclaimed",
                 severity="warning" if has_most or len(titles) >= MIN_POSSIBLE_TITLES else "info",
-                message=f"The minute {quoted(item.title or '')} holds {holds}, "
+                message=f"{upper_first(minute_name(item))} holds {holds}, "
                 f"so headings in it may have been missed{example}.",
                 item_index=index,
                 where=item.where[:1],
