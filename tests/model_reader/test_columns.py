@@ -1,4 +1,4 @@
-"""A request shows which column each name of a roll call is in."""
+"""A request shows which column each name of a roll call is in, and which paragraph a note is beside."""
 
 import re
 
@@ -39,3 +39,44 @@ def test_each_name_is_under_its_heading(tmp_path, paper):
         "Motion | Amendment", "Councillor Ash | Councillor Elm", "| Councillor Oak", "| Councillor Yew", CLOSING,
     ]  # fmt: skip
     assert not any("|" in entry.text for entry in NumberedText.from_request(shown).entries)
+
+
+TALK = ["The new bench has not yet come from the supplier,", "in spite of the two letters that were sent in May."]
+GATE = ["The gate to the playing field is still not mended,", "and the sheep from the farm have been getting in."]
+
+
+def shown_lines(tmp_path, content):
+    model = Scripted("{}")
+    opening = text(OPENING[0], x=72, y=760)
+    agendaparse.parse(make_pdf(f"{opening}{content}".encode()), model=model, answers=tmp_path)
+    entries = NumberedText.from_request(model.requests[0].text).entries
+    assert [entry.number for entry in entries] == list(range(1, len(entries) + 1))
+    return re.sub(r"\[.*?\] ", "", model.requests[0].text).splitlines()
+
+
+def paragraphs(x):
+    tops = zip((TALK, GATE), (680, 630), strict=True)
+    return "".join(text(line, x=x, y=top - 14 * row) for lines, top in tops for row, line in enumerate(lines))
+
+
+def test_an_owner_in_the_margin_is_beside_its_paragraph(tmp_path):
+    owners = text("AA", x=400, y=666) + text("Clerk", x=400, y=616)
+    assert shown_lines(tmp_path, paragraphs(72) + owners)[-2:] == [
+        f"{' '.join(TALK)} | AA",
+        f"{' '.join(GATE)} | Clerk",
+    ]
+
+
+def test_a_short_line_below_a_paragraph_is_not_beside_it(tmp_path):
+    assert shown_lines(tmp_path, paragraphs(72) + text("Chair", x=400, y=580))[-2:] == [" ".join(GATE), "Chair"]
+
+
+def test_the_notes_of_a_tall_row_are_beside_their_paragraphs(tmp_path):
+    rules = "".join(f"{x} 600 m {x} 720 l S " for x in (60, 120, 480, 550))
+    rules += "".join(f"60 {y} m 550 {y} l S " for y in (600, 700, 720))
+    header = text("Minute", x=66, y=706) + text("Item", x=126, y=706) + text("Action", x=486, y=706)
+    notes = text("31/12", x=66, y=680) + text("31/13", x=66, y=630) + text("AA", x=486, y=666)
+    assert shown_lines(tmp_path, rules + header + notes + paragraphs(126))[-2:] == [
+        f"31/12 | {' '.join(TALK)} | AA",
+        f"31/13 | {' '.join(GATE)}",
+    ]

@@ -29,7 +29,7 @@ CASES = {
         [("narrative", APPROVED, None), ("motion", "that the pier be let.", 0)],
     ),
     "silent on motions": (MOVED, {"resolutions": []}, [("motion", "that the pier be let.", 0)]),
-    "an omitted motion": (MOVED, {"motions": []}, [("motion", "that the pier be let.", 0)]),
+    "a denied motion": (MOVED, {"motions": []}, [("motion", "that the pier be let.", 0)]),
     "a cue inside the rules' sentence": (
         APPROVED,
         {"resolutions": [{"cue": "@approved", "text": "@the budget."}]},
@@ -73,7 +73,7 @@ CASES = {
 def test_each_decision_is_given_once_with_its_basis(read, text, fields, expected):
     pack = read(text, fields)
     assert decisions(pack.minutes[0].item(4)) == expected
-    assert "model-disagrees" not in pack.quality.reasons
+    assert ("model-disagrees" in pack.quality.reasons) == (fields == {"motions": []})
 
 
 def test_the_rules_decisions_follow_a_heading_that_only_the_model_found(read):

@@ -94,7 +94,7 @@ def _side_by_side(blocks: Sequence[Block]) -> Iterator[RowBlock]:
         if paragraph is not None and len(row) == 1 and _is_in_margin_of(row[0], paragraph):
             yield RowBlock(row[0], beside=paragraph)
             continue
-        paragraph = row[0]
+        paragraph = max(row, key=lambda block: block.word_count)
         if len(row) >= len(edges):
             edges = [block.left for block in row]
         next_column = 0

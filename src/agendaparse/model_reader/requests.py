@@ -102,11 +102,13 @@ class Question:
         requests: One request, or one for each window.
         entries: The text in which the quotes of the answers are looked for.
         pages: Its PDF pages; None in a source without pages.
+        cuts: The number of the last entry of each window that ends before the paper does.
     """
 
     requests: Sequence[Request]
     entries: Sequence[NumberedEntry]
     pages: range | None
+    cuts: Collection[int] = ()
 
     @cached_property
     def text(self) -> NumberedText:
@@ -133,11 +135,13 @@ def paper_question(
     if excerpt:
         return Question([_request(str(key._replace(excerpt=True)), prompts.PAPER, _excerpt(by_page))], entries, pages)
     requests: list[Request] = []
+    ends = []
     for part, first in enumerate(window_starts(len(by_page)), 1):
         if shown := [entry for page in by_page[first : first + WINDOW_PAGES] for entry in page]:
             instructions = prompts.LATER_PART if requests else prompts.PAPER
             requests.append(_request(str(key._replace(part=part)), instructions, shown))
-    return Question(requests, entries, pages)
+            ends.append(shown[-1].number)
+    return Question(requests, entries, pages, cuts=ends[:-1])
 
 
 def window_starts(page_count: int) -> range:

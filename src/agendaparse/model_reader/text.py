@@ -205,7 +205,11 @@ class NumberedText:
 
     def entry_of(self, word: int) -> NumberedEntry:
         """The entry that holds the word with this index."""
-        return self.entries[bisect_right(self._offsets, self.bounds[word][0]) - 1]
+        return self.entry_at(self.bounds[word][0])
+
+    def entry_at(self, offset: int) -> NumberedEntry:
+        """The entry that holds the character at an offset in `text`."""
+        return self.entries[bisect_right(self._offsets, offset) - 1]
 
     def start_of(self, word: int) -> Position:
         """The first character of the word with this index."""
@@ -217,6 +221,10 @@ class NumberedText:
         entry, offset = self.start_of(word)
         first, end = self.bounds[word]
         return Position(entry, offset + end - first)
+
+    def offset_of(self, position: Position) -> int:
+        """The offset in `text` of a character."""
+        return self._offsets[position.entry - self.entries[0].number] + position.offset
 
     def span(self, start: int, end: int) -> Span | None:
         """The span between two offsets in `text`; None if that would join texts that are not printed together."""

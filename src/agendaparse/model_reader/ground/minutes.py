@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any, Literal, cast, get_args
 
@@ -43,12 +43,16 @@ class ItemDraft:
         start: The start of its heading.
         end: The end of its heading.
         records: Its records, for each field that the answer speaks of.
+        denied: The fields in which the answer states that it has no record.
+        rest: The rest of a decision that started before the text of the request.
     """
 
     heading: models.MinuteItem | None
     start: Position
     end: Position
     records: dict[ItemField, list[Placed[Any]]] = field(default_factory=dict)
+    denied: frozenset[ItemField] = frozenset()
+    rest: Span | None = None
 
 
 def minute_at(drafts: Sequence[ItemDraft], position: Position) -> int:
@@ -103,11 +107,23 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
         fields = heading_fields(item, ground)
         records = _records(item, ground)
         if fields.spans:
-            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), fields.spans), records)
-        elif starts := [placed.start for found in records.values() for placed in found]:
+            denied = frozenset(name for name in records if getattr(item, name) == [])
+            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), fields.spans), records, denied)
+            continue
+        starts = [placed.start for found in records.values() for placed in found]
+        if rest := _rest_of_decision(item, ground):
+            starts.append(rest.start)
+        if starts:
             # If the heading was not found, its records must not go to the minute before.
             heading_lost = models.MinuteItem() if item.number or item.title else None
-            yield ItemDraft(heading_lost, min(starts), min(starts), records)
+            yield ItemDraft(heading_lost, min(starts), min(starts), records, rest=rest)
+
+
+def _rest_of_decision(item: answer.MinuteItem, ground: Grounder) -> Span | None:
+    """The text of the first resolution, if the request does not show its cue."""
+    if not item.resolutions or item.resolutions[0].cue:
+        return None
+    return ground.span(item.resolutions[0].text)
 
 
 def heading_fields(item: answer.MinuteItem | answer.AgendaItem, ground: Grounder) -> RecordBuilder:
@@ -118,38 +134,6 @@ def heading_fields(item: answer.MinuteItem | answer.AgendaItem, ground: Grounder
     if item.sub_item is not None:
         fields.stated["level"] = int(item.sub_item)
     return fields
-
-
-def join_windows(windows: Sequence[Sequence[ItemDraft]]) -> list[ItemDraft]:
-    """Join the minutes of overlapping windows.
-
-    From its first record on, a later window is preferred, because it shows how what starts in the overlap ends.
-    """
-    joined: list[ItemDraft] = []
-    for index, drafts in enumerate(windows):
-        until = min((draft.start.entry for later in windows[index + 1 :] for draft in later), default=None)
-        covered = max(
-            (placed.end for draft in joined for found in draft.records.values() for placed in found), default=None
-        )
-        for draft in drafts:
-            if until is not None and draft.start.entry >= until:
-                continue
-            records = {
-                name: [placed for placed in found if _is_between(placed, None if draft.heading else covered, until)]
-                for name, found in draft.records.items()
-            }
-            if draft.heading is None and joined:
-                earlier = joined[-1].records
-                records = {name: [*earlier.get(name, ()), *records.get(name, ())] for name in earlier | records}
-                joined[-1] = replace(joined[-1], records=records)
-            else:
-                joined.append(replace(draft, records=records))
-    once = {draft.start: draft for draft in reversed(joined)}  # of two minutes at one heading, the first
-    return [once[start] for start in sorted(once)]
-
-
-def _is_between(placed: Placed[Any], covered: Position | None, until: int | None) -> bool:
-    return (covered is None or placed.start >= covered) and (until is None or placed.start.entry < until)
 
 
 def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[Placed[Any]]]:
@@ -184,11 +168,18 @@ def ground_application(application: answer.Application, ground: Grounder) -> Pla
     fields.read("reference", application.reference, values.title)
     fields.read("site", application.site, values.title)
     fields.read("proposal", application.proposal, values.text)
+    described = list(fields.spans)  # without the result, which may be a heading above several applications
     outcome = ground.choice(application.outcome, application.outcome_words, read_outcome)
     fields.choose("outcome", outcome)
     if outcome.span is not None:
         fields.inferred["outcome_raw"] = outcome.span.text
-    return placed_at(fields.build(models.Application), fields.spans) if fields.spans else None
+    elif application.outcome is None:
+        fields.read("outcome_raw", application.outcome_words, _comment)
+    return placed_at(fields.build(models.Application), described or fields.spans) if fields.spans else None
+
+
+def _comment(span: Span) -> str:
+    return span.text.rstrip(" .:;,–-")
 
 
 def _resolution(resolution: answer.Resolution, ground: Grounder) -> Placed[Any] | None:

@@ -35,6 +35,12 @@ def ground_motions(given: Sequence[answer.Motion], ground: Grounder) -> Iterator
             yield placed_at(fields.build(models.Motion), fields.spans)
 
 
+def is_blank(vote: models.Vote) -> bool:
+    """Whether a vote has no value, because each was denied or given to another motion."""
+    sides = (vote.ayes, vote.noes, vote.abstentions)
+    return not vote.unanimous and all(side.count is None and not side.people for side in sides)
+
+
 def _read_outcome(words: str) -> models.MotionOutcome | None:
     return outcome_of(reworded(words).text)
 
@@ -66,6 +72,8 @@ def _vote(motion: answer.Motion, ground: Grounder) -> RecordBuilder:
 def _side(given: answer.Side, ground: Grounder) -> RecordBuilder:
     side = RecordBuilder(ground)
     side.read("count", given.count, values.count)
+    if given.names == []:
+        side.stated["people"] = ()
     for pointer in given.names or ():
         person, name = ground.value(pointer, ground.person_or_office)
         if name is not None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from agendaparse.model_reader.text import Position, Span
+from agendaparse.model_reader.text import NumberedText, Position, Span
 from agendaparse.models import Record
 
 R = TypeVar("R", bound=Record)
@@ -25,6 +25,12 @@ class Placed(NamedTuple, Generic[R]):
     def changed(self, **fields: object) -> Placed[R]:
         """A copy whose record has other values."""
         return Placed(self.record.model_copy(update=fields), self.start, self.end)
+
+
+def wording_in(text: NumberedText, placed: Placed[Any]) -> range:
+    """The offsets of the `text` of a grounded decision or motion. It was cut from there, after any cue or mover."""
+    start = text.text.index(placed.record.text, text.offset_of(placed.start))
+    return range(start, start + len(placed.record.text))
 
 
 def placed_at(record: R, spans: Sequence[Span]) -> Placed[R]:

@@ -81,6 +81,7 @@ class Grounder:
     """Cuts the values of one answer from the text of its paper, and counts the pointers that fail.
 
     Attributes:
+        question: What was asked.
         pointers: The number of pointers read so far.
         missing: How many of them quote words that are not in the text.
         unread: How many gave no value of the right type, or none without another pointer.
@@ -90,6 +91,7 @@ class Grounder:
 
     def __init__(self, question: Question, answer: StoredAnswer, cite: Cite) -> None:
         """Take an answer and the function that makes citations."""
+        self.question = question
         self.pointers = self.missing = self.unread = self.furthest = 0
         self.conflicts: list[Conflict] = []
         self._spans = locate(answer.selectors, question.text, question.pages)

@@ -14,7 +14,7 @@ from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.model_reader.ground import Conflict, ItemDraft, Reading
 from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.interests import has_same_declarer
-from agendaparse.model_reader.merge.motions import same_motions
+from agendaparse.model_reader.merge.motions import citing, decisions_on_motions, same_motions
 from agendaparse.model_reader.merge.reassigned import is_same_person
 from agendaparse.model_reader.merge.records import same_applications
 
@@ -50,7 +50,7 @@ def _is_confirmed(conflict: Conflict, reading: Reading, rules: models.AgendaPack
 def _partners(record: models.Record | None, reading: Reading, rules: models.AgendaPack) -> Sequence[models.Record]:
     """The rules' records of the same thing."""
     if isinstance(record, models.Motion):
-        return list(_same_motion(record, reading, _in_minutes(rules, "motions")))
+        return list(_same_motion(record, reading, rules))
     if isinstance(record, models.Application):
         cases = [*_in_minutes(rules, "applications"), *(case for each in rules.reports for case in each.applications)]
         return [cases[partner] for partner in same_applications([record], cases).values()]
@@ -65,13 +65,15 @@ def _partners(record: models.Record | None, reading: Reading, rules: models.Agen
     return rules.reports
 
 
-def _same_motion(motion: models.Motion, reading: Reading, rules: Sequence[models.Motion]) -> Iterator[models.Motion]:
+def _same_motion(motion: models.Motion, reading: Reading, rules: models.AgendaPack) -> Iterator[models.Motion]:
     """Match a motion among the others of its minute, which compete for the same partners."""
+    decisions = decisions_on_motions(item for minutes in rules.minutes for item in minutes.items)
+    cited = {other: citing(other, decisions.get(other)).where for other in _in_minutes(rules, "motions")}
     for draft in reading.items.records if reading.items else ():
         ours = [placed.record for placed in draft.records.get("motions", ())]
         if motion in ours:
-            near = [other for other in rules if any(may_overlap(each.where, other.where) for each in ours)]
-            if (partner := same_motions(ours, near).get(ours.index(motion))) is not None:
+            near = [other for other, where in cited.items() if any(may_overlap(each.where, where) for each in ours)]
+            if (partner := same_motions(ours, near, decisions).get(ours.index(motion))) is not None:
                 yield near[partner]
 
 

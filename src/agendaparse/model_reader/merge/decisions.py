@@ -8,6 +8,7 @@ other decision records is then added. Two records are the same decision if they 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from agendaparse.grammar.debates.decision_sentences import names_business
 from agendaparse.grammar.debates.pairing import (
@@ -18,12 +19,14 @@ from agendaparse.grammar.debates.pairing import (
     pair_resolutions,
     repeats,
 )
+from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at, resolution_of
+from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import NumberedText, words_of
-from agendaparse.models import MinuteItem, Motion, Resolution, ResolutionBasis
+from agendaparse.models import Application, MinuteItem, Motion, Resolution, ResolutionBasis
 
 _DECIDING_FIELDS: tuple[ItemField, ...] = ("motions", "resolutions", "narrative_decisions")
 
@@ -48,6 +51,31 @@ def file_decisions(rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]) -
     for decision in (placed for minute in rules for name, placed in minute.records if name == "resolutions"):
         filed.setdefault(owners.get(decision.start.entry, minute_at(drafts, decision.start)), []).append(decision)
     return filed
+
+
+def without_comments(draft: ItemDraft, rules: Sequence[Decision], applications: Sequence[Application]) -> ItemDraft:
+    """Leave out the narrative decisions that are only a comment on an application, such as "No objection".
+
+    Args:
+        draft: The model's minute.
+        rules: The rules' decisions that are printed in it.
+        applications: The rules' applications there.
+    """
+    if "narrative_decisions" not in draft.records:
+        return draft
+    cases = [*applications, *(placed.record for placed in draft.records.get("applications", ()))]
+    commented = [case for case in cases if case.outcome is None and case.outcome_raw]
+
+    def is_comment(decision: Decision) -> bool:
+        record = decision.record
+        if has_past_form(record.text) or any(map(decision.overlaps, rules)):
+            return False
+        return any(
+            may_overlap(record.where, case.where) and repeats(record.text, case.outcome_raw or "") for case in commented
+        )
+
+    decisions = [decision for decision in draft.records["narrative_decisions"] if not is_comment(decision)]
+    return replace(draft, records=draft.records | {"narrative_decisions": decisions})
 
 
 def merged_decisions(

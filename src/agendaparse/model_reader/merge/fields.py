@@ -20,7 +20,7 @@ R = TypeVar("R", bound=models.Record)
 _ASKED: Final[dict[type[models.Record], tuple[str, ...]]] = {
     models.Action: ("text", "owner"),
     models.AgendaItem: ("number", "title", "level", "pages"),
-    models.Application: ("reference", "site", "proposal", "outcome"),
+    models.Application: ("reference", "site", "proposal", "outcome", "outcome_raw"),
     models.Attendance: ("person", "status", "role", "position", "substituting_for"),
     models.Contact: ("name", "role", "telephone", "email"),
     models.Declaration: ("person", "who", "interest", "kind", "items", "withdrew"),
@@ -58,6 +58,8 @@ def merged_record(answered: R, rules: R, elsewhere: Sequence[Fact] = ()) -> R:
 def _merged(answered: R, rules: R) -> R:
     asked = set(_ASKED[type(answered)])
     stated = asked & answered.model_fields_set
+    if _has_fuller_result(rules, answered):
+        stated.discard("outcome_raw")
     values = {name: _merged_value(getattr(answered, name), getattr(rules, name)) for name in stated}
     changed = {name for name in stated if values[name] != getattr(rules, name)}
     kept = {
@@ -71,6 +73,15 @@ def _merged(answered: R, rules: R) -> R:
     merged = answered.model_copy(update=values | kept)
     has_rules_value = any(getattr(merged, name) != getattr(answered, name) for name in asked & kept.keys())
     return merged.model_copy(update={"where": by_page(answered.where, rules.where)}) if has_rules_value else merged
+
+
+def _has_fuller_result(rules: R, answered: R) -> bool:
+    """Whether the rules read the words that an answer gives as a comment, and more, or read a decision instead."""
+    if not (isinstance(rules, models.Application) and isinstance(answered, models.Application)):
+        return False
+    if not (answered.outcome_raw and rules.outcome_raw):
+        return False
+    return rules.outcome is not None or set(words_of(answered.outcome_raw)) <= set(words_of(rules.outcome_raw))
 
 
 def _merged_value(answered: Any, rules: Any) -> Any:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -11,10 +11,10 @@ from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft, Placed, minute_at
 from agendaparse.model_reader.ground.minutes import ItemField
 from agendaparse.model_reader.merge.actions import file_narrative_actions, with_narrative_actions
-from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
+from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions, without_comments
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.interests import merged_declarations
-from agendaparse.model_reader.merge.motions import merged_motions
+from agendaparse.model_reader.merge.motions import decisions_on_motions, merged_motions
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.merge.records import (
     aligned,
@@ -84,16 +84,6 @@ def file_records(
     )
 
 
-def decisions_on_motions(rules: Iterable[models.MinuteItem]) -> dict[models.Motion, models.Resolution]:
-    """The rules' decision on each motion that has one."""
-    return {
-        item.motions[decision.motion_index]: decision
-        for item in rules
-        for decision in item.resolutions
-        if decision.motion_index is not None
-    }
-
-
 def _with_merged_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Iterator[ItemDraft]:
     """Complete the motions first, because a carried one may be a decision."""
     motions = file_records("motions", rules, drafts)
@@ -140,9 +130,12 @@ def completed_items(
                 tables=tuple(tables.get(index, ())),
                 where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans), lines_of(spans))),
             )
-        resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
-        kept = [resolution for resolution in resolutions if not IGNORED_DECISIONS.starts(resolution.text)]
         cases = [case for item in ([like] if index in partners else unmatched) for case in item.applications]
+        decided = decisions.get(index, ())
+        resolutions = merged_decisions(
+            without_comments(draft, decided, cases), decided, text, like if index in partners else None
+        )
+        kept = [resolution for resolution in resolutions if not IGNORED_DECISIONS.starts(resolution.text)]
         declared = [declaration.record for declaration in declarations.get(index, ())]
         items.append(_with_draft(base, draft, kept, declared, cases, tasks.get(index, ())))
     return tuple(items)

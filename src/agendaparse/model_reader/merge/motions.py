@@ -2,20 +2,52 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from enum import Enum, auto
 from itertools import product
+from typing import NamedTuple
 
 from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground import Placed
+from agendaparse.model_reader.ground.motions import is_blank
 from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
-from agendaparse.models import Motion, Resolution, Vote
+from agendaparse.models import MinuteItem, Motion, Resolution
 from agendaparse.models.common import by_page
 
 IDENTITY_WEIGHT = 3  # of a mover or a wording, against 1 for what many motions share, such as an outcome
+MIN_DETAILS = 2  # that must agree, beyond those that differ, if the mover or the wording differs
+
+
+class Match(Enum):
+    """How two readings of one value compare. It is unknown if either is missing, or a difference shows nothing."""
+
+    SAME = auto()
+    DIFFERENT = auto()
+    UNKNOWN = auto()
+
+
+class _Details(NamedTuple):
+    """How two motions compare in what many motions share."""
+
+    kind: Match
+    outcome: Match
+    ayes: Match
+    seconder: Match
+    place: Match
+
+
+def decisions_on_motions(rules: Iterable[MinuteItem]) -> dict[Motion, Resolution]:
+    """The rules' decision on each motion that has one."""
+    return {
+        item.motions[decision.motion_index]: decision
+        for item in rules
+        for decision in item.resolutions
+        if decision.motion_index is not None
+    }
 
 
 def same_motions(
@@ -49,10 +81,11 @@ def is_other_motion(ours: Motion, rules: Motion) -> bool:
 
     One member may move both: "Ash moved that it be let, which was lost. ... Ash then moved that it be sold. Carried."
     """
-    outcomes = _compare(_stated(ours, "outcome"), rules.outcome)
-    if outcomes == 0 or may_overlap(ours.where, rules.where):
+    outcome = _compare(_stated(ours, "outcome"), rules.outcome)
+    if outcome is Match.UNKNOWN or may_overlap(ours.where, rules.where):
         return False
-    return (_compare_texts(ours, rules) or outcomes) == -1
+    wording = _compare_texts(ours, rules)
+    return (outcome if wording is Match.UNKNOWN else wording) is Match.DIFFERENT
 
 
 def _likeness(ours: Motion, rules: Motion, decision: Resolution | None, *, is_only: bool) -> int | None:
@@ -60,52 +93,55 @@ def _likeness(ours: Motion, rules: Motion, decision: Resolution | None, *, is_on
     if is_other_motion(ours, rules):
         return None
     wording = _compare_texts(ours, rules)
-    if wording == -1 and decision is not None and repeats(ours.text or "", decision.text):
-        wording = 0  # the decision puts the motion in other words
-    identity = [wording, _compare_movers(ours, rules)]
-    is_near = may_overlap(ours.where, rules.where)
-    if not (is_near or is_only or 1 in identity):
-        return None
-    details = [
-        _compare(_stated(ours, "kind"), rules.kind),
-        _compare(_stated(ours, "outcome"), rules.outcome),
-        _compare(ours.vote and ours.vote.ayes.count, rules.vote and rules.vote.ayes.count),
-        is_same_person(ours.seconder, rules.seconder),
-        is_near,
-    ]
-    if 1 not in identity and -1 in identity and sum(details) <= 1:
-        return None
-    if 1 not in identity and details[0] == -1 and "amendment" in (ours.kind, rules.kind):
-        return None
-    return IDENTITY_WEIGHT * sum(identity) + sum(details)
+    if wording is Match.DIFFERENT and decision is not None and repeats(ours.text or "", decision.text):
+        wording = Match.UNKNOWN  # the decision puts the motion in other words
+    identity = (wording, _compare_movers(ours, rules))
+    details = _Details(
+        kind=_compare(_stated(ours, "kind"), rules.kind),
+        outcome=_compare(_stated(ours, "outcome"), rules.outcome),
+        ayes=_compare(ours.vote and ours.vote.ayes.count, rules.vote and rules.vote.ayes.count),
+        seconder=Match.SAME if is_same_person(ours.seconder, rules.seconder) else Match.UNKNOWN,
+        place=Match.SAME if may_overlap(ours.where, rules.where) else Match.UNKNOWN,
+    )
+    if Match.SAME not in identity:
+        if details.place is not Match.SAME and not is_only:
+            return None
+        if Match.DIFFERENT in identity and _score(details) < MIN_DETAILS:
+            return None
+        if details.kind is Match.DIFFERENT and "amendment" in (ours.kind, rules.kind):
+            return None
+    return IDENTITY_WEIGHT * _score(identity) + _score(details)
+
+
+def _score(matches: Sequence[Match]) -> int:
+    return matches.count(Match.SAME) - matches.count(Match.DIFFERENT)
 
 
 def _stated(motion: Motion, field: str) -> object:
     return getattr(motion, field) if field in motion.model_fields_set else None
 
 
-def _compare(value: object, other: object) -> int:
-    """1 if two values agree, -1 if they differ, and 0 if either is missing."""
+def _compare(value: object, other: object) -> Match:
     if value is None or other is None:
-        return 0
-    return 1 if value == other else -1
+        return Match.UNKNOWN
+    return Match.SAME if value == other else Match.DIFFERENT
 
 
-def _compare_texts(ours: Motion, rules: Motion) -> int:
+def _compare_texts(ours: Motion, rules: Motion) -> Match:
     if ours.text is None or rules.text is None:
-        return 0
+        return Match.UNKNOWN
     if is_person_name(ours.text) and same_person(ours.text, rules.text):  # a candidate
-        return 1
-    return 1 if repeats(ours.text, rules.text) or repeats(rules.text, ours.text) else -1
+        return Match.SAME
+    return Match.SAME if repeats(ours.text, rules.text) or repeats(rules.text, ours.text) else Match.DIFFERENT
 
 
-def _compare_movers(ours: Motion, rules: Motion) -> int:
+def _compare_movers(ours: Motion, rules: Motion) -> Match:
     """A reader may have exchanged the mover and the seconder."""
     if ours.proposer is None or rules.proposer is None:
-        return 0
+        return Match.UNKNOWN
     if is_same_person(ours.proposer, rules.proposer):
-        return 1
-    return 0 if is_same_person(ours.proposer, rules.seconder) else -1
+        return Match.SAME
+    return Match.UNKNOWN if is_same_person(ours.proposer, rules.seconder) else Match.DIFFERENT
 
 
 def merged_motions(
@@ -134,7 +170,10 @@ def merged_motions(
         if record.text and not motion.text and theirs.start < theirs.end:
             start, end = min(start, theirs.start), max(end, theirs.end)
         merged[index] = Placed(record, start, end)
-    return [placed.changed(vote=None) if _is_empty(placed.record.vote) else placed for placed in merged]
+    return [
+        placed.changed(vote=None) if placed.record.vote and is_blank(placed.record.vote) else placed
+        for placed in merged
+    ]
 
 
 def citing(motion: Motion, decision: Resolution | None) -> Motion:
@@ -145,10 +184,3 @@ def citing(motion: Motion, decision: Resolution | None) -> Motion:
 def _exclusive_facts(ours: Motion, rules: Motion | None) -> list[Fact]:
     """The new values that no other motion can have. A substantive motion may repeat the wording of another."""
     return [fact for fact in new_facts(ours, rules) if fact.group != "text" or ours.kind != "substantive"]
-
-
-def _is_empty(vote: Vote | None) -> bool:
-    """Whether there is a vote of which every value was denied or given to another motion."""
-    if vote is None or vote.unanimous:
-        return False
-    return all(side.count is None and not side.people for side in (vote.ayes, vote.noes, vote.abstentions))

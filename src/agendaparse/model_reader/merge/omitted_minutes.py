@@ -4,26 +4,38 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from agendaparse import models
 from agendaparse.model_reader.ground import Placed
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
-from agendaparse.model_reader.merge.interests import has_same_declarer
-from agendaparse.model_reader.merge.items import decisions_on_motions, file_records, same_items
+from agendaparse.model_reader.ground.minutes import ItemDraft, minute_at
+from agendaparse.model_reader.merge.items import file_records, same_items
+from agendaparse.model_reader.merge.motions import decisions_on_motions
 from agendaparse.model_reader.merge.omissions import supported_items
 from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
+from agendaparse.model_reader.merge.omitted_records import omitted_records
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import Position
 
 
-def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
-    """Return the model's minutes with the rules' well-supported headings, decisions, motions and interests."""
+class Restored(NamedTuple):
+    """The model's minutes with what they omitted.
+
+    Attributes:
+        drafts: The minutes.
+        denied: Each record that was kept although the answer says that there is none, with the index of its minute.
+    """
+
+    drafts: list[ItemDraft]
+    denied: list[tuple[int, models.Record]]
+
+
+def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Restored:
+    """Return the model's minutes with the rules' headings and records that the page supports."""
     headings = [minute.heading for minute in rules]
     merged = _with_headings(drafts, list(_omitted_headings(drafts, headings)))
     if not merged:
-        return []
-    formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
+        return Restored([], [])
     unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
     settled: list[Placed[Any]] = []
     decisions = decisions_on_motions(heading.record for heading in headings)
@@ -31,14 +43,17 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
         if ours := merged[index].records.get("motions"):
             ours[:], accounted_for = with_omitted_motions(ours, theirs, decisions)
             settled += accounted_for
-    answered = {name: _records_in_role(merged, name) for name in dict(formal)}
-    for name, record in formal:
-        index = minute_at(merged, record.start)
-        if name not in merged[index].records and index in unchanged:  # it keeps all the rules' records of that kind
+    denied = []
+    for name, placed in omitted_records(merged, rules):
+        index = minute_at(merged, placed.start)
+        records = merged[index].records
+        keeps_all = name not in records and index in unchanged  # of the rules' records of that kind
+        if keeps_all or placed in settled:
             continue
-        if record not in settled:
-            _restore(merged[index], name, record, answered[name], formal)
-    return merged
+        records[name] = sorted([*records.get(name, ()), placed], key=lambda record: record.start)
+        if name in merged[index].denied:
+            denied.append((index, placed.record))
+    return Restored(merged, denied)
 
 
 def _with_headings(drafts: Sequence[ItemDraft], omitted: Sequence[ItemDraft]) -> list[ItemDraft]:
@@ -76,26 +91,6 @@ def _copy(draft: ItemDraft) -> ItemDraft:
     return replace(draft, records={name: list(records) for name, records in draft.records.items()})
 
 
-def _restore(
-    draft: ItemDraft,
-    name: ItemField,
-    found: Placed[Any],
-    answered: Sequence[Placed[Any]],
-    formal: Sequence[tuple[ItemField, Placed[Any]]],
-) -> None:
-    """Add a record that the rules found to a minute, unless the model has it too."""
-    own = draft.records.get(name, [])
-    if any(_is_same(record, found) for record in answered):
-        return
-    if not any(_is_repeated(record, found, formal) for record in own if record in answered):
-        draft.records[name] = sorted([*own, found], key=lambda record: record.start)
-
-
-def _records_in_role(drafts: Sequence[ItemDraft], name: ItemField) -> list[Placed[Any]]:
-    names: tuple[ItemField, ...] = (name, "narrative_decisions") if name == "resolutions" else (name,)
-    return [placed for draft in drafts for role in names for placed in draft.records.get(role, ())]
-
-
 def _omitted_headings(drafts: Sequence[ItemDraft], rules: Sequence[Placed[models.MinuteItem]]) -> Iterator[ItemDraft]:
     headings = {entry for draft in drafts for entry in range(draft.start.entry, draft.end.entry + 1)}
     used = [placed for draft in drafts for found in draft.records.values() for placed in found]
@@ -105,38 +100,3 @@ def _omitted_headings(drafts: Sequence[ItemDraft], rules: Sequence[Placed[models
         item, start, end = rules[at]
         if start < end and not any(map(rules[at].overlaps, used)):
             yield ItemDraft(item, start, end)
-
-
-def _is_formal(found: Placed[Any]) -> bool:
-    """Whether a record was found, and rests on a cue. An application needs a reference and an outcome."""
-    if isinstance(found.record, models.Application) and not (found.record.reference and found.record.outcome):
-        return False
-    return found.start < found.end and getattr(found.record, "basis", "cue") == "cue"
-
-
-def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
-    """Whether two records of one kind are read from the same block or box, and are not of different people."""
-    is_personal = isinstance(ours.record, models.Declaration) and ours.record.person is not None
-    if is_personal and not has_same_declarer(ours.record, rules.record):
-        return False
-    shares_block = ours.start.entry <= rules.end.entry and rules.start.entry <= ours.end.entry
-    return shares_block or any(
-        citation.page == other.page
-        and citation.bbox
-        and other.bbox
-        and citation.bbox[1] < other.bbox[3]
-        and other.bbox[1] < citation.bbox[3]
-        for citation in ours.record.where
-        for other in rules.record.where
-    )
-
-
-def _is_repeated(ours: Placed[Any], rules: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> bool:
-    """Whether the model's record may be this one, quoted from another place in its minute: it matches no other."""
-    if isinstance(ours.record, models.Declaration) and not has_same_declarer(ours.record, rules.record):
-        return False
-    return not _matches(ours, formal)
-
-
-def _matches(ours: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> list[Placed[Any]]:
-    return [placed for _, placed in formal if type(placed.record) is type(ours.record) and _is_same(ours, placed)]
