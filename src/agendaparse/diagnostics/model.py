@@ -48,7 +48,8 @@ ENTRIES = (
         "The model and the rules disagree on a decision, a vote, an outcome or a status, and the message gives both. "
         "It is `info` unless they contradict each other, or only one has a decision with a cue. "
         "It is also `info` if the rules "
-        "flagged that part of the paper or left it empty.",
+        "flagged that part of the paper or left it empty. A record that was kept although the model denies it "
+        "is always a warning.",
         "Compare both with the cited page. `Section.model.parts` says whose value the result has.",
     ),
     CatalogueEntry(
