@@ -58,7 +58,7 @@ def test_the_end_of_a_meeting_is_not_shown_as_its_start() -> None:
 def test_minutes_show_attendance_and_decisions() -> None:
     assert str(minutes_of(MINUTES)).split("\n") == [
         "Minutes · HAZELMOOR DISTRICT COUNCIL",
-        "Parks Committee",
+        "PARKS COMMITTEE",
         "Monday 3 March 2031 · 19:00–21:26 · Moot Hall, Hazelmoor",
         "2 items · 1 decision · 1 vote",
         "",
@@ -114,8 +114,8 @@ def test_work_plans() -> None:
     summer = WorkPlanEntry(date=datetime.date(2030, 6, 4), items=("Budget", "Parks"))
     autumn = WorkPlanEntry(date_raw="Autumn 2030")
     text = printed(WorkPlan(title="Work Plan", as_at=datetime.date(2030, 5, 1), entries=(summer, autumn)))
-    assert "Work Plan · as at 2030-05-01" in text
-    assert text.index("2030-06-04") < text.index("Budget") < text.index("Autumn 2030")
+    assert "Work Plan · as at 1 May 2030" in text
+    assert text.index("4 Jun 2030") < text.index("Budget") < text.index("Autumn 2030")
 
 
 def test_a_summary_lists_all_red_rows_before_the_first_amber_ones() -> None:

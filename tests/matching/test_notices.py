@@ -84,7 +84,7 @@ def test_a_correction_reaches_the_archive(notice, field, value, expected):
     [
         (CANCELLED, "CANCELLED · Tuesday 4 June 2030"),
         ("POSTPONED", "POSTPONED · Tuesday 4 June 2030"),
-        (MOVED, "MOVED to 2030-06-11"),
+        (MOVED, "MOVED to 11 Jun 2030"),
     ],
 )
 def test_the_displays_say_so(notice, words):

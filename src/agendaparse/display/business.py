@@ -2,9 +2,19 @@
 
 from __future__ import annotations
 
-from agendaparse.display.printed_lines import blocks_at, gist, is_same_wording, split_lines
-from agendaparse.display.view import Content, Entry, Line, Outline, OutlineLine, Tally
-from agendaparse.display.wording import cited, decision_label, joined
+from collections.abc import Iterator
+
+from agendaparse.display.printed_lines import (
+    MAX_GIST_CHARS,
+    PrintedBlock,
+    blocks_at,
+    first_new_line,
+    gist,
+    is_same_wording,
+    split_lines,
+)
+from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
+from agendaparse.display.wording import cited, counted, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
 from agendaparse.models.parents import Debate, Origin, ParentMotion, origin_of
 
@@ -35,7 +45,10 @@ def _addressed(cue: str, body: str | None) -> str:
 
 def _lines(record: Resolution | Recommendation, text: str) -> list[OutlineLine]:
     clauses = [(clause.label, clause.text) for clause in record.clauses]
-    return split_lines(text, clauses, blocks_at(record, record.where))
+    blocks = blocks_at(record, record.where)
+    if isinstance(record, Recommendation) and record.lead_in:  # which its evidence may not cover
+        blocks.insert(0, PrintedBlock(None, record.lead_in))
+    return split_lines(text, clauses, blocks)
 
 
 def tally_of(motion: Motion, *, with_names: bool = True) -> Tally | None:
@@ -64,19 +77,41 @@ def motion_lines(motion: Motion) -> list[OutlineLine]:
 
 
 def motion_gist(motion: Motion) -> str:
-    """The wording of a motion in one line; nothing if it is not printed."""
-    return gist(motion_lines(motion), _debate(motion).original if motion.kind == "amendment" else None)
+    """The wording of a motion in one line; nothing if it is not printed. An amendment gives what it changes."""
+    lines = motion_lines(motion)
+    reprinted = _text_to_amend(motion)
+    if motion.struck and first_new_line(lines, reprinted) is None:
+        return shortened(f"Strikes out: {' … '.join(motion.struck)}", MAX_GIST_CHARS)
+    return gist(lines, reprinted)
+
+
+def _text_to_amend(motion: Motion) -> str:
+    """For an amendment, the motion as it was moved and as it then stood."""
+    debate = _debate(motion)
+    return " ".join(filter(None, (debate.original, debate.amended))) if motion.kind == "amendment" else ""
+
+
+def _wording(motion: Motion, shown: int | None) -> Iterator[Content]:
+    """The lines of a motion. If only some are shown, those of an amendment start at its first change."""
+    lines = motion_lines(motion)
+    first = first_new_line(lines, _text_to_amend(motion)) if shown else None
+    if first:
+        yield DisplayPart(f"{counted(first, 'line')} as in the motion", [Outline(lines[:first])]).folded()
+    yield Outline(lines[first:], shown=shown)
+    if motion.struck:
+        struck = Outline([OutlineLine(text) for text in motion.struck])
+        yield DisplayPart(f"Struck out ({counted(len(motion.struck), 'passage')})", [struck], is_folded=bool(shown))
 
 
 def motion_entry(motion: Motion, shown: int | None = None, *, with_wording: bool = True) -> Entry:
-    """A motion with its movers, its wording and its result, which unfolds to the voters."""
+    """A motion with its movers, its wording and its result, which unfolds to the voters.
+
+    Without `shown` the wording is whole, and may fill a screen, so the result comes first.
+    """
     movers = (("moved by", motion.proposer), ("seconded by", motion.seconder))
     moved = ", ".join(f"{verb} {person}" for verb, person in movers if person)
-    body: list[Content] = [
-        Outline(motion_lines(motion), shown=shown) if with_wording else None,
-        Line(f"Struck out: {' … '.join(motion.struck)}", "faint") if motion.struck else None,
-        _result(motion),
-    ]
+    wording = list(_wording(motion, shown)) if with_wording else []
+    body = [*wording, _result(motion)] if shown else [_result(motion), *wording]
     detail = joined((moved, with_wording and _source_of_wording(motion)))
     # The evidence of a substantive motion may start at the original, which has its wording.
     vote_place = cited(motion.vote.where) if motion.vote and motion.kind == "substantive" else ""
@@ -84,18 +119,18 @@ def motion_entry(motion: Motion, shown: int | None = None, *, with_wording: bool
 
 
 def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
-    """A vote, under the wording of its motion if that is known."""
+    """A vote, above the wording of its motion if that is known."""
     origin = origin_of(vote) or Origin()
     motion = origin.motion or ParentMotion()
     debate = origin.debate or Debate(vote.where)
     lines = split_lines(motion.text or debate.decision or "", blocks=blocks_at(vote, debate.where))
-    body = [Outline(lines, shown=shown), vote_tally(vote, motion.outcome)]
+    body = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
     return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited(vote.where))
 
 
 def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:
     """A motion with its mover and its result on one line, and the start of its wording below."""
-    detail = joined((motion.proposer, with_wording and _source_of_wording(motion)))
+    detail = joined((motion.proposer, (with_wording or motion.kind == "substantive") and _source_of_wording(motion)))
     body = [Line(motion_gist(motion))] if with_wording else []
     return _entry(motion)._replace(body=body, detail=detail, note=_result(motion))
 

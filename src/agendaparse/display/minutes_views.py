@@ -53,6 +53,8 @@ LINES_BEFORE_DEBATE = 8
 LINES_IN_LIST = 8
 LINES_OF_MOTION = 3
 
+MAX_ACTION_CHARS = 240  # of an action that a meeting shows unfolded
+
 Business = Motion | Vote | Resolution
 
 
@@ -132,7 +134,7 @@ def _item_entry(item: MinuteItem) -> Entry:
         *motions,
         *(decision_outline(decision, LINES_IN_MEETING) for decision in item.resolutions),
         fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
-        *map(_action_entry, item.actions),
+        *map(_brief_action, item.actions),
     ]
     title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
@@ -156,6 +158,14 @@ def _interest_entry(declaration: Declaration) -> Entry:
 
 def _action_entry(action: Action) -> Entry:
     return Entry("Action", [Line(action.text)], detail=joined((action.owner, action.due)))
+
+
+def _brief_action(action: Action) -> Content:
+    """An action among other business. One that is a whole paragraph is folded."""
+    if len(action.text) <= MAX_ACTION_CHARS:
+        return _action_entry(action)
+    length = counted(len(action.text.split()), "word")
+    return DisplayPart(f"{joined(('Action', action.owner, action.due))} ({length})", [Line(action.text)]).folded()
 
 
 def _applications_title(applications: Sequence[Application]) -> str:

@@ -36,7 +36,7 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import counted
 
 MAX_NARROW_COLUMNS = 3  # a table with prose and more columns is wide
-MIN_FOLDED_LINES = 3  # fewer take hardly more space than their fold
+MIN_FOLDED_LINES = 2  # one line takes hardly more space than its fold
 MAX_DEPTH = 4  # of an indent
 MAX_GUTTER_CHARS = 14  # a longer margin is wrapped
 MAX_UNWRAPPED_CHARS = 16  # shorter cells (dates, numbers, pages) are not wrapped
@@ -138,7 +138,7 @@ def _heading(heading: Heading) -> HtmlElement:
 
 
 def _outline(outline: Outline) -> HtmlElement:
-    cue = [E.b({"class": "cue"}, outline.cue), _unstyled(":"), " "] if outline.cue else []
+    cue = _cue(outline.cue) if outline.cue else []
     tag = "p" if outline.style == "paragraphs" else "div"
     lines = [
         _outline_line(tag, line, cue if outline.starts_after_cue and not index else ())
@@ -154,13 +154,20 @@ def _outline(outline: Outline) -> HtmlElement:
     return element
 
 
+def _cue(cue: str) -> list[HtmlElement | str]:
+    """A cue such as "Recommended to Cabinet". Small capitals set its first word apart, and a colon any others."""
+    word, _, addressee = cue.partition(" ")
+    if addressee:
+        return [E.b({"class": "cue"}, word), " ", E.b(f"{addressee}:"), " "]
+    return [E.b({"class": "cue"}, word), _unstyled(":"), " "]
+
+
 def _lines_in_sight(outline: Outline) -> int:
-    """How many lines come before the fold. A subheading stays with its list."""
-    if outline.shown is None or len(outline.lines) < outline.shown + MIN_FOLDED_LINES:
-        return len(outline.lines)
-    if outline.shown and outline.lines[outline.shown - 1].is_subheading:
-        return outline.shown + 1
-    return outline.shown
+    """How many lines come before the fold. The last of them is not left to introduce what is folded."""
+    shown = len(outline.lines) if outline.shown is None else outline.shown
+    if 0 < shown < len(outline.lines) and outline.lines[shown - 1].is_introduction:
+        shown += 1
+    return shown if len(outline.lines) - shown >= MIN_FOLDED_LINES else len(outline.lines)
 
 
 def _outline_line(tag: str, line: OutlineLine, cue: Sequence[HtmlElement | str]) -> HtmlElement:
@@ -236,10 +243,8 @@ def _table(table: DisplayTable) -> HtmlElement:
 
 
 def _labelled(table: DisplayTable) -> HtmlElement:
-    element = E.dl({"class": "facts"})
-    for label, value in table.rows:
-        element.extend((_cell(label, "dt"), _cell(value, "dd")))
-    return element
+    """Each pair has its own list, because JupyterLab's own rules would put a label beside one that wraps."""
+    return E.div({"class": "facts"}, *(E.dl(_cell(label, "dt"), _cell(value, "dd")) for label, value in table.rows))
 
 
 def _cell(value: Cell, tag: str = "td") -> HtmlElement:

@@ -10,7 +10,7 @@ import re
 _TEXT = """
 & { container-type: inline-size; width: 100%; overflow-x: auto; overflow-wrap: break-word; line-height: 1.45;
   --rule: rgba(128,128,128,.3); --faint: color-mix(in srgb, currentColor 70%, transparent); --indent: 2em; }
-& :is(p, dl, h4, .heading, .outline, .entry, .vote, summary) { max-width: 52em; box-sizing: border-box; }
+& :is(p, h4, summary, .heading, .facts, .outline, .entry, .vote) { max-width: 52em; box-sizing: border-box; }
 & p { margin: .35em 0; white-space: pre-wrap; text-align: left; }
 & b, & .strong { font-weight: 600; }
 & .faint, & dt, & th, & .clause-label { color: var(--faint); font-weight: normal; }
@@ -22,47 +22,57 @@ _TEXT = """
 & .heading h3 { font: 600 1.4em/1.25 Georgia, "Times New Roman", serif; margin: .1em 0 .2em !important; }
 & h4 { font-size: 1em; font-weight: 600; line-height: inherit; margin: 1.2em 0 .4em !important;
   padding-bottom: .15em; border-bottom: 1px solid var(--rule); }
-& summary { cursor: pointer; display: list-item; margin: .25em 0; }
-& summary .aside { float: right; margin-left: 1em; }
+& summary { cursor: pointer; display: block; position: relative; margin: .25em 0; padding-left: 1.1em; }
+& summary::-webkit-details-marker { display: none; }
+& summary::before, & .who::before { content: ""; position: absolute; left: .1em; top: .4em; width: .5em; height: .62em;
+  background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
+& [open] > summary::before, & [open] > summary .who::before { transform: rotate(90deg); }
+& summary:has(> .aside) { padding-right: 6.5em; }
+& summary > .aside { position: absolute; top: .1em; right: 0; }
 & .aside { white-space: nowrap; }
 & details { margin: 0; }
 & details:not(.rest) > :not(summary) { margin-left: 1.1em; }
 & details[open] > :last-child { margin-bottom: .6em; }
-& details > .heading h3 { font-size: 1.15em; }
-& dl { display: grid; gap: .2em 1.2em; grid-template-columns: fit-content(35%) minmax(0, 1fr); margin: .35em 0; }
+& details > .heading h3 { display: none; }
+& .facts { display: grid; gap: .2em 1.2em; grid-template-columns: fit-content(35%) minmax(0, 1fr); margin: .35em 0; }
+& .facts > dl { display: contents; }
 & dt, & dd { float: none; width: auto; margin: 0; padding: 0; }
 """
 
 _OUTLINES = """
 & blockquote { margin: .45em 0; padding: 0; border: 0; color: inherit; background: none; font-size: inherit; }
 & .outline.decided, & .outline.proposed { border-left: 2px solid; padding: .05em 0 .05em .8em; }
-& .outline.proposed { border-left-style: dashed; }
-& .outline div { margin-top: .15em; margin-bottom: .15em; }
+& .outline.proposed { border-left-style: dashed; margin-block: .7em; }
+& .outline div { margin-top: .2em; margin-bottom: .2em; }
+& .outline div:not(.clause) + div:not(.clause) { margin-top: .4em; }
 & .cue { font-size: .82em; letter-spacing: .05em; text-transform: uppercase; margin-right: .2em; }
 & .clause { padding-left: var(--indent); }
 & .clause-label { float: left; box-sizing: border-box; min-width: var(--indent); padding-right: .4em;
   margin-left: calc(-1 * var(--indent)); }
-& .paragraphs { --indent: 2.8em; }
+& .paragraphs { --indent: 2.5em; }
 & .paragraphs p { white-space: normal; }
 & .outline .depth1 { margin-left: var(--indent); }
 & .outline .depth2 { margin-left: calc(2 * var(--indent)); }
 & .outline .depth3 { margin-left: calc(3 * var(--indent)); }
 & .outline .depth4 { margin-left: calc(4 * var(--indent)); }
-& .rest > summary { color: var(--faint); font-size: .92em; }
+& .rest > summary, & :is(div.entry:not(.ruled), .nested) > details:not(.voters) > summary {
+  color: var(--faint); font-size: .92em; }
 """
 
 _ENTRIES = """
 & .entry { margin: .55em 0; }
+& div.entry:has(> .vote, > .voters > .vote), & .nested:has(.vote) { margin-bottom: .8em; }
 & .entry p { margin: .15em 0; }
 & .entry-title { display: flex; justify-content: space-between; align-items: baseline; gap: 0 1em; margin: 0; }
 & .entry-title > :first-child { min-width: 0; }
 & .entry-title:has(.result) { flex-wrap: wrap; }
-& .gutter { grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); gap: 0; }
+& .gutter { display: grid; width: auto; grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); }
 & .gutter > dt { padding-right: .5em; }
 & .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }
 & .ruled + :not(.ruled) { margin-top: 0; padding-top: .4em; border-top: 1px solid var(--rule); max-width: 52em; }
-& .ruled > dd > :last-child { margin-bottom: .1em; }
-& .entry.leaf { margin: .25em 0; padding-left: 1.06em; }
+& div.ruled > :not(:first-child) { margin-left: 1.2em; }
+& :is(div.ruled, .ruled > dd) > :last-child { margin-bottom: .1em; }
+& .entry.leaf { margin-block: .25em; padding-left: 1.1em; }
 & .nested { margin-left: .4em; padding-left: 1.1em; border-left: 1px solid var(--rule); }
 & .entry:is(.stop, .decided) { margin: 0; }
 & .entry:is(.stop, .decided) > dd { position: relative; padding: 0 0 1em 1.1em; border-left: 1px solid var(--rule); }
@@ -84,11 +94,9 @@ _TALLIES = """
 & .bar .ayes { background: #2a9485; }
 & .bar .noes { background: repeating-linear-gradient(135deg, #cf6a32 0 2px, transparent 2px 3.5px); }
 & .bar .abstentions { box-shadow: inset 0 0 0 1px #888; }
-& .voters > summary { list-style: none; }
-& .voters > summary::-webkit-details-marker { display: none; }
-& .who { white-space: nowrap; }
-& .who::before { content: "▸ "; }
-& .voters[open] .who::before { content: "▾ "; }
+& .voters > summary { padding-left: 0; }
+& .voters > summary::before { display: none; }
+& .who { position: relative; padding-left: 1em; white-space: nowrap; }
 """
 
 # Notebooks right-align table cells with rules that only `!important` overrides.

@@ -39,6 +39,7 @@ from agendaparse.display.wording import (
     joined,
     long_date,
     meeting_status,
+    short_date,
     titled,
 )
 from agendaparse.matching.repeats import find_repeats, repeated_rows
@@ -149,7 +150,9 @@ def _papers(papers: Sequence[object], field: str, limit: int | None) -> Iterator
 def _front_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
     if pack.membership:
         members = [members_table(pack.membership)]
-        yield DisplayPart("Members", members, _members_summary(pack.membership), call="pack.membership").folded()
+        yield DisplayPart(
+            f"Members ({len(pack.membership):,})", members, _members_summary(pack.membership), call="pack.membership"
+        ).folded()
     if pack.agenda:
         yield DisplayPart("Agenda", [agenda_table(pack.agenda)], call="pack.agenda")
     if listed := [found for item in pack.agenda for found in item.applications]:
@@ -166,7 +169,7 @@ def _closing_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
         tables = (block.table for blocks in coloured_blocks(pack) for block in blocks)
         sections = sections_table(pack.sections)
         body = [sections, *coloured_tables(filter(None, tables))]
-        yield DisplayPart("Sections", body, [sections], call="pack.sections").folded()
+        yield DisplayPart(f"Sections ({len(pack.sections):,})", body, [sections], call="pack.sections").folded()
     if pack.diagnostics:
         yield _diagnostics_part(pack.diagnostics).folded()
 
@@ -304,12 +307,12 @@ def _rows_of_concern(table: RagTable) -> Iterator[Content]:
 
 @part_of.register
 def _work_plan(plan: WorkPlan) -> DisplayPart:
-    rows = [(str(entry.date or entry.date_raw or ""), list(entry.items)) for entry in plan.entries]
-    as_at = f"as at {plan.as_at}" if plan.as_at else None
+    rows = [(short_date(entry.date) or entry.date_raw, list(entry.items)) for entry in plan.entries]
+    as_at = f"as at {short_date(plan.as_at)}" if plan.as_at else None
     meetings = DisplayTable(("meeting", "items"), rows)
     decisions = [
         (
-            str(entry.date or entry.date_raw or ""),
+            short_date(entry.date) or entry.date_raw,
             entry.title,
             entry.decision_taker,
             entry.lead_officer,

@@ -13,14 +13,14 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.display.view import OutlineLine, shortened
-from agendaparse.grammar.numbers.clause_series import ClauseSeries
+from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import SectionBlock, Where
 from agendaparse.models.parents import origin_of
 
 OPENING_WORDS = 6  # that identify a block or a clause
 MAX_SUBHEADING_CHARS = 80
-MAX_GIST_CHARS = 200
+MAX_GIST_CHARS = 170
 _WORD = re.compile(rf"{BULLET}|[^\s{BULLET}]+")
 _PUNCTUATION = ".,;:()[]'\"‘’“”"
 _SENTENCE_END = "."  # in a key, stands for any word that ends a sentence
@@ -136,6 +136,8 @@ def _find_starts(words: Sequence[str], known: dict[_Key, _Start]) -> dict[int, _
 
 def _runs_on(before: str, word: str) -> bool:
     """Whether a block only continues a sentence, as after "RESOLVED that" or the end of a page."""
+    if before in ("the", "an"):
+        return True
     return word[0].islower() and before[-1].isalnum() and before not in ("and", "or")
 
 
@@ -153,25 +155,41 @@ def _with_depths(lines: Sequence[OutlineLine]) -> list[OutlineLine]:
     """Indent each new style of label further. A line without one stays under its clause, or above its list."""
     series = ClauseSeries()
     placed = []
+    label = ""
     for line in lines:
-        open_lists = series.depth
+        depth = series.depth
         if any(map(str.isalnum, line.label)):
-            series.add(line.label)
-            open_lists = max(series.depth - 1, 0)
-        placed.append(line._replace(depth=open_lists))
+            label = line.label if series.is_next(line.label) else _in_style_of(label, line.label)
+            series.add(label)
+            depth = max(series.depth - 1, 0)
+        placed.append(line._replace(depth=depth))
     for index in reversed(range(len(placed) - 1)):
         line, following = placed[index : index + 2]
-        if not line.label and (line.is_subheading or line.text.endswith(":")):
+        if not line.label and line.is_introduction:
             placed[index] = line._replace(depth=min(line.depth, following.depth))
     return placed
 
 
+def _in_style_of(before: str, label: str) -> str:
+    """A label in the style of the one before, if it is the next in that list but for a slip: "b." after "(A)"."""
+    if not before or is_first_label(label):
+        return label
+    value = label.strip(_PUNCTUATION)
+    restyled = before.replace(before.strip(_PUNCTUATION), value.upper() if before.isupper() else value.lower())
+    return restyled if continues_series(before, restyled) else label
+
+
 def gist(lines: Sequence[OutlineLine], original: str | None = None) -> str:
     """A text in one short line. An amendment that reprints the `original` motion starts at its first new line."""
-    known = _letters(original or "")
-    first = next((index for index, line in enumerate(lines) if _letters(line.text) not in known), 0)
+    first = first_new_line(lines, original) or 0
     text = shortened(" ".join(line.full_text for line in lines[first:]), MAX_GIST_CHARS)
     return f"… {text}" if first else text
+
+
+def first_new_line(lines: Sequence[OutlineLine], original: str | None) -> int | None:
+    """The index of the first line that is not in an earlier text; None if they all are."""
+    known = _letters(original or "")
+    return next((index for index, line in enumerate(lines) if _letters(line.text) not in known), None)
 
 
 def is_same_wording(first: str | None, second: str | None) -> bool:

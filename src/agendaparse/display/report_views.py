@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from itertools import accumulate, groupby
 
 from agendaparse.display.business import recommendation_outline
 from agendaparse.display.printed_lines import PrintedBlock, blocks_at, split_lines
@@ -24,12 +25,13 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import cited, contact_line, joined, meeting_of, short_date, source_line, titled
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models import Part, Recommendation, Report
+from agendaparse.models import Part, Recommendation, Report, Where
+from agendaparse.models.common import Record
 from agendaparse.models.parents import Origin, origin_of
 from agendaparse.models.prose import with_number, without_repeats
 
 MAX_SUMMARY_CHARS = 240  # of a report's own summary, in the summary of its pack
-LINES_OF_SUMMARY = 3  # in sight, before the rest are folded
+MAX_OPENING_CHARS = 500  # of the lines of a summary or a reason that are in sight
 LINES_OF_RECOMMENDATION = 12
 _KEY_DECISION = {True: "Key decision", False: "Not a key decision", None: None}
 
@@ -37,41 +39,48 @@ _KEY_DECISION = {True: "Key decision", False: "Not a key decision", None: None}
 def report_view(report: Report) -> DisplayPart:
     """A report: its summary and recommendations, and then its headings, which unfold to their paragraphs."""
     blocks = blocks_at(report, report.where)
-    summary = report.executive_summary or report.purpose
-    proposals: list[Content] = [
-        recommendation_outline(entry, LINES_OF_RECOMMENDATION) for entry in report.recommendations
-    ]
-    if report.decision:
-        proposals.append(
-            Outline(split_lines(report.decision, blocks=blocks), "Decision", LINES_OF_RECOMMENDATION, "decided")
-        )
+    place = cited(report.where)
+    kind = f"Report to {report.committee}" if report.committee else report.title and "Report"
+    particulars = joined(_particulars(report))
+    summary = report.executive_summary or report.purpose or ""
+    proposals = _proposals(report, blocks)
     reason = report.reason_for_recommendation
-    about = Line(joined(_particulars(report)), "faint")
     people = labelled(
         [
             ("Portfolio holders", [str(person) for person in report.portfolio_holders]),
             ("Contacts", [contact_line(contact) for contact in report.contact_officers]),
         ]
     )
-    addressee = f"Report to {report.committee}" if report.committee else report.title and "Report"
     body: list[Content] = [
-        Heading(joined((addressee, short_date(report.date), cited(report.where))), report.title or "Report", [about]),
-        Outline(split_lines(summary or "", blocks=blocks), shown=LINES_OF_SUMMARY),
+        Heading(joined((kind, short_date(report.date), place)), report.title or "Report", [Line(particulars, "faint")]),
+        _opening(summary, blocks),
         *proposals,
-        Outline(split_lines(reason, blocks=blocks), "Reason", LINES_OF_SUMMARY) if reason else None,
+        _opening(reason, blocks, cue="Reason") if reason else None,
         applications_table(report.applications, "recommended"),
-        section(
-            "Contents", [*_contents(report.content), *_implications(report, blocks), *coloured_tables(report.tables)]
-        ),
+        section("Contents", [*_contents(report, blocks), *coloured_tables(report.tables)]),
         section("Appendices", [Line(name) for name in report.appendices], f"{len(report.appendices):,}"),
-        people,
+        section("People", [people]),
         source_line(report),
     ]
-    in_pack = [Line(joined((report.committee and f"To {report.committee}", about.text)), "faint")]
-    printed = [*in_pack, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, people]
-    return DisplayPart(
-        titled("Report", report.title), body, printed, note=cited(report.where), call="report.to_markdown()"
-    )
+    about = Line(joined((report.committee and f"To {report.committee}", particulars)), "faint")
+    in_pack = [about, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, people]
+    return DisplayPart(titled("Report", report.title), body, in_pack, note=place, call="report.to_markdown()")
+
+
+def _opening(text: str, blocks: Sequence[PrintedBlock], cue: str = "") -> Outline:
+    """A text whose first paragraphs are in sight, so that a long one does not bury the recommendations."""
+    lines = split_lines(text, blocks=blocks)
+    fitting = bisect_right(list(accumulate(len(line.text) for line in lines)), MAX_OPENING_CHARS)
+    return Outline(lines, cue, shown=max(fitting, 1))
+
+
+def _proposals(report: Report, blocks: Sequence[PrintedBlock]) -> list[Outline]:
+    """What a report recommends and, if it is the record of a decision, what was decided."""
+    outlines = [recommendation_outline(entry, LINES_OF_RECOMMENDATION) for entry in report.recommendations]
+    if report.decision:
+        lines = split_lines(report.decision, blocks=blocks)
+        outlines.append(Outline(lines, "Decision", LINES_OF_RECOMMENDATION, "decided"))
+    return outlines
 
 
 def _particulars(report: Report) -> Iterator[str | None]:
@@ -82,16 +91,33 @@ def _particulars(report: Report) -> Iterator[str | None]:
     yield report.wards and f"Wards: {report.wards}"
 
 
-def _contents(parts: Sequence[Part]) -> Iterator[Content]:
-    """A fold for each main heading, with its paragraphs and a fold for each heading under it."""
+def _contents(report: Report, blocks: Sequence[PrintedBlock]) -> list[Content]:
+    """A fold for each main heading, and for each implication that is not under one, in printed order."""
+    placed: list[tuple[Record, Content]] = [
+        (main, _part(main, [_part(part) for part in under])) for main, *under in _under_main_headings(report.content)
+    ]
+    for implication in without_repeats(report).implications:
+        text = Outline(split_lines(implication.text, blocks=blocks), style="paragraphs")
+        placed.append((implication, DisplayPart(implication.kind, [text], note=cited(implication.where)).folded()))
+    if all(record.where for record, _ in placed):
+        placed.sort(key=lambda pair: _position(pair[0].where[0]))
+    return [content for _, content in placed]
+
+
+def _position(where: Where) -> tuple[int, float]:
+    if where.lines:
+        return 0, where.lines[0]
+    return where.page or 0, where.bbox[1] if where.bbox else 0
+
+
+def _under_main_headings(parts: Sequence[Part]) -> list[list[Part]]:
     groups: list[list[Part]] = []
     for part in parts:
         if groups and groups[-1][0].heading and part.level > groups[-1][0].level:
             groups[-1].append(part)
         else:
             groups.append([part])
-    for main, *under in groups:
-        yield _part(main, [_part(part) for part in under])
+    return groups
 
 
 def _part(part: Part, under: Sequence[Content] = ()) -> Content:
@@ -104,13 +130,6 @@ def _part(part: Part, under: Sequence[Content] = ()) -> Content:
     if not lines and not under:
         return Entry(Line(title), note=cited(part.where), style="leaf")
     return DisplayPart(title, [Outline(lines, style="paragraphs"), *under], note=cited(part.where)).folded()
-
-
-def _implications(report: Report, blocks: Sequence[PrintedBlock]) -> Iterator[Content]:
-    """A fold for each implication that is not in the body."""
-    for implication in without_repeats(report).implications:
-        text = Outline(split_lines(implication.text, blocks=blocks), style="paragraphs")
-        yield DisplayPart(implication.kind, [text], note=cited(implication.where)).folded()
 
 
 def recommendation_view(recommendation: Recommendation) -> DisplayPart:

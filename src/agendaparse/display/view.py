@@ -108,6 +108,11 @@ class OutlineLine(NamedTuple):
         """The label and the text."""
         return f"{self.label} {self.text}".strip()
 
+    @property
+    def is_introduction(self) -> bool:
+        """Whether it only leads to the lines below it."""
+        return self.is_subheading or self.text.endswith(":")
+
 
 class Outline(NamedTuple):
     """A text in its printed lines.

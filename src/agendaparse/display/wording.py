@@ -68,7 +68,7 @@ def source_line(record: Record) -> Line:
 def meeting_status(meeting: Meeting) -> str | None:
     """The words for a meeting that does not take place on its date, or None."""
     if meeting.not_held == "moved":
-        return f"MOVED to {meeting.moved_to} from this date" if meeting.moved_to else "POSTPONED"
+        return f"MOVED to {short_date(meeting.moved_to)} from this date" if meeting.moved_to else "POSTPONED"
     return meeting.not_held and "CANCELLED"
 
 
@@ -110,10 +110,11 @@ def short_date(date: dt.date | None) -> str:
 
 
 def body_name(committee: str | None, council: str | None) -> str:
-    """The name of the body that met, or nothing. A meeting of the council itself is "Full council"."""
+    """The name of the body that met, or nothing. The council itself, or "Town Council", is "Full council"."""
     if not committee:
         return ""
-    is_council = committee.casefold() in ("council", "full council", (council or "").casefold())
+    name = committee.casefold()
+    is_council = name in ("council", "full council") or f" {council}".casefold().endswith(f" {name}")
     return "Full council" if is_council else committee
 
 

@@ -165,11 +165,13 @@ def _debates(item: MinuteItem) -> Iterator[Debate]:
     recorded = {decision.motion_index: decision.text for decision in reversed(decisions) if decision.basis != "motion"}
     main = [index for index, motion in enumerate(motions) if motion.kind in ("original", "substantive")]
     put_later = {index for index, following in pairwise(main) if motions[following].kind == "substantive"}
-    original = None
+    original = amended = None
     for index, motion in enumerate(motions):
-        yield Debate(item.where, original, recorded.get(index), index in put_later)
+        yield Debate(item.where, original, amended, recorded.get(index), index in put_later)
         if motion.kind == "original":
-            original = motion.text
+            original, amended = motion.text, None
+        elif motion.kind == "amendment" and motion.outcome == "carried":
+            amended = motion.text
 
 
 def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:

@@ -53,12 +53,14 @@ class Debate(NamedTuple):
     Attributes:
         where: Where the minute is printed.
         original: The wording of the last original motion before it.
+        amended: The wording of the last amendment to that motion that was carried before it.
         decision: The wording of the decision that records it.
         is_put_later: Whether it is an original motion whose outcome is that of a substantive motion.
     """
 
     where: tuple[Where, ...] = ()
     original: str | None = None
+    amended: str | None = None
     decision: str | None = None
     is_put_later: bool = False
 
