@@ -63,6 +63,14 @@ def test_each_section_of_the_readme_runs_alone(heading):
     run_code(README_SECTIONS[heading], "README.md")
 
 
+@pytest.mark.usefixtures("_folder_with_a_pack")
+def test_the_first_command_of_the_readme_prints_the_lines_that_it_shows():
+    [(command, shown)] = re.findall(r"(?ms)^\$ agendaparse ([^\n]+)\n(.*?)^```", PAGES["README.md"])
+    printed = " ".join(run(*shlex.split(command)).stdout.split())
+    excerpts = [" ".join(excerpt.split()) for excerpt in shown.split("...\n")]
+    assert re.search(".*".join(map(re.escape, excerpts)), printed), printed
+
+
 @pytest.mark.extended
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("command", re.findall(r"^\$ agendaparse (.*)", PAGES["text.md"], re.MULTILINE))
