@@ -146,6 +146,7 @@ def _as_data(hit: Hit) -> dict[str, Any]:
 
     data = asdict(hit)
     del data["citation"]["bbox"]  # only useful for drawing
+    del data["citation"]["cited_name"]  # `text` has it
     return data | {"citation": data["citation"] | {"text": str(hit.citation)}, "difference": hit.difference}
 
 

@@ -73,9 +73,13 @@ def test_frames_to_read_name_one_file(archive, table):
 
 
 def test_citations_name_one_file(archive):
-    assert {hit.citation.file for hit in archive.search("dredger")} == NAMES
-    assert {mention.citation.file for mention in archive.person("Elm")[0].mentions} == NAMES
-    assert {archive.cite(row).file for row in archive.tables.minutes.rows()} == NAMES
+    for citations in (
+        [hit.citation for hit in archive.search("dredger")],
+        [mention.citation for mention in archive.person("Elm")[0].mentions],
+        [archive.cite(row) for row in archive.tables.minutes.rows()],
+    ):
+        assert {str(cited).partition(",")[0] for cited in citations} == NAMES
+        assert {cited.file for cited in citations} == {"Minutes.md", "Other.md"}
 
 
 def test_rows_that_have_the_hash_keep_the_plain_name(archive):

@@ -22,14 +22,15 @@ class Citation(Result):
 
     Attributes:
         pack: SHA-256 of the document.
-        file: Name of the file, where known. If a different paper in the archive has that name too, it has the folder
-            that tells them apart ("May/Minutes.pdf"), or else the start of the hash.
+        file: Name of the file, where known.
         page: PDF page, from 1, or None if the source has no pages.
         label: Printed page number, or None.
         bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
         url: Where the document is published, if it was fetched from a URL or a saved meeting page links to it.
         lines: The first and last line in a text or Markdown file, from 1, or None.
         page_file: If the file is an e-mail, the attachment that has the page.
+        cited_name: If a different paper in the archive has the same name, what the citation's text calls this one: the
+            name with the folder that tells them apart ("May/Minutes.pdf"), or else with the start of the hash.
     """
 
     pack: str
@@ -40,10 +41,11 @@ class Citation(Result):
     url: str | None = None
     lines: tuple[int, int] | None = None
     page_file: str | None = None
+    cited_name: str | None = field(default=None, repr=False, compare=False)
 
     def __str__(self) -> str:
         """Format as "pack.pdf, printed page 12 (PDF page 14)" or "pack.md, line 212", followed by any link."""
-        parts = [self.file or self.pack[:16], self.page_file]
+        parts = [self.cited_name or self.file or self.pack[:16], self.page_file]
         if self.page is not None:
             parts.append(f"printed page {self.label} (PDF page {self.page})" if self.label else f"PDF page {self.page}")
         if self.lines:
@@ -70,13 +72,14 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     file = files.get(row["pack"], PackFile())
     return Citation(
         row["pack"],
-        file.cited_name or file.name,
+        file.name,
         row.get("page"),
         row.get("label"),
         tuple(box) if box else None,
         file.url,
         lines_of_row(row),
         row.get("page_file"),
+        file.cited_name,
     )
 
 
