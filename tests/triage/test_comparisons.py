@@ -95,7 +95,7 @@ def test_rates_leave_out_a_list_that_was_not_read(archive):
     assert (rates["Ann Ash"], rates["Di Oak"]) == ([5, 5, 1], [0, 5, 1])
     (oak,) = archive.person("Oak")
     assert (oak.attendance.attended, oak.attendance.expected, oak.attendance.not_read) == (0, 5, 1)
-    assert "Attended 0 of 5 meetings; 1 left out" in oak._repr_html_()
+    assert "attended 0 of 5 meetings; 1 left out" in oak._repr_html_()
 
 
 @pytest.mark.extended
@@ -195,7 +195,8 @@ def test_another_committee_on_the_same_day_does_not_hide_missing_minutes(tmp_pat
 
 
 def test_the_display_says_how_its_count_differs_from_that_of_check(archive):
-    assert "6 files; 0 flagged when parsed" in archive._repr_html_()
+    assert "6 papers" in archive._repr_html_()
+    assert "flagged" not in str(archive)
     assert "what is missing between meetings" in archive._repr_html_()
     assert archive.check().notes[0].startswith("Flagged when parsed, which is what `batch` counts: 0;")
 

@@ -73,6 +73,9 @@ _ENTRIES = """
 & div.ruled > :not(:first-child) { margin-left: 1.2em; }
 & :is(div.ruled, .ruled > dd) > :last-child { margin-bottom: .1em; }
 & .entry.leaf { margin-block: .25em; padding-left: 1.1em; }
+& h4 + .ruled { border-top: 0; padding-top: 0; }
+& .gutter.member { grid-template-columns: 6.8em minmax(0, 1fr); margin: .35em 0; }
+& .member > dt { color: inherit; font-weight: 600; }
 & .nested { margin-left: .4em; padding-left: 1.1em; border-left: 1px solid var(--rule); }
 & .entry:is(.stop, .decided) { margin: 0; }
 & .entry:is(.stop, .decided) > dd { position: relative; padding: 0 0 1em 1.1em; border-left: 1px solid var(--rule); }

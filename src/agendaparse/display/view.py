@@ -194,6 +194,7 @@ class Entry(NamedTuple):
         note: Its page or its result, at the right. Text does not print the voters of such a result.
         style: "ruled" has a rule above it, and "nested" is indented. "leaf" is aligned with the folds beside it.
             "stop" has a hollow dot on the line of a timeline, and "decided" a filled one.
+            "member" has a member's side or part in its margin, in bold.
     """
 
     title: str | Line
@@ -201,7 +202,7 @@ class Entry(NamedTuple):
     margin: str = ""
     detail: str = ""
     note: str | Tally | None = None
-    style: Literal["", "ruled", "nested", "leaf", "stop", "decided"] = ""
+    style: Literal["", "ruled", "nested", "leaf", "stop", "decided", "member"] = ""
 
     @property
     def title_line(self) -> Line:

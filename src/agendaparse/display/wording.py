@@ -49,7 +49,11 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
 
 def warning_line(record: object) -> Line | None:
     """The mark of a record whose minute has a warning: "Needs review: vote-count-mismatch"."""
-    codes = warning_codes(record)
+    return review_line(warning_codes(record))
+
+
+def review_line(codes: str | None) -> Line | None:
+    """The same mark for some `warning_codes`."""
     return Line(f"Needs review: {codes}", "flagged") if codes else None
 
 
@@ -107,6 +111,11 @@ def long_date(date: dt.date | None) -> str:
 def short_date(date: dt.date | None) -> str:
     """A date as "3 Mar 2031", or nothing."""
     return f"{date.day} {date:%b %Y}" if date else ""
+
+
+def date_range(first: dt.date | None, last: dt.date | None) -> str:
+    """Two dates as "3 Mar 2031 to 7 Apr 2031", or one if they are the same."""
+    return " to ".join(dict.fromkeys(short_date(date) for date in (first, last) if date))
 
 
 def body_name(committee: str | None, council: str | None) -> str:

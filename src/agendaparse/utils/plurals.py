@@ -5,4 +5,6 @@ from __future__ import annotations
 
 def plural(noun: str, count: int) -> str:
     """The form of a noun that goes with a count: "page" for 1, otherwise "pages"."""
-    return noun if count == 1 else f"{noun}s"
+    if count == 1:
+        return noun
+    return "bodies" if noun == "body" else f"{noun}s"

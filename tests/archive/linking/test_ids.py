@@ -165,15 +165,15 @@ def test_the_timeline_of_a_hit_in_an_appendix(archive):
     assert archive.timeline(timeline.matter_id) == archive.timeline(f"{JULY}|3") == timeline
     assert set(column(archive, "reports", "id", "matter_id").values()) == {timeline.matter_id}
     assert archive.timeline("nonsense") is archive.timeline(f"{JUNE}|1").matter_id is None
-    assert "2 for, 1 against" in timeline._repr_html_()
+    assert "Carried 2–1" in timeline._repr_html_()
     assert list(timeline.to_pandas()["kind"])[-1] == "item"
 
 
 def test_the_timeline_on_the_command_line(archive):
-    assert "  decision (resolved): that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
-    assert "mention only" in run("timeline", archive.store.url, "cracked").stdout  # a word of the report's text
+    assert "  RESOLVED: that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
+    assert "Mentioned in passing" in run("timeline", archive.store.url, "cracked").stdout  # a word of the report's text
     events = json.loads(run("timeline", archive.store.url, f"{JULY}|3", "--format", "json").stdout)
-    assert [event["citation"] for event in events][:2] == ["agenda.md, line 11", "report.md, lines 1-19"]
+    assert [event["citation"] for event in events][:2] == ["june/agenda.md, line 11", "report.md, lines 1-19"]
     assert "no match" in run("timeline", archive.store.url, "zebra").stderr
 
 

@@ -120,7 +120,7 @@ def two_in_a_day(tmp_path_factory):
 
 def test_the_display_counts_meetings_and_not_dates(two_in_a_day):
     assert len(two_in_a_day.tables.meetings) == 2
-    assert ">2</td>" in two_in_a_day._repr_html_()
+    assert "2 meetings" in two_in_a_day._repr_html_()
 
 
 @pytest.mark.parametrize(("name", "advice"), [("agenda", "use 'agenda_items'"), ("piers", "it has meetings, ")])

@@ -76,7 +76,7 @@ def test_a_person_has_their_interests(archive):
     (ash,) = archive.person("Ash")
     assert [(one.number, one.vote) for one in ash.interests] == [("2", "aye"), ("2", "no"), ("2", None)]
     assert str(ash.interests[0].citation) == "a.pdf, printed page 1 (PDF page 3)"
-    assert all(text in ash._repr_html_() for text in ("Interests (1)", "non-pecuniary, stayed", "motion lost"))
+    assert all(text in str(ash) for text in ("Interests declared (1)", "non-pecuniary, stayed", "motion lost"))
 
 
 def test_a_timeline_has_each_interest_and_decision_once(archive):

@@ -62,7 +62,7 @@ def test_every_matching_item_is_listed_by_date(archive):
     ]  # fmt: skip
     assert (found.title, found.matter_id) == ("bandstand", None)
     assert {one.date.month for one in found.events if not one.is_about} == {5, 6}
-    assert found._repr_html_().count("mention only") == 2
+    assert "Mentioned in passing (2 other items)" in found._repr_html_()
     assert found.left_out > 0
     assert "belong to no item" in found._repr_html_()
     with pytest.warns(AgendaParseWarning, match="No council"):
@@ -71,9 +71,9 @@ def test_every_matching_item_is_listed_by_date(archive):
 
 def test_the_command_numbers_the_matters_and_can_follow_one(archive):
     printed = run("timeline", archive.store.url, "bandstand")
-    assert "  matter 1: Bandstand Roof · 3 items, 2030-03-04 to 2030-07-04 · " in printed.stdout
-    assert printed.stdout.count("· Bandstand Roof · matter 1\n") == 3
-    assert "· Footpaths · mention only\n" in printed.stdout
+    assert "matter 1  Bandstand Roof · 3 items · 4 Mar 2030 to 4 Jul 2030\n" in printed.stdout
+    assert printed.stdout.count("  Bandstand Roof · Full council · matter 1\n") == 3
+    assert "Footpaths" in printed.stdout.partition("Mentioned in passing")[2]
     assert "belong to no item" in printed.stderr
     events = json.loads(run("timeline", archive.store.url, "leaks", "--hit", "1", "-f", "json").stdout)
     assert [event["date"] for event in events if event["kind"] == "item"] == ["2030-03-04", "2030-04-04", "2030-07-04"]

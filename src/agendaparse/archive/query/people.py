@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 import pyarrow.compute as pc
@@ -15,7 +15,15 @@ from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.interests import combine_interests
-from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest, Mention, MergeEvidence
+from agendaparse.archive.query.persons import (
+    ArchivedPerson,
+    AttendanceRate,
+    BodyAttendance,
+    DeclaredInterest,
+    Mention,
+    MergeEvidence,
+    PersonSource,
+)
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.archive.query.views.members import AttendanceCounter
@@ -53,18 +61,19 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> Record
         if _is_named(person, wanted)
     ]
     similar = {row["id"]: row["warnings"] for row in tables["persons"].rows("id", "warnings")} if found else {}
-    found = [
-        replace(
-            person,
-            doubts=tuple(dict.fromkeys((*person.doubts, *similar.get(person.id, ())))),
-            attendance=_attendance(tables, person),
-            interests=_interests(tables, person, files),
-        )
-        for person in found
-        if person.mentions
-    ]
+    found = [_completed(person, tables, files, similar.get(person.id, ())) for person in found if person.mentions]
     found.sort(key=lambda person: (-len(person.mentions), person.name, person.council or ""))
     return RecordList.of(ArchivedPerson, found)
+
+
+def _completed(
+    person: ArchivedPerson, tables: Tables, files: Mapping[str, PackFile], warnings: Sequence[str]
+) -> ArchivedPerson:
+    """A person with their attendance, their interests and further warnings."""
+    rate, by_body = _attendance(tables, person)
+    doubts = tuple(dict.fromkeys((*person.doubts, *warnings)))
+    completed = replace(person, doubts=doubts, attendance=rate, interests=_interests(tables, person, files))
+    return completed._with_source(PersonSource(tables, by_body))
 
 
 def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackFile]) -> tuple[DeclaredInterest, ...]:
@@ -76,8 +85,11 @@ def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackF
     return tuple(from_row(DeclaredInterest, row, files) for row in rows)
 
 
-def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
-    """The sums of a person's rows of `attendance_rates`. An officer or a visitor has none, and is counted as listed."""
+def _attendance(tables: Tables, person: ArchivedPerson) -> tuple[AttendanceRate | None, list[BodyAttendance]]:
+    """The sums of a person's rows of `attendance_rates`, and the meetings that they count.
+
+    An officer or a visitor has no such rows, and is counted as listed.
+    """
     records = [
         mention.record
         for mention in person.mentions
@@ -88,7 +100,8 @@ def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None
     dates = (person.first, person.last)
     rates = counter.rates(entries, *dates) or counter.rates_as_listed(entries, *dates)
     totals = (sum(rate[name] for rate in rates) for name in ("attended", "expected", "not_read"))
-    return AttendanceRate(*totals) if rates else None
+    by_body = [BodyAttendance(*body) for body in counter.meetings_counted(entries, rates)]
+    return (AttendanceRate(*totals) if rates else None), by_body
 
 
 def _is_named(person: ArchivedPerson, wanted: str) -> bool:

@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import datetime as dt
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.archive.query.results import SourcedResult
 from agendaparse.models.lists import Result
 from agendaparse.utils.plurals import plural
+
+if TYPE_CHECKING:
+    from agendaparse.archive.query.tables import Tables
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,8 +130,22 @@ class AttendanceRate(Result):
         return f"{text}; {self.not_read} left out because their attendance was not read" if self.not_read else text
 
 
+class BodyAttendance(NamedTuple):
+    """The meetings of one body that count towards a person's rate: each date, and whether they were there."""
+
+    committee: str | None
+    meetings: Sequence[tuple[dt.date | None, bool]]
+
+
+class PersonSource(NamedTuple):
+    """What the view of a person needs besides their fields."""
+
+    tables: Tables
+    attendance: Sequence[BodyAttendance]
+
+
 @dataclass(frozen=True, slots=True)
-class ArchivedPerson(ArchiveResult):
+class ArchivedPerson(SourcedResult):
     """A person of one council, as far as the documents show.
 
     Attributes:

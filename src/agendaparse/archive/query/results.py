@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, Self
 
 from agendaparse.display.view import DisplayPart
 from agendaparse.models.lists import RecordList, Result
 
 
 class ArchiveResult(Result):
-    """A result whose view is in `archive/displays.py`."""
+    """A result whose view is in `archive/displays/`."""
 
     __slots__ = ()
 
@@ -24,6 +24,22 @@ class ArchiveResult(Result):
         from agendaparse.archive.displays import list_view
 
         return list_view(records)
+
+
+class SourcedResult(ArchiveResult):
+    """A dataclass whose view shows more than its fields, and so keeps what it was read from.
+
+    That is not a field, so it is not compared, pickled or copied, and the view must also work without it.
+    """
+
+    __slots__ = ("_read_from",)
+
+    def _source(self) -> Any:
+        return getattr(self, "_read_from", None)
+
+    def _with_source(self, source: object) -> Self:
+        object.__setattr__(self, "_read_from", source)
+        return self
 
 
 ResultList = RecordList

@@ -25,7 +25,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
-from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.archive.query.results import ArchiveResult, SourcedResult
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
@@ -57,9 +57,16 @@ _ItemRecords = Mapping[tuple[str, str], list[Row]]
 """Rows by the name of their table and their `item_id`."""
 
 
+class EventSource(NamedTuple):
+    """The archive and the row that an event is from, for its view."""
+
+    tables: Tables
+    row: Row
+
+
 @unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
-class TimelineEvent(ArchiveResult):
+class TimelineEvent(SourcedResult):
     """One step of a matter.
 
     Attributes:
@@ -231,7 +238,7 @@ def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequen
     files = cited_files(tables.catalogue, {step.row["pack"] for own in steps.values() for step in own})
     events: list[TimelineEvent] = []
     for item in items:
-        events += _events(item, steps[item["id"]], files, in_named_matter=_matter_key(item) in named_matters)
+        events += _events(tables, item, steps[item["id"]], files, in_named_matter=_matter_key(item) in named_matters)
     return Timeline(_shared(items, "matter_id"), _shared(items, "council"), items[0]["title"], tuple(events))
 
 
@@ -255,7 +262,7 @@ def _part_of_item(
 
 
 def _events(
-    item: Row, steps: Sequence[_Step], files: Mapping[str, PackFile], *, in_named_matter: bool
+    tables: Tables, item: Row, steps: Sequence[_Step], files: Mapping[str, PackFile], *, in_named_matter: bool
 ) -> Iterator[TimelineEvent]:
     is_about = in_named_matter or any(step.kind == "decision" for step in steps)
     for step in steps:
@@ -270,7 +277,7 @@ def _events(
             matter_id=item["matter_id"],
             council=item["council"],
             is_about=is_about,
-        )
+        )._with_source(EventSource(tables, step.row))
 
 
 def _shared(items: Sequence[Row], column: str) -> str | None:
@@ -383,7 +390,9 @@ def _records_of(tables: Tables, items: Sequence[str], query: Query) -> _ItemReco
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
     packs = {row["pack"] for row in rows["minutes"]}
     files = cited_files(tables.catalogue, packs)
-    rows["decisions"] = combine_decisions(rows, files).to_pylist()
+    resolutions = {row["id"]: row for row in rows["resolutions"]}  # they also have the clauses
+    decisions = combine_decisions(rows, files).to_pylist()
+    rows["decisions"] = [resolutions.get(row["resolution"], {}) | row for row in decisions]
     declarations = tables["declarations"].filter(is_in("pack", packs)).rows()
     rows["interests"] = combine_interests(declarations, tables, files).to_pylist() if declarations else []
     votes = {row["motion"]: row for row in rows["votes"]}

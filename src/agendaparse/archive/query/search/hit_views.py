@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.archive.query.citations import citation_line
 from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
-from agendaparse.display.wording import joined
+from agendaparse.display.wording import body_name, joined, short_date
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
@@ -28,13 +28,13 @@ def results_view(found: SearchResults) -> DisplayPart:
 
 def hits_view(hits: Sequence[Hit]) -> DisplayPart:
     """Hits in the order given, each with its index."""
-    return DisplayPart("", [DisplayTable((), [(str(index), _lines(hit)) for index, hit in enumerate(hits)])])
+    return DisplayPart("", [DisplayTable((), [(f"[{index}]", _lines(hit)) for index, hit in enumerate(hits)])])
 
 
 def items_view(items: Sequence[ItemHits]) -> DisplayPart:
     """The best hit of each item, with the item's index and its number of matches."""
     rows = [
-        (str(index), [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
+        (f"[{index}]", [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
         for index, (hits, more) in enumerate(items)
     ]
     return DisplayPart("", [DisplayTable((), rows)])
@@ -48,7 +48,7 @@ def hit_view(hit: Hit) -> DisplayPart:
 
 def _by_item(found: SearchResults) -> DisplayTable:
     """Hits grouped by item. Each has its index in the list, and only the first of an item names the meeting."""
-    indexes = {id(hit): str(index) for index, hit in enumerate(found)}
+    indexes = {id(hit): f"[{index}]" for index, hit in enumerate(found)}
     rows: list[Sequence[Cell]] = []
     for hits, more in found.by_item:
         for hit in hits:
@@ -60,13 +60,20 @@ def _by_item(found: SearchResults) -> DisplayTable:
     return DisplayTable((), rows)
 
 
+def _kind_and_number(hit: Hit) -> tuple[str, str | None]:
+    """What a hit is, and its number. In minutes that is the minute's: "resolution", "minute 86"."""
+    kind = "" if hit.kind == "other" else hit.kind.replace("_", " ")
+    if hit.number and "/minutes/" in (hit.record or ""):
+        return "" if kind == "minute" else kind, f"minute {hit.number}"
+    return kind, hit.number if hit.number != hit.agenda_item else None
+
+
 def _lines(hit: Hit, *, with_meeting: bool = True) -> list[Line]:
     item = f"item {hit.agenda_item}" if hit.agenda_item else None
-    meeting = joined(dict.fromkeys((hit.date, hit.committee, hit.council, item))) if with_meeting else ""
-    number = hit.number if hit.number != hit.agenda_item else None
+    meeting = joined((short_date(hit.date), body_name(hit.committee, hit.council), hit.council, item))
     return [
-        Line(meeting, "strong"),
-        Line(joined((hit.kind.replace("_", " "), number, hit.heading)), "faint"),
+        Line(meeting if with_meeting else "", "strong"),
+        Line(joined((*_kind_and_number(hit), hit.heading)), "faint"),
         Line(hit.snippet, pieces=list(hit.snippet_parts())),
         Line(hit.difference or "", "flagged"),
         citation_line(hit.citation),

@@ -93,6 +93,24 @@ class AttendanceCounter:
         """Return the same counts wherever a person is listed as present or absent, even as an officer or a visitor."""
         return [self._counts(year, in_year) for year, in_year, _ in self._years(entries, first, last)]
 
+    def meetings_counted(
+        self, entries: Sequence[Row], rates: Sequence[Row]
+    ) -> Iterator[tuple[str | None, list[tuple[dt.date | None, bool]]]]:
+        """Yield each committee in a person's rates, with the date of each meeting and whether they attended."""
+        years = {(body_of(rate), rate["year"]) for rate in rates}
+        counted = [
+            row
+            for row in sorted(entries, key=lambda row: row["meeting_date"] or dt.date.min)
+            if (body_of(row), row["meeting_date"] and row["meeting_date"].year) in years
+            and row["meeting"] not in self._unread
+        ]
+        for at_body in grouped(counted, body_of).values():
+            meetings = [
+                (rows[0]["meeting_date"], any(row["status"] in IN_ATTENDANCE for row in rows))
+                for rows in grouped(at_body, "meeting").values()
+            ]
+            yield at_body[-1]["committee"], meetings
+
     def _years(
         self, entries: Sequence[Row], first: dt.date | None, last: dt.date | None
     ) -> Iterator[tuple[int | None, list[Row], list[Row]]]:

@@ -1,0 +1,117 @@
+"""How an archive and the results from it are displayed. Each of the longer views has a module here."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import singledispatch
+from typing import Any, cast
+
+from agendaparse.archive.displays.meeting import meeting_view
+from agendaparse.archive.displays.overview import archive_view
+from agendaparse.archive.displays.person import people_view, person_view
+from agendaparse.archive.displays.timeline import events_view, timeline_view
+from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.history import RagHistory, RagPoint
+from agendaparse.archive.query.meetings import ArchivedMeeting
+from agendaparse.archive.query.people import ArchivedPerson
+from agendaparse.archive.query.table_notes import note_on_table
+from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.archive.query.tidy import first_rows
+from agendaparse.archive.query.timeline import Timeline, TimelineEvent
+from agendaparse.archive.reader import Archive
+from agendaparse.display.columns import one_line
+from agendaparse.display.results import fields_view, parts_view
+from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
+from agendaparse.display.wording import in_pounds, joined
+from agendaparse.models.rag import RagStatus
+from agendaparse.utils.plurals import plural
+
+PREVIEW_ROWS = 10  # of a table
+PREVIEW_COLUMNS = 5  # besides `_ALWAYS_SHOWN`
+PREVIEW_CHARS = 160  # of a cell
+_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "file", "page", "first_line")
+
+
+@singledispatch
+def view_of(result: object) -> DisplayPart:
+    """The view of an archive, or of a result from one."""
+    return fields_view(result)
+
+
+view_of.register(ArchivedMeeting, meeting_view)
+view_of.register(ArchivedPerson, person_view)
+view_of.register(Timeline, timeline_view)
+
+
+@view_of.register
+def _event(event: TimelineEvent) -> DisplayPart:
+    return events_view([event])
+
+
+def list_view(records: Sequence[Any]) -> DisplayPart:
+    """The view of one or more results of the same type."""
+    match records[0]:
+        case ArchivedPerson():
+            return people_view(records)
+        case RagPoint():
+            return DisplayPart("", [_points_table(records)])
+        case TimelineEvent():
+            return events_view(records)
+    return parts_view(records, view_of)
+
+
+@view_of.register
+def _archive(archive: Archive) -> DisplayPart:
+    return archive_view(archive.tables)
+
+
+@view_of.register
+def _tables(tables: Tables) -> DisplayPart:
+    rows = [(name, f"{len(table):,}", table.about.meaning.partition(". ")[0]) for name, table in tables.items()]
+    return DisplayPart("", [DisplayTable(("table", "rows", "content"), rows)])
+
+
+@view_of.register
+def _table(table: TableReader) -> DisplayPart:
+    """The first rows and the main columns."""
+    total = len(table)
+    title = f"{table.name}: {total:,} {plural('row', total)}"
+    all_columns = DisplayPart("Columns", [Line(", ".join(table.columns))]).folded()
+    omission = Line(note_on_table(table.name, table.catalogue) or "")
+    if not total:
+        return DisplayPart(title, [omission, all_columns])
+    first = first_rows(table, PREVIEW_ROWS)
+    content = (name for name in first.column_names if not name.endswith("needs_review"))
+    filled = [name for name in content if first[name].null_count < len(first)]
+    names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
+    rows = [[_preview_cell(name, row[name]) for name in names] for row in first.to_pylist()]
+    shown = f"{len(rows)} of {total:,} {plural('row', total)} and {len(names)} of {len(table.columns)} columns"
+    note = Line(f"Showing {shown}; to_frame() has them all.", "faint")
+    return DisplayPart(title, [DisplayTable(tuple(names), rows), note, omission, all_columns])
+
+
+def _preview_cell(column: str, value: Any) -> str:
+    """A value in a few words. Of several sums only the first is shown, so that their column stays narrow."""
+    if column == "pounds" and isinstance(value, float):
+        return in_pounds(value)
+    if column == "pounds" and value:
+        first, *others = value
+        return f"{in_pounds(first)} and {len(others)} more" if others else in_pounds(first)
+    if isinstance(value, float):
+        return f"{value:.12g}"
+    return shortened(one_line(value), PREVIEW_CHARS)
+
+
+@view_of.register
+def _history(history: RagHistory) -> DisplayPart:
+    about = Line(joined((history.committee, history.council)), "faint")
+    return DisplayPart(joined((history.ref, history.title)), [about, _points_table(history.points)])
+
+
+def _points_table(points: Sequence[RagPoint]) -> DisplayTable:
+    rows = [
+        (str(point.date or ""), point.period, status_cell(cast("RagStatus | None", point.status)), point.actual,
+         point.target, [Line(shortened(point.commentary)), citation_line(point.citation)])
+        for point in points
+    ]  # fmt: skip
+    return DisplayTable(("date", "period", "status", "actual", "target", ""), rows)

@@ -1,0 +1,137 @@
+"""What a view shows of a motion, read from an archive's tables without opening its paper's result."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.tables import Tables
+from agendaparse.display.business import MOTION_KINDS, tally_of
+from agendaparse.display.printed_lines import gist
+from agendaparse.display.view import OutlineLine, Tally
+from agendaparse.matching.substantive import source_of_wording
+from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
+
+_SIDES = ("ayes", "noes", "abstentions")
+_LINE_START = re.compile(
+    r"""
+    (?:^|[ ])( \( (?:\d{1,2}|[a-z]|[ivx]{2,4}) \) | (?:\d{1,2}|[a-z]|[ivx]{2,4})[.)] | • )[ ]  # "(2) ", "b. ", "iv) "
+    | (?<=[^\W\d]{2}[.;:])[ ]                                                                # the next sentence
+    """,
+    re.VERBOSE,
+)
+
+
+class MotionSummary(NamedTuple):
+    """A motion in brief.
+
+    Attributes:
+        kind: "Motion", "Amendment" and so on.
+        wording: Its text, or else that of its decision; empty if neither is printed.
+        gist: That in one short line.
+        tally: Its result, if it has one.
+        final_tally: For a motion that was put later as the substantive motion, the result of that.
+    """
+
+    kind: str
+    wording: str
+    gist: str
+    tally: Tally | None
+    final_tally: Tally | None
+
+
+def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bool) -> dict[str, MotionSummary]:
+    """Summarise the motions of some minutes, by their ids."""
+    if not minutes:
+        return {}
+    wanted = is_in("minute", minutes)
+    motions = tables["all_motions"].filter(wanted).rows("id", "minute", "kind", "text", "outcome")
+    decisions = grouped(tables["all_resolutions"].filter(wanted).rows("minute", "motion", "text", "basis"), "minute")
+    voted = tables["all_votes"].filter(is_in("motion", [row["id"] for row in motions]))
+    votes = {row["motion"]: row for row in voted.rows()}
+    summaries = {}
+    for minute, rows in grouped(motions, "minute").items():
+        item = _item(rows, votes, decisions[minute])
+        summaries |= {row["id"]: _summary(item, index, with_names=with_names) for index, row in enumerate(rows)}
+    return summaries
+
+
+def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:
+    """The motions of a minute, and the decisions that record them, as records."""
+    indexes = {row["id"]: index for index, row in enumerate(motions)}
+    return MinuteItem.model_construct(
+        motions=tuple(
+            Motion(kind=row["kind"], text=row["text"], outcome=row["outcome"], vote=_vote(votes.get(row["id"])))
+            for row in motions
+        ),
+        resolutions=tuple(
+            Resolution(text=row["text"], basis=row["basis"] or "cue", motion_index=indexes[row["motion"]])
+            for row in decisions
+            if row["motion"] in indexes
+        ),
+    )
+
+
+def _vote(row: Row | None) -> Vote | None:
+    if row is None:
+        return None
+    ayes, noes, abstentions = (
+        VoteSide(count=row[side], people=tuple(Person(name=name) for name in row[f"{side}_named"] or ()))
+        for side in _SIDES
+    )
+    return Vote(ayes=ayes, noes=noes, abstentions=abstentions, unanimous=bool(row["unanimous"]))
+
+
+def _summary(item: MinuteItem, index: int, *, with_names: bool) -> MotionSummary:
+    motion = item.motions[index]
+    wording = motion.text or _wording_elsewhere(item, index)
+    amended = _motion_as_amended(item.motions[:index]) if motion.kind == "amendment" else None
+    final = _put_later(item, index)
+    return MotionSummary(
+        kind=MOTION_KINDS[motion.kind],
+        wording=wording,
+        gist=gist(_likely_lines(wording), amended),
+        tally=tally_of(motion, with_names=with_names),
+        final_tally=tally_of(final, with_names=with_names) if final else None,
+    )
+
+
+def _likely_lines(text: str) -> list[OutlineLine]:
+    """Cut a text at labels and sentences, because the tables do not keep a motion's printed lines."""
+    parts = [None, *_LINE_START.split(text)]
+    return [OutlineLine(words, label or "") for label, words in zip(parts[::2], parts[1::2], strict=True) if words]
+
+
+def _motion_as_amended(earlier: Sequence[Motion]) -> str:
+    """The words of the last original motion, and of the amendments to it that were carried."""
+    texts: list[str] = []
+    for motion in earlier:
+        if motion.kind == "original":
+            texts = [motion.text or ""]
+        elif motion.kind == "amendment" and motion.outcome == "carried":
+            texts.append(motion.text or "")
+    return " ".join(texts)
+
+
+def _wording_elsewhere(item: MinuteItem, index: int) -> str:
+    """The wording of a motion that has none of its own. Before 0.20 a substantive motion was stored without it."""
+    printed = (decision for decision in item.resolutions if decision.basis != "motion")
+    decisions = (decision for decision in printed if decision.motion_index == index)
+    source = source_of_wording(item, index) or next(decisions, None)
+    return (source.text or "") if source else ""
+
+
+def _put_later(item: MinuteItem, index: int) -> Motion | None:
+    """The substantive motion that an undecided original became, unless it was put in parts."""
+    if item.motions[index].kind != "original" or item.motions[index].outcome:
+        return None
+    later = []
+    for motion in item.motions[index + 1 :]:
+        if motion.kind == "original":
+            break
+        if motion.kind == "substantive":
+            later.append(motion)
+    return later[0] if len(later) == 1 else None

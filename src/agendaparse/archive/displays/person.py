@@ -1,0 +1,227 @@
+"""The view of a person: their attendance, interests, motions and named votes."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import Final
+
+from agendaparse.archive.definitions.schema import PART_ID
+from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.tables import Tables
+from agendaparse.display.business import NO_WORDING
+from agendaparse.display.view import (
+    MAX_ROWS,
+    Cell,
+    Content,
+    DisplayPart,
+    DisplayTable,
+    Entry,
+    Heading,
+    Line,
+    fold,
+    not_shown,
+    section,
+    shortened,
+)
+from agendaparse.display.wording import ATTENDED, body_name, date_range, joined, review_line, short_date
+
+MAX_MARKS: Final = 30  # of the latest meetings of one body
+MAX_ABSENCES: Final = 12  # whose dates are given, for one body
+
+_VOTED: Final = {"aye": "For", "no": "Against", "abstention": "Abstained"}
+_HOW_VOTED: Final = {"aye": "voted for", "no": "voted against", "abstention": "abstained"}
+_MOVED: Final = {"proposer": "Moved", "seconder": "Seconded"}
+_WITHDREW: Final = {True: "left the room", False: "stayed", None: None}
+_PARTS: Final = {
+    **{status: name.lower() for status, name in ATTENDED.items()},
+    "aye": "voted", "no": "voted", "abstention": "voted", "proposer": "moved", "seconder": "seconded",
+    "declarant": "declared an interest", "vice_chair": "vice-chair", "substituted": "sent a substitute",
+}  # fmt: skip
+
+
+def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
+    """The whole view of a sole match, or else a row for each person."""
+    if len(people) == 1:
+        return person_view(people[0])
+    rows = [
+        (f"[{index}]", person.name, person.council, ", ".join(_bodies(person)), str(len(person.meetings)),
+         date_range(person.first, person.last), str(person.attendance or ""))
+        for index, person in enumerate(people)
+    ]  # fmt: skip
+    heading = ("", "name", "council", "committees", "meetings", "dates", "attendance")
+    advice = Line("Take one by its index, such as [0], to see their attendance, motions and votes.", "faint")
+    return DisplayPart("", [DisplayTable(heading, rows), advice])
+
+
+def _bodies(person: ArchivedPerson) -> list[str]:
+    return [body_name(committee, person.council) for committee in person.committees]
+
+
+def person_view(person: ArchivedPerson) -> DisplayPart:
+    """A person's page. One that was copied or unpickled has no link to its archive, and so lacks its motions."""
+    source: PersonSource | None = person._source()
+    tables, attendance = source or (None, ())
+    spellings = [Line("; ".join(person.spellings)), *(Line(str(evidence), "faint") for evidence in person.evidence)]
+    body = [
+        _heading(person),
+        *(Line(warning, "flagged") for warning in person.warnings),
+        section("Attendance", [DisplayTable((), [_attendance_row(own, person.council) for own in attendance])]),
+        _interests(person),
+        *(_motions_and_votes(person, tables) if tables is not None else _without_archive(person)),
+        _meetings(person),
+        fold(f"Spellings ({len(person.spellings)})", spellings if len(person.spellings) > 1 else []),
+    ]
+    return DisplayPart(joined((person.name, person.council)), body, call="person.mentions")
+
+
+def _heading(person: ArchivedPerson) -> Heading:
+    """Their name, with the party and the post that were printed last."""
+    latest_first = person.mentions[::-1]
+    party = next((mention.party for mention in latest_first if mention.party), None)
+    post = next((mention for mention in latest_first if mention.position), None)
+    held = post and (f"{post.position} ({short_date(post.date)})" if post.date else post.position)
+    dates = date_range(person.first, person.last)
+    summary = joined((dates and f"In papers from {dates}", person.attendance))
+    return Heading(person.council or "", person.name, [joined((party, held)), Line(summary, "faint")])
+
+
+def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[Cell, ...]:
+    """A body, with "2 of 3", "●●○" and "away 7 Jan 2031"."""
+    meetings = attendance.meetings
+    marks = "".join("●" if was_there else "○" for _, was_there in meetings[-MAX_MARKS:])
+    if len(meetings) > MAX_MARKS:
+        marks = f"…{marks}"
+    missed = [short_date(date) or "on an unknown date" for date, was_there in meetings if not was_there]
+    away = ", ".join(missed[-MAX_ABSENCES:])
+    if len(missed) > MAX_ABSENCES:
+        away = f"{away} and {len(missed) - MAX_ABSENCES} earlier"
+    count = f"{len(meetings) - len(missed)} of {len(meetings)}"
+    body = body_name(attendance.committee, council) or "Body not named"
+    return body, count, [Line(marks), Line(away and f"away {away}", "faint")]
+
+
+def _interests(person: ArchivedPerson) -> DisplayPart | None:
+    declarations = list(grouped(person.interests, lambda interest: interest.declaration).values())
+    declarations.sort(key=lambda rows: rows[0].date or dt.date.min, reverse=True)
+    body: list[Content] = [_interest(rows, person.council) for rows in declarations[:MAX_ROWS]]
+    body.append(not_shown(len(declarations) - MAX_ROWS, "interest", "person.interests"))
+    return section("Interests declared", body, f"{len(declarations):,}")
+
+
+def _interest(rows: Sequence[DeclaredInterest], council: str | None) -> Entry:
+    """A declaration under the business that it concerns, with what was decided and how the member voted."""
+    first = rows[0]
+    titles = dict.fromkeys(filter(None, (row.title or row.number for row in rows)))
+    words = first.interest or "The interest is not stated."
+    kind = (first.kind or "").replace("_", "-")
+    votes = dict.fromkeys(_HOW_VOTED[row.vote] for row in rows if row.vote)
+    notes = ", ".join(filter(None, (None if kind in words.lower() else kind, _WITHDREW[first.withdrew], *votes)))
+    results = [Line(result) for result in dict.fromkeys(map(_result_of_business, rows)) if result]
+    body = [
+        Line(f"{words} ({notes})" if notes else words),
+        DisplayPart("What was decided", results).folded() if results else None,
+        citation_line(first.citation),
+    ]
+    return Entry("; ".join(titles) or "Interest", body, detail=_meeting_of(first, council), style="ruled")
+
+
+def _result_of_business(row: DeclaredInterest) -> str:
+    voted = row.vote and _HOW_VOTED[row.vote].capitalize()
+    if row.decision:
+        return joined((voted, shortened(row.decision)))
+    return joined((voted, f"motion {row.motion_outcome or 'put'}", shortened(row.motion_text))) if voted else ""
+
+
+def _meeting_of(record: Mention | DeclaredInterest, council: str | None) -> str:
+    return joined((body_name(record.committee, council), short_date(record.date)))
+
+
+def _without_archive(person: ArchivedPerson) -> list[Content]:
+    if any(mention.part in _MOVED or mention.part in _VOTED for mention in person.mentions):
+        return [Line("To see their motions and votes, look them up again with archive.person().", "faint")]
+    return []
+
+
+def _motions_and_votes(person: ArchivedPerson, tables: Tables) -> list[Content]:
+    """The latest motions that they moved, those that they seconded, and their latest votes."""
+    in_order = sorted(person.mentions, key=_printed_order)
+    latest_first = sorted(in_order, key=lambda mention: mention.date or dt.date.min, reverse=True)
+    by_kind = grouped(latest_first, lambda mention: "vote" if mention.part in _VOTED else mention.part)
+    latest = {id(mention) for kind in ("vote", *_MOVED) for mention in by_kind[kind][:MAX_ROWS]}
+    shown = [mention for mention in latest_first if id(mention) in latest]
+    ids = set(map(_minute_id, shown))
+    motions = motion_summaries(tables, ids, with_names=False)
+    rows = tables["all_minutes"].filter(is_in("id", ids)).rows("id", "number", "title", "warning_codes") if ids else []
+    minutes = {row["id"]: row for row in rows}
+
+    moved = [mention for mention in shown if mention.part in _MOVED]
+    moved_count = sum(len(by_kind[part]) for part in _MOVED)
+    moved_body = [
+        *_by_item(moved, minutes, motions, person.council),
+        not_shown(moved_count - len(moved), "motion", "archive.tables.motions"),
+    ]
+    votes = by_kind["vote"]
+    votes_body = [
+        Line("Only a recorded vote names members, so they may have voted on more.", "faint") if votes else None,
+        *_by_item(votes[:MAX_ROWS], minutes, motions, person.council),
+        not_shown(len(votes) - MAX_ROWS, "vote", "archive.tables.member_votes"),
+    ]
+    return [section("Motions", moved_body, f"{moved_count:,}"), section("Named votes", votes_body, f"{len(votes):,}")]
+
+
+def _printed_order(mention: Mention) -> tuple[str, list[int]]:
+    """A sort key by which "items/10" comes after "items/9"."""
+    paper, *steps = mention.record.split("/")
+    return paper, [int(step) for step in steps if step.isdecimal()]
+
+
+def _minute_id(mention: Mention) -> str:
+    return re.sub(PART_ID, r"\1", mention.record)
+
+
+def _by_item(
+    mentions: Sequence[Mention], minutes: Mapping[str, Row], motions: Mapping[str, MotionSummary], council: str | None
+) -> Iterator[Entry]:
+    """A person's parts in some motions, under the titles of their minutes."""
+    for key, (*own,) in groupby(mentions, key=_minute_id):
+        minute = minutes[key]
+        body = [
+            review_line(minute["warning_codes"]),
+            *(_part_in_motion(mention, motions[mention.record.removesuffix("/vote")]) for mention in own),
+            citation_line(own[0].citation),
+        ]
+        title = minute["title"] or f"Minute {minute['number'] or 'without a title'}"
+        yield Entry(title, body, detail=_meeting_of(own[0], council), style="ruled")
+
+
+def _part_in_motion(mention: Mention, motion: MotionSummary) -> Entry:
+    """Their side or their part, the question, and its result."""
+    margin = (_VOTED | _MOVED)[mention.part]
+    result = motion.tally or motion.final_tally
+    detail = "put later as the substantive motion" if result and not motion.tally else ""
+    wording = Line(motion.gist) if motion.gist else Line(f"{NO_WORDING.capitalize()}.", "faint")
+    title = Line(motion.kind, "faint")
+    return Entry(title, [wording], margin, detail, result or "no outcome recorded", style="member")
+
+
+def _meetings(person: ArchivedPerson) -> DisplayPart | None:
+    """Each meeting whose papers name them, the latest first. It is open if the view has nothing else."""
+    meetings = list(grouped(person.mentions, lambda mention: (mention.date, mention.committee)).values())
+    meetings.sort(key=lambda own: own[0].date or dt.date.min, reverse=True)
+    rows = []
+    for own in meetings[:MAX_ROWS]:
+        first = own[0]
+        parts = dict.fromkeys(_PARTS.get(mention.part, mention.part.replace("_", " ")) for mention in own)
+        body = body_name(first.committee, person.council)
+        rows.append((short_date(first.date) or "Undated", body, ", ".join(parts), citation_line(first.citation)))
+    table = [DisplayTable((), rows), not_shown(len(meetings) - MAX_ROWS, "meeting", "person.meetings")]
+    if person.attendance:
+        return fold(f"Meetings and sources ({len(meetings):,})", table)
+    return section("Meetings and sources", table, f"{len(meetings):,}")

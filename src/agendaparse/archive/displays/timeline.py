@@ -1,0 +1,268 @@
+"""The view of a timeline: the items that are about its subject, and then those that only mention it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import Final
+
+from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
+from agendaparse.display.business import NO_WORDING, decision_outline, recommendation_outline
+from agendaparse.display.printed_lines import contains_wording, split_lines
+from agendaparse.display.view import (
+    MAX_ROWS,
+    Content,
+    DisplayPart,
+    Entry,
+    Heading,
+    Line,
+    Outline,
+    fold,
+    not_shown,
+    section,
+    shortened,
+)
+from agendaparse.display.wording import body_name, counted, date_range, decision_label, joined, review_line, short_date
+from agendaparse.errors import SourceError
+from agendaparse.grammar.numbers.labels import BULLET
+from agendaparse.models import AgendaPack, Recommendation, Resolution
+
+SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
+MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
+MAX_OPENED_PACKS: Final = 10  # the tables have the clauses of a decision, but only its pack has its subheadings
+
+_CALL: Final = "timeline.to_frame()"
+
+_Item = Sequence[TimelineEvent]
+"""The events of one item at one meeting."""
+
+
+def timeline_view(timeline: Timeline, *, is_whole: bool = False) -> DisplayPart:
+    """The view of a timeline. With `is_whole`, which is for a terminal, text leaves nothing out."""
+    items = _items(timeline.events)
+    about = [item for item in items if item[0].is_about]
+    others = [item for item in items if not item[0].is_about]
+    limit = len(items) if is_whole else MAX_ROWS
+    entries = _Entries([*others[-limit:], *about[-limit:]], timeline, is_whole=is_whole)
+    mentions = entries.latest(others, limit)
+    if about:
+        passing = entries.fold(f"Mentioned in passing ({counted(len(others), 'other item')})", mentions)
+    else:
+        passing = section("Mentioned in passing", mentions, counted(len(others), "item"))
+    left_out = f"Matches left out because they belong to no item: {timeline.left_out:,}. A search lists them."
+    body = [
+        _heading(timeline, about),
+        *entries.latest(about, limit),
+        passing,
+        entries.fold("Follow one matter", list(_matters(timeline, is_whole=is_whole))),
+        Line(left_out, "faint") if timeline.left_out and not is_whole else None,
+    ]
+    return DisplayPart(joined((timeline.title, timeline.council)), body, call=_CALL)
+
+
+def events_view(events: Sequence[TimelineEvent]) -> DisplayPart:
+    """The view of some events, in the order given."""
+    items = _items(events)
+    entries = _Entries(items[:MAX_ROWS], Timeline(None, None, None, ()), is_whole=True)
+    body = [*map(entries.entry, items[:MAX_ROWS]), not_shown(len(items) - MAX_ROWS, "item")]
+    return DisplayPart("", body)
+
+
+def _items(events: Iterable[TimelineEvent]) -> list[_Item]:
+    return [list(own) for _, own in groupby(events, key=lambda event: event.item_id)]
+
+
+def _heading(timeline: Timeline, about: Sequence[_Item]) -> Heading:
+    decisions = [event for item in about for event in item if event.kind == "decision"]
+    summary = joined((counted(len(about), "item"), counted(len(decisions), "decision"), _last_decision(decisions)))
+    if not about:
+        summary = "No item is about this, but some mention it."
+    return Heading(joined(("Timeline", timeline.council)), timeline.title or "Untitled", [Line(summary, "faint")])
+
+
+def _last_decision(decisions: Sequence[TimelineEvent]) -> str:
+    """Who last decided, and when. A body that only noted or recommended is said to have done that."""
+    if not decisions:
+        return "no decision was read"
+    last = decisions[-1]
+    verb = last.outcome if last.outcome in ("noted", "recommended") else "decided"
+    body = body_name(last.committee, last.council)
+    by = f" by {body}" if body else ""
+    on = f" on {short_date(last.date)}" if last.date else ""
+    return f"last {verb}{by}{on}" if by or on else ""
+
+
+def _matter_numbers(timeline: Timeline, *, is_whole: bool) -> dict[str, int]:
+    """The numbers that tell its matters apart. None are needed if the items in sight are all of one."""
+    about = [event for event in timeline.events if event.is_about or is_whole] or timeline.events
+    return timeline.matter_numbers if len({event.matter_id for event in about}) > 1 else {}
+
+
+def _matters(timeline: Timeline, *, is_whole: bool) -> Iterator[Entry]:
+    """Each piece of business that has several of the items, with the call or the id that follows it alone."""
+    for matter, number in _matter_numbers(timeline, is_whole=is_whole).items():
+        items = [event for event in timeline.events if event.kind == "item" and event.matter_id == matter]
+        detail = joined((counted(len(items), "item"), date_range(items[0].date, items[-1].date)))
+        call = Line(matter if is_whole else f'archive.timeline("{matter}")', "code")
+        yield Entry(Line(items[0].text or "Untitled"), [call], f"matter {number}", detail)
+
+
+class _Entries:
+    """Builds the entries of some items. An event that was copied or unpickled is shown from its fields alone."""
+
+    def __init__(self, items: Sequence[_Item], timeline: Timeline, *, is_whole: bool) -> None:
+        """Read the motions of the items, and a few packs. Those of the last items are opened first."""
+        self._council = timeline.council
+        self._matter_numbers = _matter_numbers(timeline, is_whole=is_whole)
+        self._is_whole = is_whole
+        self._has_one_body = len({(item[0].council, item[0].committee) for item in items if item[0].is_about}) <= 1
+        self._motions: dict[str, MotionSummary] = {}
+        self._packs: dict[str, AgendaPack] = {}
+        sourced = [(event, source) for item in items for event in item if (source := event._source())]
+        for _, (*same,) in groupby(sourced, key=lambda pair: id(pair[1].tables)):
+            tables = same[0][1].tables
+            voted = {
+                _motion_id(source.row).rpartition("/motions/")[0] for event, source in same if event.kind == "vote"
+            }
+            self._motions |= motion_summaries(tables, voted, with_names=True)
+            self._open_packs(tables, [event for event, _ in reversed(same)])
+
+    def _open_packs(self, tables: Tables, events: Sequence[TimelineEvent]) -> None:
+        """Open the packs of the decisions that have lists, and then those of such recommendations."""
+        listing = [event for kind in ("decision", "recommendation") for event in events if event.kind == kind]
+        packs = dict.fromkeys(event.citation.pack for event in listing if _has_list(event))
+        for pack in list(packs)[: MAX_OPENED_PACKS - len(self._packs)]:
+            try:
+                self._packs[pack] = tables.catalogue.store.read_pack(tables.json_names[pack])
+            except SourceError:
+                continue  # the row has all the words; `check` reports the damage
+
+    def fold(self, title: str, body: Sequence[Content]) -> DisplayPart | None:
+        """A fold, of which text prints only the title unless the view is whole."""
+        part = fold(title, body)
+        return part._replace(summary=None) if part and self._is_whole else part
+
+    def latest(self, items: Sequence[_Item], limit: int) -> list[Content]:
+        """The entries of the latest items, oldest first."""
+        return [not_shown(len(items) - limit, "earlier item", _CALL), *map(self.entry, items[-limit:])]
+
+    def entry(self, item: _Item) -> Entry:
+        """An item under its date and body: its reports, interests, votes and decisions, and then its sources."""
+        first = item[0]
+        is_decided = any(event.kind == "decision" for event in item)
+        reports = self._reports(item, is_decided=is_decided)
+        folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
+        steps = [event for event in item if event.kind not in folded]
+        body = [
+            Line(f"The meeting was {first.outcome}.", "flagged") if first.kind == "item" and first.outcome else None,
+            review_line(_row(first).get("warning_codes")),
+            reports,
+            *(self._step(event, item) for event in steps),
+            *self._sources(steps or item[:1]),
+        ]
+        council = None if first.council == self._council else first.council
+        number = self._matter_numbers.get(first.matter_id or "")
+        names = [body_name(first.committee, first.council), first.text if first.kind == "item" else None]
+        if self._has_one_body:  # the titles then tell the items apart
+            names.reverse()
+        title, *others = [name for name in names if name] or ["Untitled"]
+        return Entry(
+            title,
+            body,
+            margin=short_date(first.date) or "Undated",
+            detail=joined((*others, council)),
+            note=f"matter {number}" if number else None,
+            style="decided" if is_decided else "stop",
+        )
+
+    def _sources(self, events: _Item) -> list[Line]:
+        """Where the events start in each file. A terminal, which cannot search a page, cites every place."""
+        by_file = {event.citation.pack: event.citation for event in reversed(events)}
+        cited = dict.fromkeys(event.citation for event in events) if self._is_whole else reversed(by_file.values())
+        return list(map(citation_line, cited))
+
+    def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
+        """The reports and, if a decision follows, their recommendations."""
+        body: list[Content] = []
+        has_recommendations = False
+        for event in item:
+            if event.kind == "report":
+                body += [Line(event.text or "Untitled report"), citation_line(event.citation)]
+            elif event.kind == "recommendation" and is_decided:
+                body.append(self._recommendation(event, shown=None))
+                has_recommendations = True
+        count = counted(sum(event.kind == "report" for event in item), "report")
+        if not count:
+            return None
+        return self.fold(f"{count} and what was recommended" if has_recommendations else count, body)
+
+    def _step(self, event: TimelineEvent, item: _Item) -> Content:
+        text = shortened(event.text, MAX_PASSAGE_CHARS)
+        match event.kind:
+            case "decision":
+                return self._decision(event)
+            case "recommendation":
+                return self._recommendation(event, SHOWN_LINES)
+            case "vote":
+                return self._vote(event, item)
+            case "interest":
+                return Entry("Interest", [Line(text)], detail=event.outcome or "")
+        return Line(text)
+
+    def _decision(self, event: TimelineEvent) -> Outline:
+        if isinstance(record := self._record(event), Resolution):
+            return decision_outline(record, SHOWN_LINES)
+        row = _row(event)
+        kind = row.get("resolution_kind") or event.outcome
+        if kind in ("resolved", "recommended", "noted"):
+            cue = decision_label(kind, "cue" if row.get("basis") == "cue" else "narrative")
+        else:
+            cue = "Decided"
+        addressed = f"{cue} to {row['addressed_to']}" if row.get("addressed_to") else cue
+        return Outline(split_lines(event.text or "", _clauses(event)), addressed, SHOWN_LINES, "decided")
+
+    def _recommendation(self, event: TimelineEvent, shown: int | None) -> Outline:
+        if isinstance(record := self._record(event), Recommendation):
+            return recommendation_outline(record, shown)
+        return Outline(split_lines(event.text or "", _clauses(event)), "Recommendation", shown, "proposed")
+
+    def _record(self, event: TimelineEvent) -> object:
+        """The record of an event if its pack is open, by the path in its id: "HASH/reports/0/recommendations/1"."""
+        record: object = self._packs.get(event.citation.pack)
+        for step in _row(event).get("id", "").split("/")[1:]:
+            record = record[int(step)] if isinstance(record, tuple) else getattr(record, step, None)
+        return record
+
+    def _vote(self, event: TimelineEvent, item: _Item) -> Content:
+        """A result, with the wording of its motion unless a decision below repeats that."""
+        motion = self._motions.get(_motion_id(_row(event)))
+        if motion is None:
+            return Entry("Vote", [Line(shortened(event.text))], detail=event.outcome or "")
+        decisions = (other.text for other in item if other.kind == "decision")
+        is_repeated = bool(motion.wording) and any(contains_wording(text, motion.wording) for text in decisions)
+        if is_repeated and sum(other.kind == "vote" for other in item) == 1:
+            return motion.tally
+        wording = [] if is_repeated else [Line(motion.gist)]
+        return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
+
+
+def _row(event: TimelineEvent) -> Row:
+    source: EventSource | None = event._source()
+    return source.row if source else {}
+
+
+def _motion_id(row: Row) -> str:
+    """The id of the motion of a row of `votes` or `motions`."""
+    return str(row.get("id", "")).removesuffix("/vote")
+
+
+def _clauses(event: TimelineEvent) -> list[tuple[str, str]]:
+    return [(clause["label"], clause["text"]) for clause in _row(event).get("clauses") or ()]
+
+
+def _has_list(event: TimelineEvent) -> bool:
+    return bool(_clauses(event)) or any(mark in (event.text or "") for mark in (BULLET, ": "))

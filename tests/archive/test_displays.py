@@ -1,0 +1,261 @@
+"""The views of an archive, a meeting, a person, a timeline and search hits."""
+
+import copy
+import datetime as dt
+import pickle
+
+import pytest
+from lxml import html
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.archive.displays import overview, person, timeline
+from agendaparse.archive.storage.folder import Store, open_store
+from agendaparse.display.plain import to_text
+from fixtures import wexmere
+from tests.archive.query.text_archive import archive_of
+
+
+def lines(result):
+    return [" ".join(line.split()) for line in str(result).splitlines() if line.strip()]
+
+
+def words(result, *, in_sight=False):
+    """The text of a result's HTML, with or without what is folded."""
+    page = html.fromstring(result._repr_html_())
+    hidden = page.xpath("//details[not(@open)]/*[not(self::summary)]") if in_sight else []
+    for element in (*page.xpath("//style"), *hidden):
+        element.drop_tree()
+    return " ".join(" ".join(page.itertext()).split())
+
+
+def has_in_order(text, *parts):
+    start = 0
+    for part in parts:
+        assert part in text[start:]
+        start = text.index(part, start) + len(part)
+    return True
+
+
+@pytest.fixture(scope="module")
+def archive(tmp_path_factory):
+    with archive_of(tmp_path_factory.mktemp("wexmere"), wexmere.papers()) as opened:
+        yield opened
+
+
+@pytest.fixture
+def opened_packs(monkeypatch):
+    names = []
+    read_pack = Store.read_pack
+    monkeypatch.setattr(Store, "read_pack", lambda store, name: names.append(name) or read_pack(store, name))
+    return names
+
+
+def paper(number, *items, date="2030-05-07", committee="Cabinet", council="Elmbury District Council", present=()):
+    attendance = [{"person": {"name": name, "office": "Cllr"}, "status": "present"} for name in present]
+    minutes = {"council": council, "committee": committee, "date": date, "items": items, "attendance": attendance}
+    return m.AgendaPack.model_validate({"source": {"sha256": f"{number:02}" * 32}, "minutes": [minutes]})
+
+
+def archive_of_packs(folder, *packs):
+    return archive_of(folder, {f"{number}.md": pack for number, pack in enumerate(packs)})
+
+
+def test_an_archive_shows_when_each_body_met(archive, opened_packs):
+    shown = lines(archive)
+    assert shown[:3] == ["Archive", "Wexmere Borough Council", "3 Sep 2030 to 11 Mar 2031"]
+    assert shown[3] == f"17 papers · 16 meetings · {len(archive.tables.decisions)} decisions · 62 names"
+    assert {"Sep 2030 Oct Nov Dec Jan 2031 Feb Mar", "Cabinet 17 15 10 14 (11)", "Full council 24 20"} < set(shown)
+    assert has_in_order(words(archive), "Meetings by date", "3 Sep 2030", "11 Sep 2030", "2 Oct 2030", "7 Jan 2031")
+    assert not opened_packs
+
+
+def suggested_calls(archive):
+    return html.fromstring(archive._repr_html_()).xpath("//code/text()")
+
+
+def test_the_calls_that_an_archive_suggests_find_something(archive):
+    pytest.importorskip("pandas")
+    calls = suggested_calls(archive)
+    assert calls[:3] == [
+        'archive.meeting(committee="Full council", date="2031-02-20")',
+        'archive.person("Hester Quill")',
+        'archive.timeline("Future of Saltings Lido")',
+    ]
+    assert all(eval(call, {"archive": archive}) is not None for call in calls)
+
+
+def test_the_calls_name_the_council_if_there_are_several(tmp_path):
+    item = {"title": 'PIER "A" OR -QUAY', "resolutions": [{"text": "that it be let."}]}
+    packs = paper(1, item, present=["A O'Neill"]), paper(2, council="Ashwick Borough Council")
+    archive = archive_of_packs(tmp_path, *packs)
+    for call in suggested_calls(archive)[:3]:
+        assert call.endswith('council="Elmbury District Council")')
+        assert eval(call, {"archive": archive})
+    assert "[Ashwick Borough Council]" in lines(archive)
+
+
+@pytest.mark.parametrize(
+    ("committees", "expected"),
+    [
+        (("Cabinet",) * 3, {"Cabinet Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec", "2030 7 4", "2032 6"}),
+        (("Cabinet", "Cabinet", "Audit Committee"), {"May 2030 Jun Jan 2032", "Audit Committee 6", "Cabinet 7 4"}),
+    ],
+)
+def test_a_longer_archive_leaves_out_empty_months_or_has_a_row_for_each_year(tmp_path, committees, expected):
+    meetings = zip(("2030-05-07", "2030-06-04", "2032-01-06"), committees, strict=True)
+    packs = (paper(number, date=date, committee=committee) for number, (date, committee) in enumerate(meetings))
+    assert expected < set(lines(archive_of_packs(tmp_path, *packs)))
+
+
+def test_an_archive_with_too_many_months_is_shown_by_year(archive, monkeypatch):
+    monkeypatch.setattr(overview, "MAX_PERIODS", 6)
+    assert {"2030 2031", "Cabinet 3 1 (1)", "Planning Committee 4 2"} < set(lines(archive))
+
+
+def test_an_archive_counts_the_bodies_that_it_leaves_out(archive, monkeypatch):
+    monkeypatch.setattr(overview, "MAX_BODIES", 2)
+    assert "2 more bodies not shown" in str(archive)
+    assert "Full council 24 20" not in lines(archive)
+
+
+def test_an_empty_archive_says_how_to_fill_it(tmp_path):
+    shown = words(agendaparse.open_archive(open_store(tmp_path / "archive", create=True).url))
+    assert has_in_order(shown, "No papers", "run_batch")
+
+
+def test_papers_without_a_council_a_body_or_a_date(tmp_path):
+    motion = {"proposer": {"name": "Ash"}, "outcome": "carried"}
+    item = {"paragraphs": [{"text": "The pier leaks."}], "motions": [motion]}
+    archive = archive_of_packs(tmp_path, paper(1, item, date=None, committee=None, council=None, present=["Ash"]))
+    assert has_in_order(words(archive), "No council is named", "no date was read: 1 meeting")
+    assert has_in_order(words(archive.person("Ash")), "1 of 1", "Moved", "Carried", "wording is not printed")
+    assert has_in_order(words(archive.timeline("pier"), in_sight=True), "Undated", "The pier leaks.")
+
+
+def test_a_meeting_shows_its_business_and_opens_only_its_minutes(archive, opened_packs):
+    shown = words(archive.meeting(committee="Full council", date="2031-02-20"), in_sight=True)
+    assert has_in_order(
+        shown, "Full council", "Thursday 20 February 2031", "Lost 12–42, 7 abstained", "Carried 45–12, 4 abstained",
+        "let the north quay", "Council minutes February 2031.md", "Papers (1)",
+    )  # fmt: skip
+    assert len(opened_packs) == 1
+
+
+def test_a_meeting_without_minutes_shows_its_agenda(archive):
+    shown = words(archive.meeting(date="2031-03-11"), in_sight=True)
+    assert has_in_order(shown, "Cabinet", "11 March 2031 · 18:30", "no minutes", "Allotment rents", "Agenda.md")
+
+
+def test_views_survive_a_missing_result(tmp_path):
+    decision = {
+        "text": "that: (a) it be let; (b) it be painted.",
+        "clauses": [{"label": "b", "text": "it be painted."}],
+    }
+    archive = archive_of_packs(tmp_path, paper(1, {"title": "Pier", "resolutions": [decision]}))
+    for name in archive.tables.json_names.values():
+        (archive.store.local / name).unlink()
+    assert has_in_order(words(archive.meeting()), "Its minutes cannot be shown.", "Pier")
+    assert "(b) it be painted." in lines(archive.timeline("pier"))
+
+
+def test_a_person_has_their_attendance_interests_motions_and_votes(archive, opened_packs):
+    assert has_in_order(
+        words(archive.person("Quill"), in_sight=True),
+        "Hester Quill", "attended 4 of 5 meetings", "Scrutiny Committee 2 of 3 ●●○ away 7 Jan 2031",
+        "Interests declared", "Harbour Plan", "Ferry Society (left the room)",
+        "Motions (3)", "Moved Amendment", "Lost 12–42, 7 abstained", "evening buses", "Seconded", "Moved Motion",
+        "Named votes (4)", "Only a recorded vote", "Against Substantive motion", "Carried 45–12", "revenue budget",
+        "Call-in", "For Motion", "Carried 4–3", "Scrutiny Committee minutes November 2030.md",
+    )  # fmt: skip
+    assert not opened_packs
+
+
+def test_a_motion_that_was_put_later_counts_once_and_has_the_result(archive):
+    shown = words(archive.person("Marwick"))
+    assert has_in_order(shown, "Motions (1)", "put later as the substantive motion", "Carried 45–12", "Named votes")
+
+
+def test_a_person_shows_the_latest_of_each_kind(archive, monkeypatch):
+    monkeypatch.setattr(person, "MAX_ROWS", 1)
+    shown = str(archive.person("Quill"))
+    assert has_in_order(shown, "Moved", "Seconded", "1 more motion not shown", "3 more votes not shown", "member_votes")
+    assert "Call-in" not in shown
+
+
+def test_several_people_are_a_table(tmp_path):
+    archive = archive_of_packs(tmp_path, paper(1, present=["Ann Ash", "Bob Ash"]))
+    assert has_in_order(words(archive.person("Ash")), "[0] Ann Ash", "[1] Bob Ash", "by its index")
+
+
+def test_a_stored_vote_without_wording_and_an_amendment_that_reprints_the_motion(tmp_path):
+    first = "That the pier be let for ten years from next April."
+    vote = {"ayes": {"people": [{"name": "Ash"}]}}
+    motions = [
+        {"text": first},
+        {"kind": "amendment", "text": f"{first} That anglers keep their rights.", "outcome": "lost", "vote": vote},
+        {"kind": "substantive", "outcome": "carried", "vote": vote},
+    ]
+    archive = archive_of_packs(tmp_path, paper(1, {"title": "Pier", "motions": motions}))
+    for result in (archive.person("Ash"), archive.timeline("pier")):
+        assert has_in_order(words(result), "Lost", "… That anglers keep", "Substantive motion", "Carried", first)
+
+
+def test_an_amendment_starts_at_what_it_adds_to_the_motion_as_amended(tmp_path):
+    motions = [
+        {"text": "(1) Let the pier"},
+        {"kind": "amendment", "text": "(1) Let the pier (2) Paint it", "outcome": "carried"},
+        {"kind": "amendment", "text": "(1) Let the pier (2) Paint it (3) Light it", "outcome": "lost"},
+    ]
+    item = {"title": "Pier", "motions": motions, "resolutions": [{"text": "As amended."}]}
+    archive = archive_of_packs(tmp_path, paper(1, item))
+    assert {"… (2) Paint it", "… (3) Light it"} < set(lines(archive.timeline("pier")))
+
+
+def test_a_timeline_shows_the_matter_and_folds_passing_mentions(archive):
+    found = archive.timeline("Saltings Lido")
+    assert has_in_order(
+        words(found, in_sight=True),
+        "3 items · 3 decisions · last decided by Cabinet on 10 Dec 2030", "15 Oct 2030", "1 report and what was",
+        "RESOLVED", "5 Nov 2030", "Carried 4–3", "10 Dec 2030", "Mentioned in passing (3 other items)",
+    )  # fmt: skip
+    for folded in ("kiosk", "Cabinet is asked to", "Elvin"):
+        assert folded in words(found)
+        assert folded not in words(found, in_sight=True)
+    assert "kiosk" not in str(found)
+    assert has_in_order(to_text(timeline.timeline_view(found, is_whole=True)), "two stages", "kiosk")
+
+
+def test_mentions_are_in_sight_if_there_is_nothing_else(archive):
+    assert "The Leader thanked" in words(archive.timeline("kiosk"), in_sight=True)
+
+
+def test_a_recommendation_is_in_sight_if_no_decision_follows(tmp_path):
+    archive = archive_of(tmp_path, {"Lido report.md": wexmere.REPORT})
+    assert has_in_order(words(archive.timeline("lido"), in_sight=True), "no decision", "approve the repair")
+
+
+def test_a_timeline_has_subheadings_only_from_the_few_packs_that_it_opens(archive, monkeypatch):
+    found = archive.timeline("Harbour Plan")
+    assert {"Works to start this year", "• Dredging of the inner channel"} < set(lines(found))
+    monkeypatch.setattr(timeline, "MAX_OPENED_PACKS", 0)
+    assert "Works to start this year" not in lines(found)
+    assert "• Dredging of the inner channel" in lines(found)
+
+
+def test_a_long_timeline_shows_its_latest_items(archive, monkeypatch):
+    monkeypatch.setattr(timeline, "MAX_ROWS", 1)
+    assert has_in_order(str(archive.timeline("Saltings Lido")), "2 more earlier items not shown", "two stages")
+
+
+@pytest.mark.parametrize("copied", [copy.deepcopy, lambda result: pickle.loads(pickle.dumps(result))])
+def test_a_copy_is_equal_and_shows_its_fields(archive, copied):
+    quill, lido = archive.person("Quill")[0], archive.timeline("Saltings Lido")
+    assert (copied(quill), copied(lido)) == (quill, lido)
+    assert has_in_order(words(copied(quill)), "attended 4 of 5", "Ferry Society", "look them up again")
+    assert has_in_order(words(copied(lido)), "motion carried, 4 for, 3 against", "two stages")
+
+
+def test_hits_have_an_index_a_date_in_words_and_their_minute(archive):
+    hits = archive.search("dredging", since=dt.date(2031, 1, 1))
+    assert has_in_order(words(hits), "[0] 20 Feb 2031 · Full council", "resolution · minute 75 · Harbour Plan")
