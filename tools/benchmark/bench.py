@@ -35,6 +35,7 @@ from tests.conftest import ROOT
 from tests.folders import REAL_PAPERS
 from tests.gate.papers import missing_papers_notice, missing_suites
 from tools.benchmark import measure
+from tools.benchmark.views import measure_views, view_table
 from tools.benchmark.workloads import (
     ASSEMBLED,
     CROWDED_PAGE_OBJECTS,
@@ -396,6 +397,9 @@ def main() -> None:
             return
         summary, stages = parsing_tables(trees, workloads)
     report(f"{summary}\n{commands}", DOC, "bench", write=options.write)
+    if not options.words:
+        with tempfile.TemporaryDirectory() as folder:
+            report(view_table(measure_views(Path(folder, "archive"))), DOC, "views", write=options.write)
     report(stages, STAGES_DOC, "stages", write=options.write)
     report(ratio_table(trees), STAGES_DOC, "ratios", write=options.write)
 
