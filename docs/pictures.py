@@ -1,4 +1,4 @@
-"""Draw the pictures of the docs from a fixture: `python docs/pictures.py`. The review picture needs Chromium."""
+"""Draw the pictures of the docs from fixtures: `python -m docs.pictures`. The screenshots need Chromium."""
 
 from __future__ import annotations
 
@@ -9,13 +9,14 @@ import tempfile
 import textwrap
 from pathlib import Path
 
-from PIL import Image, ImageDraw, ImageFont
+from PIL import Image, ImageDraw, ImageFont, ImageOps
 
 import agendaparse
 from agendaparse.display.picture import draw_page, page_marks
 from agendaparse.display.roles import Roles, role_marks
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
+from fixtures import wexmere
 
 ROOT = Path(__file__).parents[1]
 PACK = ROOT / "fixtures/packs/brackenshire-scrutiny/pack.pdf"
@@ -23,6 +24,8 @@ PAGE = 12
 PAGE_TO_DATA = ROOT / "docs/images/page-to-data.png"
 ROLES = ROOT / "docs/images/roles.png"
 REVIEW = ROOT / "docs/images/review.png"
+VIEW_WIDTH_PX = 700
+MARGIN_PX = 14
 FACT = "minutes[0].items[3].resolutions[0]"
 SHOWN = ("ref", "group", "title", "status", "status_source", "due", "lead", "where")
 
@@ -54,17 +57,54 @@ def draw_page_to_data() -> None:
 def draw_review() -> None:
     """Take a screenshot of a review page with a resolution selected."""
     with tempfile.TemporaryDirectory() as folder:
-        page, drawn = Path(folder) / "review.html", Path(folder) / "review.png"
+        page = Path(folder) / "review.html"
         page.write_text(agendaparse.review(PACK), encoding="utf-8")
-        root = ["--no-sandbox"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
-        flags = ["--headless", "--disable-gpu", "--disable-background-networking", "--hide-scrollbars", *root]
-        size, address = "--window-size=1300,760", f"{page.as_uri()}#{FACT}"
-        subprocess.run(
-            ["chromium", *flags, f"--user-data-dir={folder}/profile", size, f"--screenshot={drawn}", address],
-            check=True, capture_output=True,
-        )  # fmt: skip
-        Image.open(drawn).convert("RGB").quantize(64).save(REVIEW, optimize=True)
+        _screenshot(page, "--window-size=1300,760", fragment=FACT).quantize(64).save(REVIEW, optimize=True)
     print(f"{REVIEW.relative_to(ROOT)} ({REVIEW.stat().st_size // 1024} kB)")
+
+
+def draw_views() -> None:
+    """Take a screenshot of the main views, on the papers of an invented borough."""
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(scratch)
+        wexmere.make(folder / "papers")
+        agendaparse.run_batch(folder / "papers", folder / "archive", workers=1)
+        with agendaparse.open_archive(folder / "archive") as archive:
+            meeting = archive.meeting(committee="Full council", date="2031-02-20")
+            budget = next(meeting.packs()).minutes[0].item(74)
+            views = {
+                "archive": archive._repr_html_(),
+                "meeting": meeting._repr_html_(),
+                "item": budget._repr_html_().replace('<details class="voters"', '<details open class="voters"', 1),
+                "person": archive.person("Quill")._repr_html_(),
+                "timeline": archive.timeline("Saltings Lido")._repr_html_(),
+            }
+        for name, view in views.items():
+            _draw_view(view, folder / "view.html", ROOT / f"docs/images/{name}.png")
+
+
+def _draw_view(view: str, page: Path, target: Path) -> None:
+    """Draw a view in JupyterLab's font, and cut off the blank space below it."""
+    body = f"margin: {MARGIN_PX}px; font: 14px system-ui, 'Liberation Sans', sans-serif; color: #212121"
+    page.write_text(f'<!doctype html><meta charset="utf-8"><body style="{body}">{view}', encoding="utf-8")
+    picture = _screenshot(page, f"--window-size={VIEW_WIDTH_PX},2000")
+    *_, bottom = ImageOps.invert(picture).getbbox()
+    picture = picture.crop((0, 0, picture.width, bottom + MARGIN_PX))
+    picture.quantize(128, Image.Quantize.MAXCOVERAGE).save(target, optimize=True)
+    print(f"{target.relative_to(ROOT)} ({target.stat().st_size // 1024} kB)")
+
+
+def _screenshot(page: Path, size: str, fragment: str = "") -> Image.Image:
+    """Draw a local page in Chromium, which keeps its files beside the page."""
+    drawn = page.with_suffix(".png")
+    root = ["--no-sandbox"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
+    flags = ["--headless", "--disable-gpu", "--disable-background-networking", "--hide-scrollbars", *root]
+    files = [f"--user-data-dir={page.parent}/profile", f"--screenshot={drawn}"]
+    subprocess.run(
+        ["chromium", *flags, "--disable-lcd-text", size, *files, f"{page.as_uri()}#{fragment}"],
+        check=True, capture_output=True,
+    )  # fmt: skip
+    return Image.open(drawn).convert("RGB")
 
 
 def draw_roles() -> None:
@@ -90,3 +130,4 @@ if __name__ == "__main__":
     draw_page_to_data()
     draw_review()
     draw_roles()
+    draw_views()
