@@ -8,7 +8,7 @@ from typing import Final
 
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.query.citations import citation_line
-from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import NO_WORDING, decision_outline, recommendation_outline
@@ -151,18 +151,13 @@ class _Entries:
         return [not_shown(len(items) - limit, "earlier item", _CALL), *map(self.entry, items[-limit:])]
 
     def entry(self, item: _Item) -> Entry:
-        """An item under its date and body: its reports, interests, votes and decisions, and then its sources."""
+        """An item under its date and body: its reports, interests, votes and decisions."""
         first = item[0]
         is_decided = any(event.kind == "decision" for event in item)
-        reports = self._reports(item, is_decided=is_decided)
-        folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
-        steps = [event for event in item if event.kind not in folded]
         body = [
             Line(f"The meeting was {first.outcome}.", "flagged") if first.kind == "item" and first.outcome else None,
             review_line(_row(first).get("warning_codes")),
-            reports,
-            *(self._step(event, item) for event in steps),
-            *self._sources(steps or item[:1]),
+            *(self._all_steps(item) if self._is_whole else self._main_steps(item, is_decided=is_decided)),
         ]
         council = None if first.council == self._council else first.council
         number = self._matter_numbers.get(first.matter_id or "")
@@ -179,11 +174,22 @@ class _Entries:
             style="decided" if is_decided else "stop",
         )
 
-    def _sources(self, events: _Item) -> list[Line]:
-        """Where the events start in each file. A terminal, which cannot search a page, cites every place."""
-        by_file = {event.citation.pack: event.citation for event in reversed(events)}
-        cited = dict.fromkeys(event.citation for event in events) if self._is_whole else reversed(by_file.values())
-        return list(map(citation_line, cited))
+    def _all_steps(self, item: _Item) -> Iterator[Content]:
+        """Every step, each with its citation where that changes."""
+        steps = [event for event in item if event.kind != "item"]
+        for cited, events in groupby(steps or item, key=lambda event: event.citation):
+            yield from (self._step(event, item) for event in events if event.kind != "item")
+            yield citation_line(cited)
+
+    def _main_steps(self, item: _Item, *, is_decided: bool) -> Iterator[Content]:
+        """The reports in a fold, the other steps, and where these start in each file."""
+        reports = self._reports(item, is_decided=is_decided)
+        folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
+        steps = [event for event in item if event.kind not in folded]
+        yield reports
+        yield from (self._step(event, item) for event in steps)
+        for first, *_ in grouped(steps or item[:1], lambda event: event.citation.pack).values():
+            yield citation_line(first.citation)
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
         """The reports and, if a decision follows, their recommendations."""
@@ -198,7 +204,7 @@ class _Entries:
         count = counted(sum(event.kind == "report" for event in item), "report")
         if not count:
             return None
-        return self.fold(f"{count} and what was recommended" if has_recommendations else count, body)
+        return fold(f"{count} and what was recommended" if has_recommendations else count, body)
 
     def _step(self, event: TimelineEvent, item: _Item) -> Content:
         text = shortened(event.text, MAX_PASSAGE_CHARS)
@@ -209,6 +215,8 @@ class _Entries:
                 return self._recommendation(event, SHOWN_LINES)
             case "vote":
                 return self._vote(event, item)
+            case "report":
+                return Entry("Report", detail=text)
             case "interest":
                 return Entry("Interest", [Line(text)], detail=event.outcome or "")
         return Line(text)
