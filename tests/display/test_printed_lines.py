@@ -1,0 +1,125 @@
+"""The lines into which a display cuts a decision, a recommendation or a motion."""
+
+import copy
+import pickle
+
+import pytest
+
+from agendaparse import AgendaPack, Recommendation, Report, Resolution
+from agendaparse.display.business import decision_outline, recommendation_outline
+from agendaparse.display.printed_lines import PrintedBlock, gist, split_lines
+from agendaparse.grammar.numbers.labels import parse_label
+from tests.display import debate
+
+HARBOUR_PLAN = [
+    "that:",
+    "(a) the Harbour Master be authorised to:",
+    "  (i) let the north quay; and",
+    "  (ii) vary the mooring fees;",
+    "(b) the following schemes be approved",
+    "  # Works to start this year",
+    "  • Dredging of the inner channel",
+    "  • A waiting room for the ferry",
+    "  # Works that need a grant",
+    "  • Shore power at the fish dock",
+    "  • A slipway for the sailing school",
+]
+
+
+def drawn(lines):
+    return ["  " * line.depth + ("# " if line.is_subheading else "") + line.full_text for line in lines]
+
+
+def block(line):
+    label = parse_label(line)
+    return PrintedBlock(label.raw.strip(), line[label.end :].strip()) if label else PrintedBlock(None, line)
+
+
+@pytest.mark.parametrize(
+    "expected",
+    [
+        HARBOUR_PLAN,
+        ["1. Mend the pier.", "  (a) Paint it.", "    i) Use red.", "2. Let it."],
+        ["(h) Mend the pier.", "(i) Paint it.", "(j) Let it."],  # a letter, not a numeral
+        ["A) Mend the pier.", "b) Paint it.", "c. Let it."],  # slips of style
+        ["1. Mend the pier.", "  a. Paint it."],
+        ["That:", "# Capital", "(a) Mend the pier.", "# Revenue", "(b) Let it.", "In addition:", "(c) Sell it."],
+        ["(a) Mend the pier.", "  It has leaked for years.", "(b) Let it."],
+        ["Cabinet agrees to", "(a) mend the pier."],  # a first line is no subheading
+        ["Mend the pier.", "The Clerk will arrange it.", "(a) Ask for prices."],  # nor is a sentence
+        ["that the pier be mended; and", "that it be let."],
+    ],
+)
+def test_a_text_is_cut_where_its_blocks_start(expected):
+    printed = [line.lstrip("# ") for line in expected]
+    lines = split_lines(" ".join(printed), blocks=list(map(block, printed)))
+    assert drawn(lines) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "blocks"),
+    [
+        ("that the pier be let.", ["RESOLVED that", "the pier be let."]),
+        ("Write to the Harbour Master.", ["Write to the", "Harbour Master."]),
+        ("that the Harbour Plan be adopted.", ["Members met.", "Harbour Plan", "that the Harbour Plan be adopted."]),
+        ("that option (b) be chosen.", ["(b) Sell the pier."]),
+    ],
+)
+def test_a_sentence_is_not_cut(text, blocks):
+    assert drawn(split_lines(text, blocks=list(map(block, blocks)))) == [text]
+
+
+def test_a_paragraph_starts_a_line_after_a_cue_that_the_text_lacks():
+    blocks = ["Mend the pier.", "FURTHER RESOLVED", "That the quay be let for a year."]
+    assert drawn(split_lines(f"{blocks[0]} {blocks[2]}", blocks=list(map(block, blocks)))) == blocks[::2]
+
+
+@pytest.mark.parametrize(
+    "restore",
+    [
+        lambda pack: pack,
+        lambda pack: AgendaPack.from_json(pack.to_json()),
+        lambda pack: pickle.loads(pickle.dumps(pack)),
+        copy.deepcopy,
+    ],
+)
+def test_a_decision_has_its_lines_however_its_pack_was_made(restore):
+    (decision,) = restore(debate.pack()).minutes[0].item(75).resolutions
+    for record in (decision, pickle.loads(pickle.dumps(decision, protocol=0))):
+        lines = decision_outline(record).lines
+        assert drawn(lines) == HARBOUR_PLAN
+        assert " ".join(line.full_text for line in lines) == decision.text
+
+
+def test_a_decision_without_its_pack_has_its_clauses_and_bullets():
+    clauses = [{"label": "a", "text": "the pier be let; and"}, {"label": "b", "text": "we buy • oars • sails"}]
+    decision = Resolution(text="that (a) the pier be let; and (b) we buy • oars • sails", clauses=clauses)
+    assert drawn(decision_outline(decision).lines) == [
+        "that",
+        "(a) the pier be let; and",
+        "(b) we buy",
+        "  • oars",
+        "  • sails",
+    ]
+
+
+def test_a_subheading_after_a_lead_in_starts_a_line():
+    blocks = [{"kind": "heading", "text": "Capital"}, {"kind": "list_item", "label": "1.", "text": "Mend the pier."}]
+    recommendation = Recommendation(lead_in="Cabinet is asked to agree:", text="Capital 1. Mend the pier.")
+    pack = AgendaPack(
+        source={"sha256": "0" * 64},
+        reports=[Report(recommendations=[recommendation])],
+        sections=[{"kind": "report", "blocks": blocks}],
+    )
+    lines = recommendation_outline(pack.reports[0].recommendations[0]).lines
+    assert drawn(lines) == ["Cabinet is asked to agree:", "# Capital", "1. Mend the pier."]
+
+
+def test_a_copy_of_a_pack_shares_its_records():
+    assert debate.pack().model_copy().minutes[0] is debate.pack().minutes[0]
+
+
+def test_one_line_of_an_amendment_starts_at_its_first_change():
+    lines = split_lines("To buy • oars • sails • rope")
+    assert gist(lines, "To buy • oars • flags • rope") == "… • sails • rope"
+    assert gist(lines, "To sell the boat") == gist(lines) == "To buy • oars • sails • rope"
