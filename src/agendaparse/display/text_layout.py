@@ -88,7 +88,8 @@ def _heading(heading: Heading) -> Iterator[Row]:
 def _outline(outline: Outline) -> Iterator[Row]:
     lines = outline.lines
     if outline.starts_after_cue:
-        yield Row("", Line(f"{outline.cue}: {lines[0].text}"))
+        continues_cue = lines[0].is_introduction and lines[0].text[:1].islower()  # "RESOLVED that:"
+        yield Row("", Line(f"{outline.cue}{' ' if continues_cue else ': '}{lines[0].text}"))
         lines = lines[1:]
     elif outline.cue:
         yield Row("", Line(f"{outline.cue}:"))

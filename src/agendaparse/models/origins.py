@@ -150,7 +150,7 @@ def _with_origin(record: R, origin: Origin) -> R:
 def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
     """The origin of each record in a list. The diagnostics of a set of minutes are divided among its items."""
     if name == "attendance":
-        return [origin._replace(diagnostics=(), has_unlinked_warnings=False)] * count
+        return [origin._replace(diagnostics=(), has_unlinked_warnings=False, paper_text=None)] * count
     if name == "items" and origin.diagnostics:
         by_item = group_by(origin.diagnostics, lambda found: found.item_index)
         return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]
