@@ -2,6 +2,7 @@
 
 import pytest
 
+from agendaparse import MinuteItem
 from tests.display import debate
 from tests.display.browser import chromium
 
@@ -16,7 +17,10 @@ return [...scrolling, ...[...document.querySelectorAll("main *")].filter(overflo
 
 
 def test_a_vote_unfolds_to_its_names_and_nothing_overflows(tmp_path):
-    views = "".join(result._repr_html_() for result in (debate.item(74), debate.item(75), debate.pack()))
+    prose = "A long description of the works, which needs several lines."
+    application = {"reference": "31/00412/FUL", "site": prose, "proposal": prose, "outcome_raw": prose}
+    results = (debate.item(74), debate.item(75), debate.pack(), MinuteItem(applications=[application]))
+    views = "".join(result._repr_html_() for result in results)
     page = tmp_path / "views.html"
     page.write_text(f'<!doctype html><meta charset="utf-8"><main style="width: 700px">{views}</main>', "utf-8")
     with chromium(tmp_path) as browser:

@@ -42,22 +42,28 @@ class _Step(NamedTuple):
     in_sight: _Limits = _Limits()
 
 
-_STEPS = (
-    *(_Step(_Limits(paragraphs, rows)) for paragraphs, rows in ((30, MAX_ROWS), (10, MAX_ROWS), (4, 50), (2, 25))),
-    _Step(_Limits(paragraphs=1, rows=10, parts=10)),
-    _Step(_Limits(paragraphs=1, rows=5, parts=3)),
-    *(_Step(_Limits(1, 3, parts=3, entries=count), _Limits(paragraphs=count * 4)) for count in (50, 20, 5)),
-    *(
-        _Step(_Limits(1, 3, 3, min(count, 5), count * 4, count * 100), _Limits(*[count] * 4, count * 4, count * 100))
-        for count in (100, 75, 50, 25, 10, 3, 1)
-    ),
-)
+def _steps() -> Iterator[_Step]:
+    """Ever tighter limits: on folded detail, then on folded lists and on running text, and at last on everything."""
+    for paragraphs, rows in ((30, MAX_ROWS), (10, MAX_ROWS), (4, 50), (2, 25)):
+        yield _Step(_Limits(paragraphs=paragraphs, rows=rows))
+    yield _Step(_Limits(paragraphs=1, rows=10, parts=10))
+    least_detail = _Limits(paragraphs=1, rows=3, parts=3)
+    yield _Step(least_detail)
+    for entries, paragraphs in ((50, 200), (20, 80), (5, 20)):
+        yield _Step(least_detail._replace(entries=entries), _Limits(paragraphs=paragraphs))
+    for count in (100, 75, 50, 25, 10, 3, 1):
+        lines = count * 4
+        chars = count * 100
+        yield _Step(
+            least_detail._replace(entries=min(count, 5), lines=lines, chars=chars),
+            _Limits(paragraphs=count, rows=count, parts=count, entries=count, lines=lines, chars=chars),
+        )
 
 
 def shorter_views(view: DisplayPart) -> Iterator[DisplayPart]:
     """Yield a view, and then ever shorter forms of it. Each says what it leaves out."""
     yield view
-    for step in _STEPS:
+    for step in _steps():
         yield _part(view, step, "")
 
 

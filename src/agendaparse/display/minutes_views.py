@@ -98,7 +98,7 @@ def meeting_view(
         *coloured_tables(table for item in minutes.items for table in item.tables),
         *([source_line(minutes)] if footer is None else footer),
     ]
-    title = joined((kind, body or council, short_date(date)))
+    title = joined((kind, body or council, short_date(date), counted(len(minutes.items), "item")))
     return DisplayPart(title, [*main, *rest], main, note=cited(minutes.where), call="minutes.items")
 
 

@@ -111,7 +111,7 @@ _TABLES = """
   white-space: normal; max-width: 46em; }
 & .short { white-space: nowrap; }
 & .group th { font-weight: 600; color: inherit; }
-& .prose { min-width: 14em; overflow-wrap: anywhere; }
+& .prose { min-width: min(14em, 16cqi); overflow-wrap: anywhere; }
 & .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
 & .calendar :is(th, td):not(:first-child) { text-align: center !important; padding: .25em .5em; min-width: 0; }
 """

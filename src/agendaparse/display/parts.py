@@ -45,6 +45,7 @@ from agendaparse.display.wording import (
 from agendaparse.matching.repeats import find_repeats, repeated_rows
 from agendaparse.models import (
     AgendaPack,
+    Application,
     Diagnostic,
     ItemPapers,
     Member,
@@ -156,12 +157,17 @@ def _front_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
     if pack.agenda:
         yield DisplayPart("Agenda", [agenda_table(pack.agenda)], call="pack.agenda")
     if listed := [found for item in pack.agenda for found in item.applications]:
-        yield DisplayPart("Applications on the agenda", [applications_table(listed, "note")]).folded()
+        yield _applications_part("on the agenda", listed, "note")
     decided = [found for minutes in pack.minutes for item in minutes.items for found in item.applications]
     if decided:
-        yield DisplayPart("Applications in the minutes", [applications_table(decided, "outcome")]).folded()
+        yield _applications_part("in the minutes", decided, "outcome")
     if proposed := [found for report in pack.reports for found in report.applications]:
-        yield DisplayPart("Applications in the reports", [applications_table(proposed, "recommended")]).folded()
+        yield _applications_part("in the reports", proposed, "recommended")
+
+
+def _applications_part(place: str, applications: Sequence[Application], outcome_header: str) -> DisplayPart:
+    title = f"Applications {place} ({len(applications):,})"
+    return DisplayPart(title, [applications_table(applications, outcome_header)]).folded()
 
 
 def _closing_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
@@ -251,7 +257,7 @@ def _item_papers(papers: ItemPapers) -> DisplayPart:
     ]
     if not papers.sections and not parts:
         body.append(Line("No papers were found for this item."))
-    return DisplayPart(joined((item.number and f"Item {item.number}", item.title, item.pages)), body)
+    return DisplayPart(joined((item.number and f"Item {item.number}", item.title)), body, note=str(item.pages or ""))
 
 
 part_of.register(AgendaPack, pack_view)
