@@ -229,6 +229,8 @@ def test_a_bold_contact_above_the_next_item_is_no_group():
         ("Petitions", "To allow members of the public to raise concerns", False),
         ("Petitions", "To allow residents to hand them in", False),
         ("Deputations", "To allow public input", False),
+        ("Petitions", "To allow discussion", False),
+        ("Deputations", "To allow speakers at the meeting", False),
         ("Petitions", "To allow access to the beach", True),
         ("Petitions", "To provide a bus to town", True),
         ("Petitions", "To limit parking to 30 minutes", True),
