@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
-from agendaparse.extractors.applications.headings import is_on_proceedings
+from agendaparse.extractors.applications.headings import is_on_proceedings, split_remark
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import is_next_heading
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.series import find_decision_series
 from agendaparse.grammar.applications.labels import mentions_permission
-from agendaparse.grammar.applications.outcomes import is_about_application, read_decision, read_narrative
+from agendaparse.grammar.applications.outcomes import ADVISORY, is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
@@ -82,6 +82,8 @@ def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
             opened = None
         elif _heads_application(blocks[index].full_text):
             opened = index
+        if ADVISORY.match(split_remark(blocks[index].text)[1]):  # "No objection" ends a consultee's hearing
+            opened = None
     return heard
 
 
