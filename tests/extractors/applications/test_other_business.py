@@ -219,6 +219,17 @@ def test_a_passing_mention_is_no_application(remark, body):
     assert not minute_with("Open Forum", MENTION, remark, body=body).applications
 
 
+@pytest.mark.parametrize(
+    "paragraphs",
+    [
+        ["The year was busy.", "The pond was cleared.", "The roof was mended.", MENTION],
+        ["Residents raised the planning application to convert a barn at Hill Farm, Wickmere."],
+    ],
+)
+def test_a_late_or_indirect_mention_takes_no_comment(paragraphs):
+    assert not minute_with("Open Forum", *paragraphs, "Members supported the purchase of a bench.").applications
+
+
 def test_a_passing_mention_costs_no_decision():
     decision = "The purchase of a bench was approved."
     assert [found.text for found in minute_with("Chair's Report", MENTION, decision).resolutions] == [decision]

@@ -27,6 +27,8 @@ from agendaparse.grammar.tables.payments import has_money
 
 MAX_UNUSUAL_WORDS = 4  # of works that start with none of the usual words; a longer phrase may only mention some
 MAX_SUBHEADING_WORDS = 4
+INTRODUCING_REMARKS = 3  # at the start of a minute on other business; a later one only mentions its application
+_APPLICATION_FOR = regex.compile(r"\bapplication(?::|,? (?:\S+ ){0,4}for\b)", regex.IGNORECASE)
 _PRIVATE_PROPERTY = regex.compile(r"\b(?:Farm|Cottages?|House|Lodge|Barn)\b")
 _HOUSE_NAME = regex.compile(r"The .+|[^ ]+(?:, .+)?")  # two plain words may be the applicant
 _LIST_WORD = regex.compile(
@@ -128,6 +130,8 @@ def is_passing_mention(draft: Draft, comment: str) -> bool:
     """
     if draft.references or draft.labelled or draft.site or draft.proposal:
         return False
+    if not any(_APPLICATION_FOR.search(line.text) for line in draft.remarks[:INTRODUCING_REMARKS]):
+        return True
     is_verdict = not split_remark(comment)[0]
     is_resolved = any(line.decision is not None and comment in line.text for line in draft.remarks)
     return not (is_verdict or concludes_on_application(comment, is_resolved=is_resolved))
