@@ -89,6 +89,7 @@ def test_works_in_unusual_words(works):
         "The Planner presented another application for {}.",
         "After an earlier application, this similar application was for {}.",
         "The application was for {} at Low Farm, Back Road.",
+        "Members had application 31/0412FUL for {}.",
         "The application at Mill Lane for {} had been called in.",
         "Members had an application for {} at The Forge, Mill Lane.",
     ],
