@@ -25,7 +25,7 @@ SIZE_TOLERANCE = 0.6  # points between their font sizes
 _SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _CUT_NAME = regex.compile(r"(?r)\p{Lu}\S+ \p{Lu}\S+(?: \([^()]*\))?[,;] \p{Lu}\p{Ll}+")  # "Ann Ash, Ben"
 _REST_OF_NAME = regex.compile(r"\p{Lu}[\p{L}'’-]+(?: \([^()]*\))?(?:[,;]| and| &) \p{Lu}")  # "Elm, Cy Fir"
-_SIDE_OF_VOTE = regex.compile(r"(?:(?:\w+ )?vot\w+ |those )?for", regex.IGNORECASE)
+_VOTE_OR_INITIALS = regex.compile(r"(?i:(?:(?:\w+ )?vot\w+ |those )?for)|\p{Lu}{2}")  # "Voted for", "AS"
 _FOOTNOTE_MARK = regex.compile(r"[*†‡⁰¹²³⁴-⁹]|\d{1,2}(?:\s|(?=\p{Lu}\p{Ll}))")
 
 
@@ -35,7 +35,7 @@ def add_block(items: list[Item], block: Block) -> None:
     while at > max(0, len(items) - MAX_FOOTNOTES) and _is_footnote_above(items[at], block):
         at -= 1
     above = items[at] if at >= 0 else None
-    if isinstance(above, Block) and continues_paragraph(above, block) and not _is_side_of_vote(items, at, block):
+    if isinstance(above, Block) and continues_paragraph(above, block) and not _stands_alone(items, at, block):
         items[at] = join_blocks(above, block)
     elif isinstance(above, Block) and _is_rest_of_list_item(above, block):
         items.append(replace(block, kind="paragraph"))
@@ -51,10 +51,10 @@ def _is_rest_of_list_item(above: Block, below: Block) -> bool:
     return on_later_page(above.pages, below.pages) and not is_nested
 
 
-def _is_side_of_vote(items: Sequence[Item], at: int, below: Block) -> bool:
+def _stands_alone(items: Sequence[Item], at: int, below: Block) -> bool:
     """Whether the last words of a page only seem to break off: "For" as a caption, or in the row "Ann Ash   For"."""
     above = items[at]
-    if not isinstance(above, Block) or below.text[0].islower() or not _SIDE_OF_VOTE.fullmatch(above.text):
+    if not isinstance(above, Block) or below.text[0].islower() or not _VOTE_OR_INITIALS.fullmatch(above.text):
         return False
     before = items[at - 1] if at else None
     # The first word of a sentence may be set apart at the end of a justified line.
