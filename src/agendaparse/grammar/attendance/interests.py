@@ -224,13 +224,14 @@ def _in_digits(number: str) -> str:
 def _withdrew(text: str, opening: str) -> bool | None:
     """Whether the member left. One who stayed to speak and then left did; being allowed to stay says nothing."""
     stayed = False
-    for match in _MOVEMENT.finditer(text):
+    movements = list(_MOVEMENT.finditer(text))
+    if any(match["away"] for match in movements) and _OTHER_CAUSE.search(opening + text):
+        movements = [match for match in movements if not match["away"]]  # one who had not yet come did not leave
+    for match in movements:
         clause = own.group() if (own := _CLAUSE.match(_before(match))) else ""
         is_negated = _NOT.search(clause) is not None
         if not is_negated and _NOT_AN_EVENT.search(clause):
             continue
-        if match["away"] and _OTHER_CAUSE.search(opening + text):
-            continue  # one who had not yet come did not leave
         if match["unclear"]:  # "stayed to speak and then retired"
             stayed = stayed and is_negated
         elif bool(match["left"]) != is_negated:
