@@ -446,6 +446,11 @@ def test_the_names_that_pymupdf_makes_up_are_dropped(first, second):
     assert table.rows[1].lead in ("Clerk", None)
 
 
+def test_pymupdfs_frames_have_the_covered_cells_of_its_rows():
+    names, *body = grid("Action,Status,Col2,Col3; Dredge,,On track for,; ~,~,May,~; Mend the pier,Overdue,~,~")
+    assert values(pd.DataFrame(body, columns=names), "status_raw") == ["On track for May", "Overdue"]
+
+
 def test_a_header_may_start_with_its_position():
     frame = pd.DataFrame(grid("Berths let,4,Red"), columns=["Measure", "1-year target", "Status"])
     assert read(frame)[0][0].columns[1] == "1-year target"

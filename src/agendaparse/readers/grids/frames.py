@@ -27,6 +27,18 @@ def _is_lazy(source: object) -> bool:
     return hasattr(source, "collect_schema") and hasattr(source, "collect")
 
 
+def is_from_pymupdf(source: Any) -> bool:
+    """Whether something is a pandas frame in which PyMuPDF has named an empty cell of the first row."""
+    return hasattr(source, "itertuples") and any(name == f"Col{n}" for n, name in enumerate(source.columns) if n)
+
+
+def extracted_rows(frame: Any) -> list[list[object]]:
+    """The rows from which PyMuPDF made a frame. Like pdfplumber's, they have None for a covered cell."""
+    first, *others = _header_row(frame.columns) or [""] * len(frame.columns)
+    body = ([cell if isinstance(cell, str) else text_of(cell) or None for cell in row] for row in frame.to_numpy())
+    return [[first, *(name or None for name in others)], *map(list, body)]
+
+
 def rows_of_frame(frame: Any) -> list[Sequence[object]]:
     """The header and body of a frame. Its index is a column too, unless it only numbers the rows."""
     if _is_lazy(frame):

@@ -9,7 +9,7 @@ from typing import Any, Protocol
 from agendaparse.errors import UsageError
 from agendaparse.grammar.tables.columns import is_known_header
 from agendaparse.readers.grids.cells import Cover, Grid, read_texts
-from agendaparse.readers.grids.frames import is_frame, rows_of_frame
+from agendaparse.readers.grids.frames import extracted_rows, is_frame, is_from_pymupdf, rows_of_frame
 from agendaparse.readers.grids.merged_cells import printed_rows
 from agendaparse.readers.streams import is_stream
 
@@ -65,6 +65,8 @@ def grids_in(source: Any) -> list[Grid] | None:
     titled = _titled_tables(source)
     if titled is None:
         return None
+    if any(is_from_pymupdf(table) for _, table in titled):
+        titled = [(title, extracted_rows(table) if hasattr(table, "itertuples") else table) for title, table in titled]
     none_is_covered = any(_shows_covered_cells(table) for _, table in titled)
     values = ((title, _values_of(table, none_is_covered=none_is_covered)) for title, table in titled)
     return [Grid(printed_rows(read_texts(rows)), title) for title, rows in values]
