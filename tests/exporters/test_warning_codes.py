@@ -3,8 +3,10 @@
 import io
 import json
 import tarfile
+import warnings
 
 import pandas as pd
+import pyarrow as pa
 import pytest
 from rich.console import Console
 
@@ -136,12 +138,19 @@ def older_archive(tmp_path):
     return tmp_path / "archive"
 
 
+def warnings_about_codes(call):
+    with warnings.catch_warnings(record=True) as raised:
+        warnings.simplefilter("always")
+        call()
+    return [warning for warning in raised if "warning_codes" in str(warning.message)]
+
+
 @pytest.mark.extended
-def test_an_older_archive_warns_only_a_caller_who_names_the_column(older_archive):
+def test_the_frames_of_an_older_archive_lack_the_column_unless_it_is_named(older_archive):
     with agendaparse.open_archive(older_archive) as archive:
         decisions = archive.tables.decisions
         for frame in (decisions.to_frame(), decisions.to_frame(tidy=True), decisions.to_frame(brief=True)):
-            assert len(frame) == len(archive.sql("select * from decisions").fetchall()) > 0
+            assert len(frame) == len(decisions) > 0
             assert "warning_codes" not in frame
         for call in (
             lambda: decisions.to_frame("warning_codes"),
@@ -154,10 +163,39 @@ def test_an_older_archive_warns_only_a_caller_who_names_the_column(older_archive
 
 
 @pytest.mark.extended
-def test_a_new_paper_in_an_older_archive_has_its_codes(older_archive, tmp_path):
+def test_each_way_to_read_the_column_of_older_results_warns_once(older_archive, tmp_path):
     (tmp_path / "may.txt").write_text(TEXT, "utf8")
     agendaparse.run_batch([tmp_path / "may.txt"], older_archive, workers=0)
     with agendaparse.open_archive(older_archive) as archive:
-        assert set(archive.tables.decisions.to_frame(brief=True).warning_codes.dropna()) == {CODE}
-        with pytest.warns(AgendaParseWarning, match="before version 0.19"):
-            archive.tables.decisions.to_frame("warning_codes")
+        decisions = archive.tables.decisions
+        for call in (
+            decisions.to_frame,
+            decisions.to_polars,
+            decisions.to_arrow,
+            decisions.rows,
+            lambda: list(decisions.batches()),
+            lambda: pa.table(decisions),
+            lambda: decisions.to_frame(brief=True),
+            lambda: archive.tables.motions.to_frame(tidy=True),
+            lambda: archive.sql("from decisions"),
+            lambda: archive.export(tmp_path / "tables"),
+            lambda: archive.export(tmp_path / "tables.sqlite"),
+        ):
+            [warning] = warnings_about_codes(call)
+            assert ("agendaparse batch" in str(warning.message), warning.filename) == (True, __file__)
+        for call in (
+            lambda: decisions.rows("text"),
+            lambda: decisions.to_frame("text", tidy=True),
+            archive.tables.attendance.to_frame,
+            archive.tables.recommendation_outcomes.rows,
+            lambda: archive.sql("select text from decisions"),
+            lambda: archive.export(tmp_path / "packs.jsonl"),
+        ):
+            assert not warnings_about_codes(call)
+        with pytest.warns(AgendaParseWarning):
+            assert set(decisions.to_frame(brief=True).warning_codes.dropna()) == {CODE}
+
+
+def test_the_export_of_a_flagged_older_result_warns(pack, tmp_path):
+    assert len(warnings_about_codes(lambda: older(TEXT).export(tmp_path / "older"))) == 1
+    assert not warnings_about_codes(lambda: pack.export(tmp_path / "new"))

@@ -90,7 +90,7 @@ class SqlConnection:
             raise UsageError("The statement returns no result.", remedy=_HELP)
         for name in sorted({match.lower() for match in _TABLE_READ.findall(query)}):
             warn_about_table(name, self._tables.catalogue, stacklevel=_CALLER)
-        if WARNING_CODES in query.lower():
+        if WARNING_CODES in query.lower() or WARNING_CODES in relation.columns:
             warn_about_older_minutes(self._tables.catalogue)
         return relation
 

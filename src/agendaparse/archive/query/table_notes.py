@@ -33,11 +33,11 @@ def note_on_table(name: str, catalogue: Catalogue) -> str | None:
 
 
 def warn_about_older_minutes(catalogue: Catalogue) -> None:
-    """Warn a caller who names `warning_codes` if an empty value may hide a warning."""
+    """Warn a caller who gets `warning_codes` if an empty value may hide a warning."""
     if count := _flagged_older_minutes(catalogue):
         warn_caller(
             f"`warning_codes` is empty for the flagged files that were stored before version 0.19: {count:,}. "
-            "Run `agendaparse batch` on them again, with this archive as --out."
+            "To fill it, run `agendaparse batch PAPERS --out ARCHIVE` again, with their files and this archive."
         )
 
 
@@ -49,9 +49,13 @@ def has_only_unlinked_warnings(catalogue: Catalogue) -> bool:
 
 
 def _flagged_older_minutes(catalogue: Catalogue) -> int:
-    flagged = (row for row in _parsed_files(catalogue) if row["needs_review"] is not False)
-    older = {row["pack"] for row in flagged if not has_minute_links(row["version"])}
-    return _count_with_rows(older, "minutes", catalogue)
+    key = ("files", "flagged older minutes")  # cached, because a caller may read a table in a loop
+    if key not in catalogue.lookup_tables:
+        flagged = (row for row in _parsed_files(catalogue) if row["needs_review"] is not False)
+        older = {row["pack"] for row in flagged if not has_minute_links(row["version"])}
+        catalogue.lookup_tables[key] = _count_with_rows(older, "minutes", catalogue)
+    count: int = catalogue.lookup_tables[key]
+    return count
 
 
 def _older_agendas(catalogue: Catalogue) -> int:

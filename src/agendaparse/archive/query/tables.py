@@ -35,7 +35,7 @@ from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
 from agendaparse.archive.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models.minute_warnings import WARNING_CODES
-from agendaparse.utils.advice import warn_caller
+from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import import_pandas
 
@@ -93,6 +93,7 @@ class TableReader(ArchiveResult):
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
         """Export the rows through the Arrow C stream interface."""
+        self._warn_of_empty_codes(())
         return self.to_arrow().__arrow_c_stream__(requested_schema)
 
     @cached_property
@@ -168,6 +169,11 @@ class TableReader(ArchiveResult):
         if not any(len(table.filter(pc.field(column) == name)) for table in tables):
             warn_caller(f"No {column} in the archive is called exactly {name!r}. {list_names(tables, column, name)}")
 
+    def _warn_of_empty_codes(self, columns: Collection[str]) -> None:
+        """Warn if some columns, or all if none is named, include `warning_codes`, and older results lack a value."""
+        if WARNING_CODES in (columns or self.columns):
+            warn_about_older_minutes(self.catalogue)
+
     def _warn_of_wrong_case(self, column: str, value: str) -> None:
         """Statuses and kinds are normalised: "Not started" is stored as "not_started"."""
         normalised = value.lower().replace(" ", "_")
@@ -204,6 +210,8 @@ class TableReader(ArchiveResult):
         """Read the given columns, or all of them, as an Arrow table."""
         if self.name == "agenda_applications":  # `rows` and the frames are read through here
             warn_about_table(self.name, self.catalogue, stacklevel=3)
+        if is_users_call():  # the library's own queries read whole rows too
+            self._warn_of_empty_codes(columns)
         with self.catalogue.scanning(self.name):
             try:
                 return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
@@ -232,7 +240,7 @@ class TableReader(ArchiveResult):
             UsageError: Columns are named for a brief frame.
 
         Warns:
-            AgendaParseWarning: `warning_codes` is named, and flagged minutes were stored before version 0.19.
+            AgendaParseWarning: The frame has `warning_codes`, and flagged minutes were stored before version 0.19.
         """
         if self.name == "applications":  # not in `to_arrow`, which the views also read it with
             warn_about_table(self.name, self.catalogue, stacklevel=3)
@@ -244,10 +252,11 @@ class TableReader(ArchiveResult):
             frame = tidy_table(self, columns, by_date=True)
         else:
             frame = frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
-        if WARNING_CODES in columns:
-            warn_about_older_minutes(self.catalogue)
-        elif WARNING_CODES in frame and has_only_unlinked_warnings(self.catalogue):
+        if WARNING_CODES not in frame:
+            return frame
+        if not columns and has_only_unlinked_warnings(self.catalogue):
             return frame.drop(columns=WARNING_CODES)  # empty, it would say that no row needs a check
+        warn_about_older_minutes(self.catalogue)
         return frame
 
     to_pandas = to_frame
@@ -263,8 +272,7 @@ class TableReader(ArchiveResult):
             import polars as pl
         except ImportError as error:
             raise MissingExtraError("polars is not installed.", remedy="Run: pip install polars") from error
-        if WARNING_CODES in columns:
-            warn_about_older_minutes(self.catalogue)
+        self._warn_of_empty_codes(columns)
         frame = pl.from_arrow(self.to_arrow(*columns))
         assert isinstance(frame, pl.DataFrame)
         return frame
@@ -272,6 +280,8 @@ class TableReader(ArchiveResult):
     @checks_types()
     def batches(self, *columns: str) -> Iterator[pa.RecordBatch]:
         """Read the rows batch by batch, for tables that do not fit in memory."""
+        if is_users_call():
+            self._warn_of_empty_codes(columns)
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
             with self.catalogue.scanning(self.name):
@@ -282,6 +292,8 @@ class TableReader(ArchiveResult):
     @checks_types()
     def rows(self, *columns: str) -> list[dict[str, Any]]:
         """Read the rows as dictionaries, column → value."""
+        if is_users_call():
+            self._warn_of_empty_codes(columns)
         found: list[dict[str, Any]] = self.to_arrow(*columns).to_pylist()
         return found
 
