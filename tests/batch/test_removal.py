@@ -14,7 +14,7 @@ from agendaparse import UsageError, remove_papers
 from agendaparse.archive.query.search import index_file
 from agendaparse.archive.storage import lock
 from agendaparse.archive.storage.folder import Store, open_store
-from agendaparse.archive.storage.manifest import chunk_of, is_chunk_name
+from agendaparse.archive.storage.manifest import chunk_of, is_chunk_name, load_catalogue
 from agendaparse.batch import traces
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.progress import Progress
@@ -112,6 +112,7 @@ def synced(batch, archive, papers, tmp_path):
         "{stem}-LAPTOP{suffix}",
         "{stem}{suffix}.conflict1",
         "Copy of {stem}{suffix}",
+        "{stem} 2{suffix}",
     ],
 )
 def test_the_copies_that_a_sync_made_are_deleted(synced, name):
@@ -140,15 +141,62 @@ def test_the_copies_that_a_sync_made_are_deleted(synced, name):
     assert rows_of(synced, "select distinct file from decisions") == ["other.md"]
 
 
-def test_notes_beside_the_corrections_are_named_and_kept(synced):
+def test_notes_beside_the_papers_files_are_named_and_kept(synced):
     [corrections] = (synced / "corrections").iterdir()
-    notes = corrections.with_name(f"{corrections.stem} reasons.docx")
-    notes.write_text("mine")
+    sha256 = corrections.stem
+    notes = (
+        f"answers/{sha256[:20]}-paper1 doubts.md",
+        f"corrections/{sha256} reasons.docx",
+        f"corrections/{sha256}-reasons.json",
+        f"corrections/notes on {sha256}.json",
+        f"packs/{sha256[:2]}/{sha256} notes.txt",
+    )
+    for name in notes:
+        (synced / name).write_text("mine")
 
     removal = remove_papers(synced, "june.md")
 
-    assert removal.kept_copies == (f"corrections/{notes.name}",)
-    assert notes.exists()
+    assert removal.kept_copies == notes
+    assert [(synced / name).read_text() for name in notes] == ["mine"] * len(notes)
+
+
+def test_a_copy_of_a_tables_folder_is_named_and_kept(synced, batch):
+    copies = every_file(shutil.copytree(synced / "tables/resolutions", synced / "tables/resolutions_backup"))
+
+    removal = remove_papers(synced, "june.md")
+    batch()
+
+    assert every_file(synced / "tables/resolutions_backup") == copies
+    assert [synced / name for name in removal.kept_copies] == sorted(copies)
+
+
+def test_only_the_placeholder_of_the_papers_own_chunk_is_deleted(batch, archive):
+    batch({"other.md": OTHER, "june.md": WITHDRAWN})
+    catalogue = load_catalogue(open_store(archive))
+    [own] = catalogue.chunks_with("files")
+    other = min(catalogue.chunks.keys() - {own})
+    placeholders = [f"recovery/.{chunk}.json.zst.icloud" for chunk in (other, own)]
+    for name in placeholders:
+        (archive / name).write_text("in the cloud")
+
+    removal = remove_papers(archive, "june.md")
+
+    assert (removal.stray_copies, removal.kept_copies) == ((placeholders[1],), ())
+    assert [(archive / name).exists() for name in placeholders] == [True, False]
+
+
+@pytest.mark.parametrize(("name", "has_chunks"), [("papers/june.md", True), ("june.md", False), ("hash", False)])
+def test_a_paper_that_a_backup_brought_back_can_be_removed_again(synced, tmp_path, name, has_chunks):
+    backup = shutil.copytree(synced, tmp_path / "backup")
+    [paper] = remove_papers(synced, "june.md").papers
+    for folder in [""] if has_chunks else ["packs", "corrections", "answers"]:
+        shutil.copytree(backup / folder, synced / folder, dirs_exist_ok=True)
+
+    [again] = remove_papers(synced, paper.pack if name == "hash" else name).papers
+
+    assert (again.pack, again.name) == (paper.pack, "june.md")
+    assert not folders_with_secret(synced)
+    assert rows_of(synced, "select distinct file from decisions") == ["other.md"]
 
 
 def test_copies_in_another_folder_are_named_and_kept(synced):

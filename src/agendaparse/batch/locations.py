@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
 
 from agendaparse.archive.inputs.files import address
 from agendaparse.archive.inputs.sources import FoundFile
@@ -31,10 +31,12 @@ class ArchivedFile(NamedTuple):
 
 def archived_files(catalogue: Catalogue) -> list[ArchivedFile]:
     """Return the files of an archive."""
-    return [
-        ArchivedFile(row["id"], row["pack"], row["source"] or "", row["name"] or "", row["status"], time_added(row))
-        for row in rows_in(catalogue, "files", *ArchivedFile._fields, "recorded")
-    ]
+    return list(map(file_of_row, rows_in(catalogue, "files", *ArchivedFile._fields, "recorded")))
+
+
+def file_of_row(row: Mapping[str, Any]) -> ArchivedFile:
+    """Return the file that a row of `files` describes."""
+    return ArchivedFile(row["id"], row["pack"], row["source"] or "", row["name"] or "", row["status"], time_added(row))
 
 
 def latest_files(files: Iterable[ArchivedFile]) -> list[ArchivedFile]:

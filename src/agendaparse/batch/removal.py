@@ -14,15 +14,18 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final
 
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
 from agendaparse.archive.storage.folder import Store, staged_name
 from agendaparse.archive.storage.lock import locked
-from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
+from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.displays import removal_view
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
+from agendaparse.batch.unlisted_results import unlisted_files
 from agendaparse.batch.work import read_staged
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
@@ -31,6 +34,7 @@ from agendaparse.utils.grouping import group_by
 from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
+    from agendaparse.batch.stray_copies import StrayCopies
     from agendaparse.batch.traces import Traces
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
@@ -55,7 +59,7 @@ class Removal(Displayed):
         still_in: Files that stay and have some or all of the text, such as a pack that a report is bound into.
         descriptions: The meeting and title of each of all these files, by its `content`.
         stray_copies: A sync tool's copies of files that may quote the papers, as paths in the archive.
-        kept_copies: Such copies in another subfolder or format. They stay, since they may be a backup or notes.
+        kept_copies: Such copies in another subfolder or with another name. They may be a backup or notes, and stay.
     """
 
     papers: tuple[ArchivedFile, ...]
@@ -87,7 +91,6 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         UsageError: A name fits no paper, or several.
     """
     from agendaparse.batch.stored_papers import StoredPapers
-    from agendaparse.batch.stray_copies import find_stray_copies
     from agendaparse.batch.traces import Traces  # a run without a model does not import the model reader
 
     if not names:
@@ -104,7 +107,8 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     papers = dict.fromkeys(by_location + by_hash)
     named = _contents(papers)
     others = [file for file in latest if file.content not in named]
-    stored = StoredPapers(load_catalogue(store))
+    catalogue = load_catalogue(store)
+    stored = StoredPapers(catalogue)
     unfinished = _contents(unfinished_removals(store))  # these may have lost their rows and results already
 
     def are_versions(earlier: str, later: str) -> bool:
@@ -116,7 +120,7 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     listed = named | earlier | different | holders | _contents(kept)
     traces = Traces(store, named | earlier, files)
     removed = [file for file in files if file.content in named | earlier]
-    strays = find_stray_copies(store, _own_files(removed, traces))
+    strays = _stray_copies(catalogue, removed, _own_files(removed, traces))
     return Removal(
         papers=tuple(papers),
         copies=tuple(file for file in files if file.content in named and file not in papers),
@@ -141,7 +145,6 @@ def carry_out(store: Store, removal: Removal) -> None:
         SourceError: The archive cannot be written.
     """
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import for a run
-    from agendaparse.batch.stray_copies import find_stray_copies
     from agendaparse.batch.traces import Traces
 
     contents = _contents(removal.files)
@@ -151,12 +154,12 @@ def carry_out(store: Store, removal: Removal) -> None:
         unfinished = [file for file in unfinished_removals(store) if file.content not in contents]
         _write_journal(store, unfinished + files)
         try:
+            own_files = _own_files(files, Traces(store, contents, known))  # a run may have added answers since the plan
+            strays = _stray_copies(load_catalogue(store), files, own_files)
             for file in files:
                 store.remove(staged_name(file.id))
             remove_rows(store, contents, [file.id for file in files], run)
-            traces = Traces(store, contents, known)  # a run may have added answers since the plan
-            own_files = _own_files(files, traces)
-            for name in (*find_stray_copies(store, own_files).beside_originals, *own_files):
+            for name in (*strays.beside_originals, *own_files):
                 store.remove(name)
             remove_indexes(store)
         except SourceError:  # a missing part is an `OSError` too
@@ -171,6 +174,12 @@ def _own_files(files: Sequence[ArchivedFile], traces: Traces) -> list[str]:
     corrections = map(corrections_name, sorted(_contents(files)))
     staged = (staged_name(file.id) for file in files)
     return [*traces.answers(), *traces.markers(), *traces.results(), *corrections, *staged]
+
+
+def _stray_copies(catalogue: Catalogue, files: Sequence[ArchivedFile], own_files: Sequence[str]) -> StrayCopies:
+    from agendaparse.batch.stray_copies import find_stray_copies
+
+    return find_stray_copies(catalogue, own_files, select_files(catalogue, is_in("id", [file.id for file in files])))
 
 
 def unfinished_removals(store: Store) -> list[ArchivedFile]:
@@ -190,7 +199,7 @@ def _write_journal(store: Store, files: Sequence[ArchivedFile]) -> None:
 
 
 def _known_files(store: Store) -> list[ArchivedFile]:
-    """The files in the tables, and those that an interrupted run or removal left outside them."""
+    """The files in the tables, and those that an interruption or a restored backup left outside them."""
     catalogue = load_catalogue(store)
     check_manifests(catalogue, last_linked_chunks(store))
     staged = [
@@ -198,7 +207,8 @@ def _known_files(store: Store) -> list[ArchivedFile]:
         for done in read_staged(store).values()
     ]
     by_id = {file.id: file for file in (*staged, *unfinished_removals(store), *archived_files(catalogue))}
-    return sorted(by_id.values(), key=lambda file: (file.source, file.added))
+    files = [*by_id.values(), *unlisted_files(catalogue, _contents(by_id.values()))]
+    return sorted(files, key=lambda file: (file.source, file.added))
 
 
 def _contents(files: Iterable[ArchivedFile]) -> set[str]:

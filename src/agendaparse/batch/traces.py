@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
+from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, LOST_SUFFIX, Store
 from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile
 from agendaparse.errors import AgendaParseError
@@ -23,6 +23,11 @@ from agendaparse.readers.mail import MEDIA_TYPE, is_mail, open_mail
 from agendaparse.readers.source import open_source
 
 _SHORT_HASH: Final = re.compile(rf"[0-9a-f]{{{HASH_CHARS}}}")
+
+# The paths that an archive gives these files. Any other is a sync tool's copy, or the user's.
+ANSWER_PATH: Final = re.compile(rf"{ANSWERS_FOLDER}/[0-9a-f]+-[-a-z0-9]+\.(?:request\.md|answer\.json|stored\.json)")
+MARKER_PATH: Final = re.compile(rf"{ENCLOSED_FOLDER}/[0-9a-f]+-[0-9a-f]+")
+RESULT_PATH: Final = re.compile(rf"packs/\w\w/[0-9a-f]{{64}}-[-+.\w]+\.json\.zst(?:{re.escape(LOST_SUFFIX)})?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,8 +51,8 @@ class Traces:
         self._store = store
         self._contents = contents
         self._files = files
-        self._all_answers = list(store.names(ANSWERS_FOLDER))
-        self._all_markers = list(store.names(ENCLOSED_FOLDER))
+        self._all_answers = list(filter(ANSWER_PATH.fullmatch, store.names(ANSWERS_FOLDER)))
+        self._all_markers = list(filter(MARKER_PATH.fullmatch, store.names(ENCLOSED_FOLDER)))
 
     def results(self) -> list[str]:
         """The stored JSON of the papers, from any parser version."""
@@ -136,7 +141,8 @@ def _parts_of_source(file: ArchivedFile) -> list[str]:
 
 def _results_of(store: Store, contents: Collection[str]) -> list[str]:
     folders = sorted({f"packs/{content[:2]}" for content in contents})
-    return [path for folder in folders for path in _named_after(store.names(folder), folder, contents)]
+    paths = (path for folder in folders for path in _named_after(store.names(folder), folder, contents))
+    return list(filter(RESULT_PATH.fullmatch, paths))
 
 
 def read_results(store: Store, contents: Collection[str]) -> Iterator[tuple[str, AgendaPack]]:

@@ -20,6 +20,7 @@ from typing import TYPE_CHECKING, Any, Final
 import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import (
     CHUNK_STAMP,
     DamagedArchiveError,
@@ -252,7 +253,7 @@ def sweep(store: Store, catalogue: Catalogue, *, keep_file_lists: bool = False) 
     """
     known = {*catalogue.chunks, *catalogue.replaced}
     # No manifest shows that an orphan is ours, so its name must.
-    parts = [name for name in store.names("tables") if re.search(rf"{CHUNK_STAMP}\.parquet$", name)]
+    parts = [name for name in _parts_in(store, catalogue.table_names) if is_chunk_name(chunk_of(name))]
     orphans = [name for name in parts if chunk_of(name) not in known]
     if keep_file_lists:
         orphans = [name for name in orphans if not name.startswith("tables/files/")]
@@ -275,8 +276,16 @@ def vacuum(store: Store, catalogue: Catalogue) -> int:
 
 
 def _delete_chunks(store: Store, gone: Collection[str]) -> int:
-    folders = ("recovery", "tables", "manifests")  # in this order, so that a kill does not look like a lost manifest
-    return _delete(store, [name for folder in folders for name in store.names(folder) if chunk_of(name) in gone])
+    manifests = filter(None, (read_manifest(store, chunk) for chunk in gone))
+    parts = _parts_in(store, {table for manifest in manifests for table in manifest.tables})
+    names = [*store.names("recovery"), *parts, *store.names("manifests")]  # so that a kill is not like a lost manifest
+    return _delete(store, [name for name in names if chunk_of(name) in gone])
+
+
+def _parts_in(store: Store, listed: Iterable[str]) -> list[str]:
+    """The files in the folders of the known tables and of some that manifests list. Any other folder is the user's."""
+    tables = {*TABLES, *listed}
+    return [name for name in store.names("tables") if name.split("/")[1] in tables]
 
 
 def delete_unread(before: Catalogue) -> None:
