@@ -115,6 +115,21 @@ def test_a_subheading_after_a_lead_in_starts_a_line():
     assert drawn(lines) == ["Cabinet is asked to agree:", "# Capital", "1. Mend the pier."]
 
 
+def test_blocks_that_are_side_by_side_share_a_line():
+    cells = [("To pay:", 50, 10), ("Clerk", 50, 30), ("£200", 200, 30), ("Mower", 50, 50), ("£90", 200, 50)]
+    blocks = [
+        {"kind": "paragraph", "text": text, "where": [{"page": 1, "bbox": (x, y, x + 60, y + 12)}]}
+        for text, x, y in cells
+    ]
+    decision = Resolution(text="To pay: Clerk £200 Mower £90", where=[{"page": 1}])
+    pack = AgendaPack(
+        source={"sha256": "0" * 64},
+        minutes=[{"items": [{"resolutions": [decision]}]}],
+        sections=[{"kind": "minutes", "blocks": blocks}],
+    )
+    assert drawn(decision_outline(pack.minutes[0].decisions()[0]).lines) == ["To pay:", "Clerk £200", "Mower £90"]
+
+
 def test_a_copy_of_a_pack_shares_its_records():
     assert debate.pack().model_copy().minutes[0] is debate.pack().minutes[0]
 

@@ -51,12 +51,26 @@ def blocks_at(record: object, where: Sequence[Where]) -> list[PrintedBlock]:
     if origin is None or origin.paper_text is None:
         return []
     pages = {place.page for place in where}
-    return [
-        printed
-        for block in origin.paper_text.blocks
-        if not block.where or any(_overlaps(own, place) for own in block.where if own.page in pages for place in where)
-        for printed in _printed(block)
-    ]
+    printed: list[PrintedBlock] = []
+    previous = None
+    for block in origin.paper_text.blocks:
+        own_places = (own for own in block.where if own.page in pages)
+        if block.where and not any(_overlaps(own, place) for own in own_places for place in where):
+            continue
+        if previous and _is_beside(previous, block):
+            printed[-1] = printed[-1]._replace(text=f"{printed[-1].text} {block.full_text}")
+        else:
+            printed += _printed(block)
+        previous = block
+    return printed
+
+
+def _is_beside(left: SectionBlock, right: SectionBlock) -> bool:
+    """Whether two blocks of text are in one row, as the cells of a table without rules may be."""
+    if left.table or right.table or not left.where or not right.where:
+        return False
+    first, second = left.where[-1], right.where[0]
+    return bool(first.bbox and second.bbox and first.bbox[2] <= second.bbox[0] and _overlaps(first, second))
 
 
 def _overlaps(first: Where, second: Where) -> bool:
