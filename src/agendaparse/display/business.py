@@ -47,7 +47,7 @@ def _lines(record: Resolution | Recommendation, text: str) -> list[OutlineLine]:
     clauses = [(clause.label, clause.text) for clause in record.clauses]
     blocks = blocks_at(record, record.where)
     if isinstance(record, Recommendation) and record.lead_in:  # which its evidence may not cover
-        blocks.insert(0, PrintedBlock(None, record.lead_in))
+        blocks = (PrintedBlock(None, record.lead_in), *blocks)
     return split_lines(text, clauses, blocks)
 
 

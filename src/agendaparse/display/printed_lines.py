@@ -8,7 +8,8 @@ and bullet, which are all that a record without its pack has. Joined again, the 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -16,7 +17,7 @@ from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import SectionBlock, Where
-from agendaparse.models.parents import origin_of
+from agendaparse.models.parents import PaperText, origin_of
 
 OPENING_WORDS = 6  # that identify a block or a clause
 MAX_SUBHEADING_CHARS = 80
@@ -45,15 +46,20 @@ _Key = tuple[str, ...]
 """The word before the text of a line, and the first words of that text, without punctuation."""
 
 
-def blocks_at(record: object, where: Sequence[Where]) -> list[PrintedBlock]:
+def blocks_at(record: object, where: Sequence[Where]) -> Sequence[PrintedBlock]:
     """The blocks of a record's paper that are in some place. There are none if the record is in no pack."""
     origin = origin_of(record)
     if origin is None or origin.paper_text is None:
-        return []
+        return ()
+    return _blocks_at(origin.paper_text, tuple(where))
+
+
+@lru_cache(maxsize=1)  # in a Word file or a web page, which has no places, every record gets all the blocks
+def _blocks_at(paper: PaperText, where: tuple[Where, ...]) -> tuple[PrintedBlock, ...]:
     pages = {place.page for place in where}
     printed: list[PrintedBlock] = []
     previous = None
-    for block in origin.paper_text.blocks:
+    for block in paper.blocks:
         own_places = (own for own in block.where if own.page in pages)
         if block.where and not any(_overlaps(own, place) for own in own_places for place in where):
             continue
@@ -62,7 +68,7 @@ def blocks_at(record: object, where: Sequence[Where]) -> list[PrintedBlock]:
         else:
             printed += _printed(block)
         previous = block
-    return printed
+    return tuple(printed)
 
 
 def _is_beside(left: SectionBlock, right: SectionBlock) -> bool:
@@ -94,7 +100,8 @@ def split_lines(
 ) -> list[OutlineLine]:
     """Cut a text into lines, given the label and text of each of its clauses, and the blocks where it is printed."""
     words = _WORD.findall(text)
-    starts = _find_starts(words, _known_starts(clauses, blocks))
+    of_clauses = {_key(label, _WORD.findall(clause)): _Start(has_label=True) for label, clause in clauses}
+    starts = _find_starts(words, _starts_of_blocks(tuple(blocks)) | of_clauses)
     lines = []
     for first, end in pairwise([*starts, len(words)]):
         label = words[first] if starts[first].has_label else ""
@@ -103,7 +110,8 @@ def split_lines(
     return _with_depths(_with_subheadings(lines))
 
 
-def _known_starts(clauses: Iterable[tuple[str, str]], blocks: Sequence[PrintedBlock]) -> dict[_Key, _Start]:
+@lru_cache(maxsize=1)
+def _starts_of_blocks(blocks: tuple[PrintedBlock, ...]) -> dict[_Key, _Start]:
     known = {}
     last_word = ""
     for block in blocks:
@@ -117,8 +125,6 @@ def _known_starts(clauses: Iterable[tuple[str, str]], blocks: Sequence[PrintedBl
         if block.label:
             known[_key(block.label, words)] = _Start(has_label=True)
         last_word = words[-1]
-    for label, text in clauses:
-        known[_key(label, _WORD.findall(text))] = _Start(has_label=True)
     return known
 
 
@@ -126,7 +132,7 @@ def _key(before: str, words: Sequence[str]) -> _Key:
     return tuple(word.strip(_PUNCTUATION) for word in (before, *words[:OPENING_WORDS]))
 
 
-def _find_starts(words: Sequence[str], known: dict[_Key, _Start]) -> dict[int, _Start]:
+def _find_starts(words: Sequence[str], known: Mapping[_Key, _Start]) -> dict[int, _Start]:
     """How each line starts, by the index of its first word or of its label, in order."""
     starts = {0: _Start(has_label=False)} if words else {}
     bare = [word.strip(_PUNCTUATION) for word in words]
