@@ -61,6 +61,8 @@ def test_to_move_an_event_or_works_is_to_decide(title, text, expected):
         ("RESOLVED that a working group be formed and the final decision deferred.", True),
         ("RESOLVED to take advice and defer adoption until May.", True),
         ("RESOLVED that the report be noted and the painting deferred.", True),
+        ("It was agreed to keep the item on the agenda and defer the repairs until the spring.", True),
+        ("RESOLVED to monitor the roof and defer the painting.", True),
         ("RESOLVED that more details be provided and that the pier be deferred.", True),
         ("RESOLVED to gather more details and to defer the pier until May.", True),
         ("RESOLVED that the angler be given a key and his pier deferred.", False),

@@ -111,7 +111,7 @@ _WORKS = regex.compile(
 )
 _INTERIM_STEP = regex.compile(r"\b(?:authoris|quot(?:e|ation)s|site visit|survey)", regex.IGNORECASE)
 _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his rent deferred"
-    r"""(?: \b be \ (?:\w+ly\ )? (?P<verb> \w+(?:ed|en) | cut | let | made | paid | sent | sold | bought | set ) \b
+    r"""(?: \b be \ (?:\w+ly\ )? (?P<verb> \w+(?:ed|en) | cut | let | paid | sold | bought ) \b
           | (?: ^ | \b(?: agreed | resolved | decided )\  ) to \ (?P<verb> \w+ )
         ) (?P<rest> [^.;]{0,200}? ) \ (?: and | but ) \ (?: that\  )?
         (?P<subject> (?: [^\ .;]+\  ){0,8}? ) (?: should\  )? (?: be\  )?
@@ -120,10 +120,9 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
 )
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
-_DECIDES_NOTHING = regex.compile(  # verbs of putting off, taking note and finding out
-    r"""defer | postpon | adjourn | withdr | not(?:e|ed)$ | receiv | thank | ask | request | invit | instruct | seek
-      | obtain | get$ | investigat | check | consult | contact | writ | circulat | review | consider | discuss | refer
-      | wait | await | look | find | prepar | arrang | visit | inspect | research | explor""",
+_SETTLES = regex.compile(  # unlike the verbs for taking note, finding out and leaving things as they are
+    r"""(?: giv(?:e|en) | grant | allow | offer | accept | appoint | buy | bought | order | pay | paid | sell | sold
+          | let | cut | mend | repair | replac | install | remov ) (?:e|ed)? $""",
     regex.IX,
 )
 _OTHER_MATTER = regex.compile(
@@ -197,7 +196,7 @@ def deferred_after_decision(deferral: str) -> str | None:
     first = _DECIDES_FIRST.search(deferral)
     if first is None or mentions_deferral(deferral[: first.start()]):
         return None
-    if _DECIDES_NOTHING.match(first["verb"]) or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
+    if not _SETTLES.match(first["verb"]) or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
         return None
     if first["deferral"].lower().endswith("ed"):
         return first["subject"]
