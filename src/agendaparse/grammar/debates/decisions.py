@@ -72,7 +72,9 @@ _MAJORITY = rf"""
           | by\s+(?:a\s+)?(?:\w+\s+)?(?:majority|unanimous)(?:\s+(?:vote|decision))? | by\s+all(?:\s+present)?\b
           | by\s+(?:general\s+)?(?:assent|affirmation|consensus)
           | (?:on|by)\s+the\s+(?:\w+['’]s\s+)?casting\s+vote(?:\s+of\s+the\s+\w+)?
-          | by\s+{_COUNT}\s+(?:votes?\s+)?to\s+{_COUNT}(?:,?\s+(?:and|with)\s+{_COUNT}\s+abst\w+)?  # by 9 votes to 1
+          | by\s+{_COUNT}\s+(?:votes?\s+)?to\s+{_COUNT}                 # by 9 votes to 1
+            (?:\s+against(?=[,:;]|\s+(?:that|to|and|with)\b|\s*$))?     # but not "against the proposal"
+            (?:,?\s+(?:and|with)\s+{_COUNT}\s+abst\w+)?
           # with 9 for, 1 against
           | (?:(?:by|with)\s+|(?={_COUNT}\s+votes\s+for\b)){_COUNT}\s+{_SIDE}
             (?:,?\s+(?:(?:and|with|to)\s+)?{_COUNT}\s+{_SIDE}){{0,2}}
@@ -82,12 +84,14 @@ _BRACKET = r"""
            (?: [^()\]]{1,24}                                            # (24/117.2), (unanimously)
              | [^()\]]{0,60}\b(?i:for|against|favou?r|unanim\w+|majority|vot\w+|abst\w+|dissent\w*)\b[^()\]]{0,90} )
         [)\]] \s* )"""
+_FOOTNOTE = r"(?:\s?[*†‡]{1,3}(?=[\s:;,]|$))?"  # "RECOMMENDED*:"
 _AFTER = rf"""
-    (?P<after> (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
+    (?P<after> {_FOOTNOTE}
+        (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
         \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s|(?:for|yes)\W+\d)))?  # RESOLVED: (For: 8, Against: 2)
         (?:by\s(?=\())? {_BRACKET}{{0,2}} ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
         (?i:(?:(?:the\s+recommendations?,?\s+)?as\s+follows|the\s+following(?:\s+recommendations?)?)\s*(?=[:;–—-]|$))?
-        (?: [:;/]\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$|\s+That\b) )? \s* )"""
+        (?: [:;/](?:\*(?=\s))?\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$|\s+That\b) )? \s* )"""
 INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being put to the vote,"
     (?: (?: accordingly | therefore | whereupon | thereafter
           | (?:up)?on\s(?:being\sput\sto\sthe\s(?:vote|meeting)|a\svote(?:\sbeing\staken)?)
@@ -174,7 +178,7 @@ VOTE_NOTE: regex.Pattern[str] = regex.compile(
 """How a decision was voted on, printed on its own line under the cue: "(by 9 votes to 1)"."""
 
 _ADDRESSEE = regex.compile(
-    rf"\(?(?i:to)\s+(?i:the\s+)?(?:{BODY}|FULL\s+COUNCIL|EXECUTIVE)\)?\s*(?:[:;–—-]+\s*|$|(?=(?i:that)\b))"
+    rf"\(?(?i:to)\s+(?i:the\s+)?(?:{BODY}|FULL\s+COUNCIL|EXECUTIVE)\)?{_FOOTNOTE}\s*(?:[:;–—-]+\s*|$|(?=(?i:that)\b))"
 )
 """The body between a cue and its recommendation: "RECOMMENDED to Council: ..."."""
 

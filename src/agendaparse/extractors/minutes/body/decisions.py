@@ -284,7 +284,11 @@ def continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) 
     if first is not None and first.label is None and _repeats_cue(first):
         return
 
+    has_star = "*" in decision.first.text[decision.cue.start : decision.cue.end]
+
     def interrupts(block: Block) -> bool:
+        if has_star and block.label == "*" and not is_operative(block.text):  # the footnote, which looks like a bullet
+            return True
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
 
     earlier = body[max(0, decision.start - MAX_POINT_BLOCKS) : decision.start]
