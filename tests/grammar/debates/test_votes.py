@@ -48,7 +48,22 @@ def test_unanimous(text):
     assert not vote.counts
 
 
-@pytest.mark.parametrize("text", ["The report was noted.", "It cost £400."])
+@pytest.mark.parametrize("text", ["Members were unanimous in their support.", "It was unanimous that it was agreed."])
+def test_unanimous_support_is_a_vote(text):
+    assert parse_vote(text).unanimous
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The report was noted.",
+        "It cost £400.",
+        "They were unanimous in their opinion.",
+        "Members were unanimous that the hall was too cold.",
+        "The group unanimously felt that it was dear.",
+        "The unanimous view was that it was dear.",
+    ],
+)
 def test_ordinary_text_has_no_vote(text):
     assert parse_vote(text) is None
 

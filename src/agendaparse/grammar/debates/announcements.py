@@ -5,13 +5,18 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.debates.motion_lines import kind_of_caption
 from agendaparse.grammar.debates.motions import MotionKind, mentions_move, strip_quotes
+from agendaparse.grammar.debates.outcome_words import OUTCOME
+from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, is_dated
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.votes import outcome_of
 from agendaparse.grammar.label_ends import ends_with_colon
-from agendaparse.grammar.sentences import has_finite_verb, is_finished, last_sentence
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.sentences import has_finite_verb, is_finished, last_sentence, sentences
 from agendaparse.grammar.text import contains_any
 
 MAX_CAPTION_CHARS = 100
@@ -41,6 +46,28 @@ _AS_SUBJECT = regex.compile(
     """,
     regex.IX,
 )
+_POINTS_ELSEWHERE = regex.compile(  # "that set out in the agenda", "that of the Green Group"
+    r"that (?:of|in|on|at|from|which|as|set out|shown|given|put|above|below|\w+ly|\w+ed (?:at|by|in|on|to|with))\b"
+)
+_OTHER_MEETING = regex.compile(
+    rf"""\b(?: (?:last|previous|earlier|next|future) \s (?:\w+\s){{0,2}}? (?:meeting|month|year|motion|amendment)
+             | (?:in|from) \s (?-i:{CAPITALISED_MONTH}) | meeting \s (?:held\s)? on
+             | (?:at|to) \s the \s (?:\w+\s){{0,4}}? (?:AGM|conference) )\b""",
+    regex.IX,
+)
+_DECIDED_BEFORE = regex.compile(rf"\b{OUTCOME} (?:at|by|in|on)\b")  # "The motion adopted by the County Council"
+_SET_ASIDE = regex.compile(
+    r"""\b(?: withdrawn | withdrew(?!\sfrom) | out\sof\sorder | lapsed
+            | (?:was|stood|be)\s(?:\w+\s)?(?:referred|deferred) | not\s(?:be\s)?(?:moved|debated|taken) )\b""",
+    regex.IX,
+)
+_MEMBER = regex.compile(rf"\b{ANY_CLLR}\.? \p{{Lu}}")
+_NAMES_QUESTION = regex.compile(r"\b(?:motions?|amendments?|proposal|it|this)\b", regex.IGNORECASE)
+_ANOTHER_QUESTION = regex.compile(
+    r"""\b(?: second | third | next | further | (?:an)?other | alternative | different | separate | new | revised )
+        \s (?:notice\sof\s)? (?:motion|amendment|proposal) \b""",
+    regex.IX,
+)
 _CAPTION = regex.compile(  # "Amendment on behalf of the Green Group", "Notice of Motion 2 - Tolls"
     rf"""(?P<question>{_QUESTION}) (?:\s(?:no\.?\s?)?\w\w?\b)?
     (?: (?P<owner> \s (?: (?:\w+ed\s)?by | from | on\sbehalf\sof | in\sthe\sname\sof ) \s .+ )
@@ -68,22 +95,48 @@ class Announcement(NamedTuple):
         refers_back: Whether the question is already before the meeting: "The amendment was as follows:".
         wording: The wording, if it is in the same paragraph.
         is_explicit: Whether the words leave no doubt. Otherwise the text below must read as a motion.
+        may_wait: Whether the question may still be moved, unlike one that was withdrawn or is another meeting's.
     """
 
     kind: MotionKind
     refers_back: bool = False
     wording: str | None = None
     is_explicit: bool = True
+    may_wait: bool = True
 
 
 def find_announcement(text: str) -> Announcement | None:
     """Return what a paragraph says about a wording that follows, if anything."""
     if not contains_any(text.lower(), _MOTION_WORDS):
         return None
+    announcement = _announcement(text)
+    if announcement is None or announcement.wording is not None:
+        return announcement
     sentence = last_sentence(text)
-    if (subject := _AS_SUBJECT.match(sentence)) is not None and not is_dated(sentence[: subject.start("wording")]):
-        wording = strip_quotes(subject["wording"]) or None
-        return Announcement(kind_of_caption(subject["question"]), subject["definite"] is not None, wording)
+    if sets_aside(text) or outcome_of(sentence) is not None or _OTHER_MEETING.search(sentence):
+        return announcement._replace(may_wait=False)
+    return announcement
+
+
+def sets_aside(text: str) -> bool:
+    """Return whether a paragraph says that a question was withdrawn, ruled out of order or not moved."""
+    return any(_SET_ASIDE.search(sentence) and _NAMES_QUESTION.search(sentence) for _, sentence in sentences(text))
+
+
+def names_another_question(text: str) -> bool:
+    """Return whether a text turns from one question to another: "the second motion", "a further amendment"."""
+    return _ANOTHER_QUESTION.search(text) is not None
+
+
+def names_member(text: str) -> bool:
+    """Return whether a text names a councillor: "the following motion from Councillor Ash"."""
+    return _MEMBER.search(text) is not None
+
+
+def _announcement(text: str) -> Announcement | None:
+    sentence = last_sentence(text)
+    if (subject := _AS_SUBJECT.match(sentence)) is not None:
+        return _with_subject(subject)
     if (moved := _MOVED_BY_NOBODY.fullmatch(sentence)) is not None:
         return Announcement("original", wording=moved["wording"])
     if (following := _FOLLOWING.search(text)) is not None:
@@ -105,6 +158,19 @@ def _caption(text: str) -> regex.Match[str] | None:
     if len(text) > MAX_CAPTION_CHARS or is_finished(text) or has_finite_verb(text) or find_results(text):
         return None
     return _CAPTION.fullmatch(text)
+
+
+def _with_subject(subject: regex.Match[str]) -> Announcement | None:
+    """Read "The motion was ...", unless the words that follow are no wording. It may be an earlier motion."""
+    lead_in = subject.string[: subject.start("wording")]
+    kind = kind_of_caption(subject["question"])
+    wording = strip_quotes(subject["wording"]) or None
+    if _OTHER_MEETING.search(lead_in) or _DECIDED_BEFORE.search(lead_in):
+        return Announcement(kind, wording=wording, may_wait=False)
+    if wording is not None and (_POINTS_ELSEWHERE.match(wording) or not is_operative(wording)):
+        return None
+    is_explicit = not lead_in.rstrip(" :–-").endswith((" was", " is"))  # "The motion was:" may lead to its result
+    return Announcement(kind, subject["definite"] is not None, wording, is_explicit)
 
 
 def _with_following(text: str, following: regex.Match[str]) -> Announcement | None:

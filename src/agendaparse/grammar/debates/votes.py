@@ -112,6 +112,10 @@ _SCORE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _MEASURE = regex.compile(rf"\s+(?:{MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
+_AGAINST = regex.compile(  # after a score, where it may be said of the result or only of the second count
+    r"\s*against\b(?:(?P<object>\s(?:the|this|it|an?|\w+ing)\b)|(?P<end>\W*$))?", regex.IGNORECASE
+)
+_DECIDED = regex.compile(r"\b(?:resolved|decided|granted|refused)\b", regex.IGNORECASE)
 _DIGIT = regex.compile(r"\d")
 _WORD = regex.compile(r"[a-z]+")
 _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
@@ -124,9 +128,13 @@ _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining
 )
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
 _UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "every", "unfrydol", "awb", "aif")
+_OPINION = r"""  # "unanimous in their view", "unanimously felt"
+    (?: (?:(?:in|of)\s(?:their|its|the)\s)? (?:opinion|view|belief|feeling|concern|praise|thanks)s?
+      | felt | thought | believed
+      | (?<=\bwere\sunanimous\s) that\s(?:\w+\s){1,6}?(?:was|were) )\b"""
 _UNANIMOUS = regex.compile(
     rf"""
-    \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
+    \b(?: unanimous(?:ly)? (?!\s{_OPINION}) | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
         | all\s+(?:(?:of|the|those|members|{CLLRS}|were|being|voted|voting|present|(?<=voted\s)and)\s+){{0,5}}
           (?:in\s+(?:favou?r|(?:full\s+)?agreement)|agreed|for|(?<=vot\w+\s)(?:yes|aye))
         | every(?:one|body)\s+(?:present\s+)?(?:agreed|(?:was|voted)\s+in\s+(?:favou?r|agreement))
@@ -202,10 +210,12 @@ class VoteText:
     Attributes:
         counts: The count of each side that is printed.
         unanimous: Whether the text calls the vote unanimous.
+        sides_in_doubt: Whether the ayes and noes may be the other way round: "The vote was 5 votes to 2 against".
     """
 
     counts: dict[Side, int] = field(default_factory=dict)
     unanimous: bool = False
+    sides_in_doubt: bool = False
 
 
 def parse_number(text: str) -> int | None:
@@ -226,13 +236,15 @@ def parse_vote(text: str, *, min_sides: int = 1) -> VoteText | None:
         The counts, or None if there is none and the vote is not called unanimous.
     """
     counts = _counts_by_side(text, min_sides)
+    sides_in_doubt = False
     if ("ayes" not in counts or "noes" not in counts) and (score := _score(text)) is not None:
-        counts |= score
+        counts |= score.counts
+        sides_in_doubt = score.sides_in_doubt
     calls = _UNANIMOUS.finditer(text) if contains_any(text.lower(), _UNANIMOUS_STEMS) else ()
     unanimous = any(not is_denied(text, match.start()) for match in calls)
     if not counts and not unanimous:
         return None
-    return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous)
+    return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous, sides_in_doubt)
 
 
 @lru_cache(maxsize=2048)
@@ -269,14 +281,14 @@ def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
     return "carried" if counts["ayes"] > counts["noes"] else "lost"
 
 
-def _score(text: str) -> dict[Side, int] | None:
+def _score(text: str) -> VoteText | None:
     """Read "by 10 votes to 3". The score does not say which side is which, so the outcome decides."""
     if "F" in text and (initials := _INITIAL_COUNTS.search(text)) is not None:
-        return {side: parse_int(count) or 0 for side, count in zip(SIDES, initials.groups(), strict=False)}
+        return VoteText({side: parse_int(count) or 0 for side, count in zip(SIDES, initials.groups(), strict=False)})
     if _MAY_BE_SCORE.search(text) is None:
         return None
     if (three := _THREE_COUNTS.search(text)) is not None:
-        return {side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)}
+        return VoteText({side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)})
     match = next((score for score in _SCORE.finditer(text) if not _MEASURE.match(text, score.end())), None)
     if match is None:
         return None
@@ -286,10 +298,28 @@ def _score(text: str) -> dict[Side, int] | None:
     may_be_lost = outcome_of(text) == "lost" or contains_any(text.lower(), ("vot", "refused"))
     if match.group().startswith("(") and first < second and not may_be_lost:
         return None  # a range of years or pages: "(30-31)"
-    is_outvoted = outcome_of(text) == "lost" and not names_special_majority(text)
-    if first > second and (is_outvoted or text[match.end() :].lstrip().startswith("against")):
-        first, second = second, first
-    return {"ayes": first, "noes": second}
+    side = _side_of_larger_count(text, match.end()) if first > second else "ayes"
+    if side == "noes":
+        return VoteText({"ayes": second, "noes": first})
+    return VoteText({"ayes": first, "noes": second}, sides_in_doubt=side is None)
+
+
+def _side_of_larger_count(text: str, end: int) -> Side | None:
+    """Return the side of the 5 in a score such as "5 votes to 2", which ends at an offset; None if it is in doubt.
+
+    Five are in favour in "resolved by 5 votes to 2 against", and against in "voted by 5 votes to 2 against it".
+    """
+    outcome = outcome_of(text)
+    if outcome == "lost":
+        return "ayes" if names_special_majority(text) else "noes"
+    against = _AGAINST.match(text, end)
+    if against is None or outcome == "carried":
+        return "ayes"
+    if against["object"]:
+        return "noes"
+    if _DECIDED.search(text):
+        return "ayes"
+    return "noes" if against["end"] is not None and "voted" in text.lower() else None
 
 
 def _counts_by_side(text: str, min_sides: int) -> dict[Side, int]:

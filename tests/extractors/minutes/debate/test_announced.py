@@ -3,11 +3,12 @@
 
 import pytest
 
-from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of
+from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of, typed_minute
 
 LET = "That the pier be let."
 SOLD = "That the pier be sold."
 MOVERS = "The motion was moved by Councillor Ash and seconded by Councillor Elm.\n"
+BARE_MOVERS = "Proposed Councillor Ash, seconded Councillor Elm.\n"
 BARE_AMENDMENT = "Councillor Fir moved an amendment, seconded by Councillor Oak.\n"
 SPEECH = "Councillor Yew spoke about the rust.\n"
 CARRIED = "The motion was carried.\n"
@@ -31,6 +32,10 @@ def wordings(text):
         (f"Amendment\n{SOLD}\n{SPEECH}{BARE_AMENDMENT}{LOST}", [SOLD]),
         (f"Motion\nThis Council notes that rust spreads.\nCouncillor Yew reported it in May.\n{LET}\n{SPEECH}{MOVERS}", [f"This Council notes that rust spreads. Councillor Yew reported it in May. {LET}"]),
         (f"Members had before them a motion in these terms:\n“{LET}” {MOVERS}{CARRIED}", [LET]),
+        (f"The following motion had come from Councillor Ash:\n{LET}\n{SPEECH}{BARE_MOVERS}{CARRIED}", [LET]),
+        (f"Members saw the following motion:\n{LET}\nThis was proposed by Councillor Ash and seconded by Councillor Elm.", [LET]),
+        (f"Members saw the following motion:\n{LET}\nCouncillor Yew said that the ferry had been withdrawn.\n{MOVERS}", [LET]),
+        (f"The motion before the meeting was as follows:\n{LET}\n{MOVERS}{CARRIED}", [LET]),
         # Below them
         (f"Councillor Ash moved the following motion, seconded by Councillor Elm:\nThis Council notes the rust.\nThis Council resolves to let the pier.\n{CARRIED}", ["This Council notes the rust. This Council resolves to let the pier."]),
         (f"{MOVERS}{SPEECH}The motion read:\n{LET}\n{CARRIED}", [LET]),
@@ -73,10 +78,34 @@ def test_an_announced_wording_goes_to_its_question(text, expected):
         f"Motion by Councillor Ash\n{LET}\nMotion by Councillor Fir\n{SOLD}\n{CARRIED}",
         f"Notice had been given of the following amendment:\n{SOLD}\n{MOVERS}{CARRIED}",
         f"Members saw the following motion:\n{LET}\nRESOLVED that the pier be let.\n{MOVERS}{CARRIED}",
+        # A result, or the place of the wording
+        f"{MOVERS}The motion was: LOST",
+        f"{MOVERS}The motion was “NOT CARRIED”.",
+        f"{MOVERS}The motion was:\nREFERRED TO CABINET",
+        f"{MOVERS}The motion was that set out in the agenda.\n{CARRIED}",
+        f"{MOVERS}The motion was that of the Quay Group.\n{CARRIED}",
+        # The motion of another meeting
+        f"The motion at the last meeting was as follows:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"{MOVERS}The motion from last year was that the pier be sold.\n{CARRIED}",
+        f"{MOVERS}The motion adopted by the County Council read:\n{SOLD}\n{CARRIED}",
+        f"Oxmere Town Council had passed the following motion:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"The following motion will go to the county conference:\n{SOLD}\n{MOVERS}{CARRIED}",
+        # A motion that was set aside
+        f"The following motion was ruled out of order:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"Members saw the following motion:\n{SOLD}\nCouncillor Fir withdrew it.\n{MOVERS}{CARRIED}",
+        f"Members saw the following motion:\n{SOLD}\nCouncillor Ash moved the second motion, seconded by Councillor Elm.\n{CARRIED}",
+        f"Members saw the following motion:\n{SOLD}\nMembers felt that it was too soon. {BARE_MOVERS}{CARRIED}",
+        f"Members saw the following motion:\n{SOLD}\nMembers felt that it was too soon.\n{BARE_MOVERS}{CARRIED}",
+        f"The following motion had come from Councillor Fir:\n{SOLD}\nCouncillor Ash moved her motion, seconded by Councillor Elm.",
     ],
 )
 def test_other_text_is_not_the_wording(text):
     assert wordings(text) == [None]
+
+
+def test_a_withdrawn_wording_is_not_the_decision_of_the_next_motion():
+    item, _ = typed_minute(f"The following motion was withdrawn:\n{SOLD}\n{MOVERS}{CARRIED}")
+    assert [resolution.text for resolution in item.resolutions] == [MOVERS.strip()]
 
 
 def test_a_motion_keeps_its_own_wording():

@@ -9,6 +9,10 @@ SWAP = "Cllr Fir moved, seconded by Cllr Oak, that the scheme be amended by swap
 ADVICE = "Cllr Ash moved the recommendations, seconded by Cllr Elm.\n"
 EXTRA = "Cllr Fir moved, seconded by Cllr Oak, that the Minister be told too.\n"
 LOST = "The amendment was put to the vote and lost.\n"
+BARE = "Proposed by Cllr Ash and seconded by Cllr Elm\n"
+WORDING = "“That the pier be let.”\n"
+RESOLVED = "RESOLVED to let the pier, and to paint it.\n"
+VOTE = "The motion was carried by 5 votes to 2.\n"
 DEFEAT = "The motion was lost by 4 votes to 2.\n"
 
 
@@ -18,19 +22,22 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
     [
         # "The amendment" is what was moved
         (f"{SWAP}{LOST}The scheme was put to the vote and carried.", "amendment Fir lost; original carried"),
-        (f"{MOTION}{LOST}RESOLVED that the rents rise.", "amendment Ash lost"),
         (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\n{LOST}", "amendment Fir lost"),
-        (f"{SWAP}Cllr Yew spoke against it.\n{LOST}", "amendment Fir lost"),
+        (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\nCllr Yew spoke.\n{LOST}The original motion was carried.", "amendment Fir lost; original carried"),
         # It is another question
+        (f"{MOTION}{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
+        (f"{MOTION}{LOST}The original motion was carried.", "original Ash carried; amendment lost"),
+        (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}The original motion was carried.", "original Fir carried; amendment lost"),
+        (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}RESOLVED accordingly.", "original Fir carried; amendment lost"),
         (f"{MOTION}Cllr Fir wanted a shorter lease.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{SWAP}The amendment was approved.\nRESOLVED that the scheme be amended.", "original Fir carried"),
-        (f"Cllr Ash moved, seconded by Cllr Elm, that the boiler be replaced.\n{LOST}The motion was carried.", "original Ash; amendment lost"),
+        (f"Cllr Ash moved, seconded by Cllr Elm, that the boiler be replaced.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}Cllr Fir suggested an amendment.\n{LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}Cllr Fir suggested an amendment. {LOST}The motion was carried.", "original Ash carried; amendment lost"),
         (f"{MOTION}{LOST}RESOLVED that the pier be let.", "original Ash carried; amendment lost"),
         (f"{MOTION}A shorter lease was put forward from the floor.\n{LOST}RESOLVED accordingly.", "original Ash carried; amendment lost"),
-        (f"{MOTION}{LOST}RESOLVED that the motion be agreed.", "original Ash; amendment lost"),
-        (f"{MOTION}{LOST}RESOLVED accordingly.", "original Ash; amendment lost"),
+        (f"{MOTION}{LOST}RESOLVED that the motion be agreed.", "original Ash carried; amendment lost"),
+        (f"{MOTION}{LOST}RESOLVED accordingly.", "original Ash carried; amendment lost"),
         (f"{ADVICE}{LOST}The recommendations were carried.", "original Ash carried; amendment lost"),
         (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}", "original Ash; amendment lost"),
         # A change to the motion under debate is an amendment
@@ -58,6 +65,20 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{MOTION}The recommendation was then moved and seconded, and was carried.", "original Ash; original carried"),
         (f"{ADVICE}The recommendations were moved and seconded, and were carried.", "original Ash carried"),
         ("The motion was moved, seconded and, after a debate, it was RESOLVED that the pier be let.", "original carried"),
+        # A motion is mentioned again
+        (f"{BARE}The motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash carried 5-2"),
+        (f"{BARE}A motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash carried 5-2"),
+        (f"{BARE}Cllr Yew spoke.\nThe motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash carried 5-2"),
+        (f"{BARE}Cllr Yew spoke.\nThe motion was proposed by Cllr Ash and seconded by Cllr Elm, as follows:\n{WORDING}{VOTE}", "original Ash carried 5-2"),
+        (f"{MOTION}{RESOLVED}The second part of the above resolution was proposed by Cllr Yew and accepted by the mover.\n{VOTE}", "original Ash carried 5-2"),
+        (f"{MOTION}{RESOLVED}(Note: Resolution 2 above was moved by Cllr Yew.)\n{VOTE}", "original Ash carried 5-2"),
+        (f"{MOTION}{RESOLVED}Cllr Yew proposed the last clause of the resolution.\n{VOTE}", "original Ash carried 5-2"),
+        # It is a further motion
+        (f"{BARE}A further motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash; original carried 5-2"),
+        (f"{BARE}Cllr Yew spoke.\nA motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash; original carried 5-2"),
+        (f"{ADVICE}A motion was proposed and seconded, as follows:\n{WORDING}{VOTE}", "original Ash; original carried 5-2"),
+        (f"{MOTION}The motion was proposed and seconded, as follows:\n“That the lido close.”\n{VOTE}", "original Ash; original carried 5-2"),
+        (f"{MOTION}{RESOLVED}The second motion was proposed by Cllr Yew and seconded by Cllr Fir.\n{DEFEAT}", "original Ash carried; original Yew lost 2-4"),
         # "Carried" makes a motion of a suggestion
         ("Cllr Elm proposed painting it. Carried.", "original Elm carried"),
         ("Cllr Elm proposed painting it. This was agreed.", ""),
@@ -71,7 +92,10 @@ def test_a_result_goes_to_its_own_question(text, expected):
 @pytest.mark.parametrize(
     ("wording", "decision", "outcome"),
     [
-        ("the pier be let", "It was AGREED that the Clerk write to the police.", None),
+        ("the application be deferred for a month", "It was AGREED that the Clerk write to the police.", None),
+        ("the pier be let", "RESOLVED that the public be excluded.", None),
+        ("£500 be given towards the kitchen", "RESOLVED to make the donation under section 137.", "carried"),
+        ("£500 be given towards the kitchen", "Members liked the hall. RESOLVED to make the donation at once.", "carried"),
         ("the pier be let", "RESOLVED that the pier be leased.", "carried"),
         ("the pier be let", "RESOLVED that the proposal go ahead at once.", "carried"),
         ("the pier be let", "RESOLVED to proceed.", "carried"),
@@ -92,12 +116,28 @@ def test_a_decision_on_another_subject_carries_no_motion(wording, decision, outc
         ("RESOLVED that the ferry company have its lease.", "carried"),
         ("It was RESOLVED that the ferry company have its lease.", "carried"),
         ("RESOLVED that the public be excluded.", None),
-        ("The Solicitor was sent for and, meanwhile, it was AGREED that the roads be discussed.", None),
     ],
 )
 def test_a_decision_directly_below_a_motion_may_have_other_words(decision, outcome):
     item, _ = typed_minute(f"{MOTION}{decision}")
     assert [motion.outcome for motion in item.motions] == [outcome]
+
+
+@pytest.mark.parametrize(
+    ("decision", "outcome"),
+    [
+        ("RESOLVED to wait until June.", "carried"),
+        ("The Solicitor was sent for and, meanwhile, it was AGREED that the roads be discussed.", None),
+    ],
+)
+def test_an_aside_does_not_carry_a_motion_on_an_application(decision, outcome):
+    item, _ = typed_minute(f"Cllr Ash moved, seconded by Cllr Elm, that the application be deferred.\n{decision}")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+
+
+def test_a_motion_waits_for_the_next_decision_if_that_repeats_it():
+    item, _ = typed_minute(f"{MOTION}Cllr Yew spoke.\nIt was AGREED that the Clerk write to the police.\nRESOLVED that the pier be let.")
+    assert [resolution.motion_index for resolution in item.resolutions] == [None, 0]
 
 
 @pytest.mark.parametrize(
@@ -116,16 +156,11 @@ def test_an_approval_does_not_carry_a_denial(wording, decision, outcome):
 
 
 @pytest.mark.parametrize(
-    ("ending", "expected", "warnings"),
-    [
-        ("", "original Ash; amendment lost", {"motion-unclaimed"}),
-        ("RESOLVED that the rents rise.", "original Ash; amendment lost", {"motion-unclaimed"}),
-        ("RESOLVED that the pier be let.", "original Ash carried; amendment lost", set()),
-    ],
+    "rest", [f"{LOST}The motion was then carried.", f"Cllr Yew spoke against it.\n{LOST}RESOLVED that the rents rise."]
 )
-def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(ending, expected, warnings):
-    item, found = typed_minute(f"{MOTION}{LOST}The motion was then carried.\n{ending}")
-    assert (summaries(item), found) == (expected, warnings)
+def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(rest):
+    item, warnings = typed_minute(f"{SWAP}{rest}")
+    assert (summaries(item), warnings) == ("original Fir; amendment lost", {"motion-unclaimed"})
 
 
 def test_a_second_outcome_of_the_same_motion_is_a_conflict():

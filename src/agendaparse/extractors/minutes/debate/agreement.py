@@ -39,6 +39,13 @@ _ADOPTS_MOTION = regex.compile(r"(?i)^accordingly\b|\bmotion\b")
 _AMENDS = regex.compile(r"(?i)\b(?:be amended|to amend)\b")
 _DENIES_QUALITY = regex.compile(r"\b(?:is|are|was|were) not (?!\w+ed\b|to\b)")  # "is not sound", unlike "is not raised"
 _THE_QUESTION = regex.compile(r"(?i)\b(?:the|this) (?:motion|amendment|proposal|proposition|(?P<advice>recommend\w+)) ")
+_RESOLUTION_ABOVE = regex.compile(
+    r"""\W* (?:note:\s)? (?:the\s)?
+    (?: above \s (?:resolution|motion) | resolutions? \s (?:\S+\s){0,3}? above           # "Resolution 2 above"
+      | (?:\w+\s)? (?:part|paragraph|point|clause)s? \s (?:\S+\s){0,4}? of\sthe \s     # "The second part of the"
+        (?: (?:above\s)?resolution | above\smotion ) )\b""",
+    regex.IX,
+)
 _DECIDES_APPLICATION = regex.compile(  # the one under debate, and not one with a number or an address of its own
     r"that\s(?:the\s)?(?:planning\s)?(?:application|permission)\sbe\s(?P<verb>\w+)", regex.IGNORECASE
 )
@@ -133,6 +140,12 @@ def is_vote_on_resolution(ballot: Ballot) -> bool:
     return is_unnamed and bool(ballot.resolution and ballot.tally) and ballot.result == "carried"
 
 
+def only_counts_decision(ballot: Ballot, question: Question) -> bool:
+    """Return whether a ballot is the bare count of a decision, and nothing shows that a question proposed otherwise."""
+    is_bare_count = ballot.outcome is None and ballot.reference.kind is None
+    return ballot.is_of_decision and is_bare_count and question.text is None and question.aim is None
+
+
 def rejects(resolution: str, question: Question) -> bool:
     """Return whether a resolution rejects a question, so that the votes for it are votes against the question."""
     if rejects_by_aim(resolution, question):
@@ -162,8 +175,8 @@ def shows_motion(ballot: Ballot, question: Question) -> bool:
 def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
 
-    "The motion" may be an amendment, and "the amendment" may be what was moved without that word. Neither is assumed
-    after a paragraph of narrative, in which the question may have been disposed of or another put forward.
+    "The motion" may be an amendment, and "the amendment" may be a motion to amend something. A paragraph of narrative
+    makes either less likely, as the question may have been disposed of in it, or another put forward.
     """
     if not question.formal or question.proposer is None or not is_consistent(question, ballot):
         return False
@@ -178,31 +191,39 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
         return False
     if ballot.result == "lost" and ballot.resolution and repeats(question.text, ballot.resolution):
         return False
-    return _amends(question) or not (question.adopts_advice or ballot.follows_narrative)
+    if _CHANGES_MOTION.match(question.text):
+        return True
+    is_separate = ballot.follows_narrative and (ballot.result != "lost" or _precedes_result_of_motion(ballot))
+    return _AMENDS.search(question.text) is not None and not is_separate
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
-    """Return whether a motion that amends nothing may be decided after the vote on "the amendment".
-
-    That takes a further vote, or a resolution without a subject of its own: "that the motion be agreed".
-    """
-    if question.kind == "amendment" or _amends(question):
+    """Return whether a motion "that the fees be amended" may after all not be the amendment that a result names."""
+    if question.kind == "amendment" or _CHANGES_MOTION.match(question.text or ""):
         return False
-    return ballot.next_question is not None or _ADOPTS_MOTION.search(ballot.resolution) is not None
+    return ballot.follows_narrative or _precedes_result_of_motion(ballot)
 
 
-def _amends(question: Question) -> bool:
-    """Return whether a question is like "that the scheme be amended", and not "that the boiler be replaced"."""
-    wording = question.text or ""
-    return bool(_AMENDS.search(wording) or _CHANGES_MOTION.match(wording))
+def _precedes_result_of_motion(ballot: Ballot) -> bool:
+    """Return whether the next event is like "The original motion was carried" or "RESOLVED accordingly"."""
+    if ballot.next_question is not None:
+        return ballot.next_question.kind in ("motion", "original")
+    return _ADOPTS_MOTION.search(ballot.resolution) is not None
 
 
 def only_names(unnamed: Question, earlier: Question) -> bool:
     """Return whether "The motion was moved and seconded" means an earlier one, unlike "A further motion was"."""
     named = _THE_QUESTION.search(unnamed.subject)
-    if named is None or unnamed.text is not None or not earlier.formal or earlier.proposer is None:
+    if named is None or not earlier.formal or earlier.proposer is None:
         return False
     return named["advice"] is None or earlier.moves_advice or earlier.adopts_advice
+
+
+def is_note_on(move: Question, resolved: Question) -> bool:
+    """Return whether a move only says who proposed a motion that was just resolved, or a part of it."""
+    if move.kind != "original" or resolved.proposer is None:
+        return False
+    return _RESOLUTION_ABOVE.match(move.text or move.subject) is not None
 
 
 def restates(question: Question, ballot: Ballot) -> bool:
@@ -258,17 +279,22 @@ def decides_otherwise(decision: str, question: Question) -> bool:
 
 
 def is_on_another_subject(decision: Resolved, question: Question) -> bool:
-    """Return whether a decision and a motion both say what they are about, and have no word or aim in common.
+    """Return whether a decision has no word or aim in common with a motion, and does not put it in other words.
 
-    A resolution directly below the motion may put it in other words, unless it is on the conduct of the meeting.
+    Clerks often reword a motion, so different words alone show nothing. The decision must be on the conduct of the
+    meeting, or be printed apart from a motion that decides an application or that the next decision fits.
     """
     if question.text is None or decision.with_movers:
         return False
     if question.aim is not None and question.aim == aim_of(decision.text):
         return False
-    if _is_directly_below(decision, question) and not (decision.is_aside or is_procedural(decision.text)):
+    if not are_unrelated(question.text, decision.text):
         return False
-    return are_unrelated(question.text, decision.text)
+    if is_procedural(decision.text):
+        return True
+    if _is_directly_below(decision, question) and not decision.is_aside:
+        return False
+    return _application_aim(question.text) is not None or repeats(question.text, decision.next_decision)
 
 
 def _is_directly_below(decision: Resolved, question: Question) -> bool:
@@ -283,17 +309,19 @@ def changes_motion(question: Question, pending: Sequence[Question]) -> bool:
 
 
 def contradicts_outcome(resolution: Resolved, question: Question) -> bool:
-    """Return whether the resolution directly after a result adopts a lost motion, or the opposite of a carried one.
+    """Return whether a resolution adopts a lost motion, or is directly below a carried one and its opposite.
 
     Unless both decide an application, it must have the motion's own words, because a meeting may reject a motion and
     then agree to something similar.
     """
-    if not question.text or not _is_directly_below(resolution, question):
+    if not question.text:
         return False
     resolved = set(folded_words(resolution.text))
     if question.outcome == "lost":
         return resolved == words_of(question)
-    if question.outcome != "carried" or question.adopts_advice or not decides_otherwise(resolution.text, question):
+    if question.outcome != "carried" or not _is_directly_below(resolution, question):
+        return False
+    if question.adopts_advice or not decides_otherwise(resolution.text, question):
         return False
     if {_application_aim(resolution.text), _application_aim(question.text)} == {"grant", "refuse"}:
         return True

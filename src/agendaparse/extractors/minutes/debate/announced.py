@@ -30,9 +30,9 @@ class AnnouncedWordings:
         if event.refers_back and under_debate is not None:
             owners.append(under_debate)
         owner = next((question for question in owners if question.kind == wording.kind), None)
-        if owner is None:
+        if owner is None and event.may_wait:
             self._waiting[wording.kind].append(wording)
-        elif owner.text is None:
+        elif owner is not None and owner.text is None:
             _copy_wording(wording, owner)
 
     def give_to(self, question: Question) -> None:
@@ -41,6 +41,10 @@ class AnnouncedWordings:
         has_own_words = question.text or question.statement or question.stated_aim or question.moves_advice
         if len(waiting) == 1 and not has_own_words:
             _copy_wording(waiting[0], question)
+
+    def clear(self) -> None:
+        """Drop every wording, because the meeting has turned to something else."""
+        self._waiting.clear()
 
     def forget(self, decision: Resolved) -> None:
         """Drop the wordings of business that is decided without a motion. "This Council resolves" is a part of one."""

@@ -26,6 +26,8 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             _note_what_follows(event, following)
         elif isinstance(event, Division) and isinstance(following, Ballot):
             _take_counts(event, following)
+        elif isinstance(event, Resolved) and isinstance(following, Resolved):
+            event.next_decision = following.text
     return joined
 
 

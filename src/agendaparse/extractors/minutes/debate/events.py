@@ -29,7 +29,7 @@ class Question:
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
         unplaced: The blocks with a result that follows it, but names a candidate or an amendment that nobody moved.
-        in_doubt: The blocks with a result on "the amendment", if it is not clear whether they mean this question.
+        in_doubt: The blocks with a result that may be on another question, or does not show which side won.
         unrelated: The blocks with a decision that follows it, but is on another subject.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
@@ -88,11 +88,13 @@ class Moved:
     Attributes:
         recalled: Whether the words may only refer to a question that was moved earlier.
         after_decision: Whether the movers are printed after the decision and its vote.
+        may_be_announced: Whether it may be the question whose wording is announced above.
     """
 
     question: Question
     recalled: bool = False
     after_decision: bool = False
+    may_be_announced: bool = True
 
 
 @dataclass(slots=True)
@@ -111,11 +113,13 @@ class Announced:
         question: Its kind and wording, with the blocks of the wording.
         refers_back: Whether the words refer to a question that is already before the meeting.
         sources: The block that announces it.
+        may_wait: Whether it may be moved later, unlike one that was withdrawn or is another meeting's.
     """
 
     question: Question
     refers_back: bool
     sources: list[Block]
+    may_wait: bool = True
 
 
 @dataclass(slots=True)
@@ -153,6 +157,7 @@ class Ballot:
         has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
         is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
         follows_narrative: Whether a paragraph without a move or a vote stands between the last moving and it.
+        is_of_decision: Whether it is in the paragraph of a decision, or directly below one.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
 
@@ -175,6 +180,7 @@ class Ballot:
     has_term_of_voting: bool = False
     is_first_mention: bool = False
     follows_narrative: bool = False
+    is_of_decision: bool = False
     unmoved: UnmovedMotion | None = None
 
     @property
@@ -219,6 +225,7 @@ class Resolved:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
         is_aside: Whether its paragraph reports something else first.
+        next_decision: The text of the next event, if that is another decision.
     """
 
     text: str
@@ -226,6 +233,7 @@ class Resolved:
     index: int | None = None
     sources: list[Block] = field(default_factory=list)
     is_aside: bool = False
+    next_decision: str = ""
 
 
 @dataclass(slots=True)

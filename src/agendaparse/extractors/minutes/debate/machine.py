@@ -12,6 +12,7 @@ from dataclasses import replace
 from functools import reduce
 from operator import add, attrgetter
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.debate.agreement import (
     carried_in_summary,
     changes_motion,
@@ -23,6 +24,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     is_consistent,
     is_described_by,
     is_moved_by,
+    is_note_on,
     is_on_another_subject,
     is_same_person,
     is_vote_on_resolution,
@@ -31,6 +33,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     may_be_worded,
     may_have_own_vote,
     names_none_of,
+    only_counts_decision,
     only_names,
     outcome_of_decision,
     recalls_another,
@@ -99,6 +102,8 @@ class Debate:
         motions = [question for question in self._questions if question.formal]
         for motion in motions:
             motion.text = motion.text or motion.statement
+            if motion.tally.sides_in_doubt:
+                _assign_sides(motion)
             if motion.conflicts or self._counts_contradict(motion):
                 motion.contradicted = motion.outcome
                 motion.outcome = None
@@ -148,6 +153,9 @@ class Debate:
 
     def _on_moved(self, event: Moved) -> None:
         question = event.question
+        if self._last_resolved is not None and is_note_on(question, self._last_resolved):
+            self._last_resolved.sources += question.sources
+            return
         earlier = self._moved_before(event)
         self._last_named = earlier or question
         if earlier is not None:
@@ -162,8 +170,10 @@ class Debate:
         if changes_motion(question, self._pending):
             question.kind = "amendment"
         self._push(question)
-        if question.formal:
+        if question.formal and event.may_be_announced:
             self._wordings.give_to(question)
+        elif question.formal:
+            self._wordings.clear()
         self._last_moved = None if event.recalled else question
         self._last_put = self._last_resolved = None
         self._round = []
@@ -222,8 +232,17 @@ class Debate:
             question.conflicts += ballot.sources
         elif outcome is not None:
             self._decide(question, outcome)
-        elif question.outcome is None and (majority := self._majority(question.tally)) is not None:
+        elif question.outcome is None:
+            self._infer_outcome(ballot, question)
+
+    def _infer_outcome(self, ballot: Ballot, question: Question) -> None:
+        """Decide a question by its tally. The count of a decision that was taken cannot be a defeat."""
+        is_of_decision = only_counts_decision(ballot, question)
+        majority = "carried" if is_of_decision and question.tally.sides_in_doubt else self._majority(question.tally)
+        if majority is not None:
             self._decide(question, majority, inferred=True)
+        if majority == "lost" and is_of_decision:
+            question.conflicts += ballot.sources
 
     def _majority(self, tally: Tally) -> Outcome | None:
         """Return the outcome that follows from a tally alone."""
@@ -244,6 +263,7 @@ class Debate:
         rivals: list[Question] = []
         for reference, _ in event.supporters:
             rivals.append(self._question_in_division(reference, rivals))
+        self._doubt_amended_motion(rivals, event.sources)
         sides = [side for _, side in event.supporters]
         most = max(side.size for side in sides)
         leaders = [question for question, side in zip(rivals, sides, strict=True) if side.size == most]
@@ -265,6 +285,13 @@ class Debate:
         self._pending = [pending for pending in self._pending if pending not in rivals or pending.outcome is None]
         self._tied = leaders if len(leaders) > 1 else []
         self._last_put = leaders[0]
+
+    def _doubt_amended_motion(self, rivals: list[Question], sources: list[Block]) -> None:
+        """Mark "the motion" of a division if it may mean a motion to defer, which was moved before the amendment."""
+        for motion, between, amendment in zip(self._pending, self._pending[1:], self._pending[2:], strict=False):
+            may_be_amended = between not in rivals and is_deferral(between.text or "")
+            if may_be_amended and motion in rivals and amendment in rivals:
+                motion.in_doubt += sources
 
     def _on_round(self, event: Division) -> None:
         """Record the votes for each candidate on their nomination, which the minutes may not have reported."""
@@ -296,8 +323,6 @@ class Debate:
             self._decide(pending[0], "carried")
 
     def _on_resolved(self, event: Resolved) -> None:
-        if self._last_put is not None and repeats(self._last_put.text or "", event.text):
-            self._last_put.in_doubt = []
         elected = nominee_in(event.text)
         if fills_another_office(event.text, elected, self._round):
             return
@@ -335,6 +360,8 @@ class Debate:
             self._decide(question, outcome)
         elif rejects_by_aim(event.text, question):
             self._decide(question, "lost")
+        elif question.tally.sides_in_doubt and not repeats(question.text or "", event.text):
+            return  # it may be what was decided after a defeat
         elif not decides_otherwise(event.text, question):
             self._decide(question, "carried")
             question.formal = question.formal or outcome == "carried"  # "that the proposal be agreed"
@@ -411,11 +438,10 @@ class Debate:
     def _decides_between_rivals(self, ballot: Ballot) -> bool:
         """Return whether "on a division the motion was carried by 4 votes to 3" also defeats a pending amendment."""
         motion_won = ballot.reference.kind == "motion" and ballot.outcome == ballot.tally.majority == "carried"
-        return (
-            ballot.on_division
-            and motion_won
-            and [question.kind for question in self._pending] == ["original", "amendment"]
-        )
+        if not (ballot.on_division and motion_won and len(self._pending) == 2):
+            return False
+        motion, amendment = self._pending
+        return motion.kind in ("original", "procedural") and amendment.kind == "amendment"
 
     def _question_resolved(self, text: str) -> Question | None:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
@@ -624,15 +650,23 @@ class Debate:
         if reference.kind == "amendment":
             fitting = [candidate for candidate in undecided if candidate.kind == "amendment"] or self._pending[:0:-1]
         else:
-            mains = [candidate for candidate in undecided if candidate.kind in _MAIN]
-            fitting = mains[:1] if not any(candidate.kind == "amendment" for candidate in undecided) else mains[::-1]
-            fitting += undecided[::-1]
+            fitting = self._motions_in_division(undecided)
         question = next(
             (candidate for candidate in [*self._named(reference), *fitting] if candidate not in assigned), None
         )
         question = question or self._push(Question("original"))
         question.kind = "amendment" if reference.kind == "amendment" else question.kind
         return question
+
+    def _motions_in_division(self, undecided: list[Question]) -> list[Question]:
+        """Return what "the motion" of a division may be, the most likely first. An amendment must have won before."""
+        mains = [question for question in undecided if question.kind in _MAIN]
+        others = [other for other in reversed(undecided) if other.kind != "amendment" or other is self._last_put]
+        if any(question.kind == "amendment" for question in undecided):
+            return [*mains[::-1], *others]
+        if len(self._pending) == 2:  # only the vote calls the second an amendment
+            return [self._pending[0], *others]
+        return [*mains[:1], *others]
 
     def _moved_before(self, event: Moved) -> Question | None:
         """Return the earlier question whose movers are only named again."""
@@ -667,7 +701,19 @@ class Debate:
             return True
         same_pair = new.seconder is None or is_same_person(old.seconder, new.seconder)
         in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
-        return event.recalled and same_pair and (is_under_debate or in_summary)
+        if event.recalled:
+            return same_pair and (is_under_debate or in_summary)
+        return same_pair and is_under_debate and old.kind == new.kind and only_names(new, old)
+
+
+def _assign_sides(question: Question) -> None:
+    """Give the larger count of "5 votes to 2 against" to the side that won. If that is not known, drop the counts."""
+    question.tally.sides_in_doubt = False
+    if question.outcome == "lost":
+        question.tally = question.tally.reversed()
+    elif question.outcome != "carried":
+        question.tally = Tally()
+        question.in_doubt += question.sources
 
 
 def _take_wording(question: Question, resolution: str) -> None:

@@ -43,6 +43,7 @@ from agendaparse.extractors.minutes.debate.wording import (
     announced_wording,
     approved_before,
     describes_application,
+    follows_statement,
     listed_above,
     statement_before,
     states_resolution,
@@ -50,16 +51,29 @@ from agendaparse.extractors.minutes.debate.wording import (
     wording_below,
 )
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.announcements import find_announcement
+from agendaparse.grammar.debates.announcements import (
+    find_announcement,
+    names_another_question,
+    names_member,
+    sets_aside,
+)
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
+from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
-from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after, rejects_request
+from agendaparse.grammar.debates.results import (
+    VoteResult,
+    elected_after,
+    find_results,
+    outcome_after,
+    outcome_in_decision,
+    rejects_request,
+)
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.unmoved import UnmovedMotion, has_term_of_voting, motion_in_result
 from agendaparse.grammar.debates.voters import is_name_list
@@ -126,7 +140,8 @@ class EventReader:
         self._nominees: list[str] = []  # who were nominated or voted for so far
         self._events: list[Event] = []
         self._last_event = -1  # the index of the last block with a move or a vote
-        self._announced_end = 0  # the index after the last wording that was announced
+        self._announced: Announced | None = None  # the last wording that was announced
+        self._announced_end = 0  # the index after it
         self._last_move: int | None = None
         self._last_narrative = -1  # the index of the last block that has no move or vote
         self._moved_in_heading = False
@@ -237,6 +252,8 @@ class EventReader:
         """Add a vote with the text around it in its first and last block, which may have a further round."""
         self._read_text(roll.before, first)
         self._events.append(roll.event)
+        if isinstance(roll.event, Ballot):
+            roll.event.is_of_decision = self._is_of_decision(first)
         if isinstance(roll.event, Division):
             for reference, _ in roll.event.supporters:
                 self._note_nominee(reference.nominee)
@@ -255,6 +272,9 @@ class EventReader:
         block = self._body[index]
         if block.table is not None:
             return index + 1
+        is_below_wording = self._last_event < self._announced_end <= index
+        if self._announced is not None and is_below_wording and sets_aside(block.text):
+            self._announced.may_wait = False
         count = len(self._events)
         label_is_count = (block.label or "").isdecimal() and block.text.lower().startswith(("vote", "abst"))
         end = self._read_text(block.full_text if label_is_count else block.text, index)
@@ -286,7 +306,8 @@ class EventReader:
             wording = list(self._body[index + 1 : quotation_end(self._body, index) + 1])
         _add_wording(question, wording)
         if question.text is not None:
-            self._events.append(Announced(question, announcement.refers_back, list(block.sources)))
+            self._announced = Announced(question, announcement.refers_back, list(block.sources), announcement.may_wait)
+            self._events.append(self._announced)
             self._announced_end = index + 1 + len(wording)
 
     def _read_decision(self, index: int, *, with_movers: bool) -> None:
@@ -357,9 +378,29 @@ class EventReader:
                 self._add_statement(question, before, index)
             if 0 < len(wording) <= MAX_PROCEDURAL_BLOCKS:
                 _note_procedure(question)
-            self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
+            recalled = move.recalled or self._moved_in_heading or self._is_below_its_movers(move, index)
+            self._events.append(Moved(question, recalled, after_decision, self._may_be_announced(move, index, before)))
         self._note_nominee(question.nominee)
         return index + 1 + len(wording)
+
+    def _may_be_announced(self, move: Move, index: int, before: str) -> bool:
+        """Return whether a move may be of the wording announced above. Bare movers belong to the text next to them."""
+        if self._announced is None or index < self._announced_end:  # they may share its last paragraph
+            return True
+        if names_another_question(self._body[index].text) or (move.is_appended and follows_statement(before)):
+            return False
+        announcing = text_of_blocks(self._announced.sources)
+        if move.proposer is not None and names_member(announcing) and names_member(self._body[index].text):
+            return surname(move.proposer.name) in folded_words(announcing)
+        return index == self._announced_end or not move.is_appended
+
+    def _is_below_its_movers(self, move: Move, index: int) -> bool:
+        """Return whether "A motion was moved and seconded:" is directly below a line with only movers."""
+        if move.proposer or move.seconder or self._last_move != index - 1:
+            return False
+        above = find_moves(self._body[index - 1].text, self._attending)
+        is_bare = len(above) == 1 and above[0].is_appended and above[0].start == 0
+        return is_bare and not names_another_question(self._body[index].text)
 
     def _until_set_out(self, index: int) -> Sequence[Block]:
         """Return the body up to the first motion after an index that is set out as a block."""
@@ -483,9 +524,17 @@ class EventReader:
                     has_term_of_voting=has_term_of_voting(sentence),
                     is_first_mention=self._is_first_mention(result, text, index),
                     follows_narrative=self._last_move is not None and self._last_narrative > self._last_move,
+                    is_of_decision=move is None and self._is_of_decision(index),
                     unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )
+
+    def _is_of_decision(self, index: int) -> bool:
+        """Return whether a block starts with a decision or is directly below one, unless that is on the debate."""
+        decision = self._decision_at.get(index) or self._decision_before.get(index)
+        if decision is None or (decision.start == index and not decision.cue.starts_paragraph):
+            return False
+        return not (is_conduct_of_debate(decision.text) or outcome_in_decision(decision.text))
 
     def _is_first_mention(self, result: VoteResult, text: str, index: int) -> bool:
         """Return whether a result says only "the amendment", and is the first to do so since a motion was moved."""

@@ -46,13 +46,15 @@ class Tally:
     sides: dict[Side, TallySide] = field(default_factory=dict)
     unanimous: bool = False
     sources: list[VoteSource] = field(default_factory=list)
+    sides_in_doubt: bool = False  # see `VoteText`
 
     @classmethod
     def from_text(cls, vote: VoteText | None, sources: Sequence[VoteSource]) -> Tally:
         """Return the tally for the counts in a sentence."""
         if vote is None:
             return cls()
-        return cls({side: TallySide(count) for side, count in vote.counts.items()}, vote.unanimous, list(sources))
+        sides = {side: TallySide(count) for side, count in vote.counts.items()}
+        return cls(sides, vote.unanimous, list(sources), vote.sides_in_doubt)
 
     def __bool__(self) -> bool:
         """Return whether anything is known about the votes."""
@@ -70,7 +72,9 @@ class Tally:
 
     @property
     def majority(self) -> Outcome | None:
-        """The outcome by simple majority; None for a tie or an incomplete tally."""
+        """The outcome by simple majority; None for a tie, an incomplete tally or sides that are in doubt."""
+        if self.sides_in_doubt:
+            return None
         return outcome_by_majority({name: side.size for name, side in self.sides.items()})
 
     @property
@@ -108,4 +112,5 @@ class Tally:
             side.add(addition.sources, addition.count)
             side.voters = side.voters or addition.voters
         self.unanimous = self.unanimous or other.unanimous
+        self.sides_in_doubt = self.sides_in_doubt or other.sides_in_doubt
         self.sources += other.sources

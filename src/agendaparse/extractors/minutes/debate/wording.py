@@ -122,6 +122,11 @@ def approved_before(text: str) -> bool:
     )
 
 
+def follows_statement(text: str) -> bool:
+    """Return whether the words before some movers say anything, unlike "This was"."""
+    return " " in _sentence_before(text)
+
+
 def states_resolution(text: str) -> bool:
     """Return whether the last sentence before some movers is like "The resolution was to let the pier"."""
     proposed = _PROPOSED.match(_sentence_before(text))

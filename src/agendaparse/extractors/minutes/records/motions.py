@@ -20,13 +20,13 @@ def build_motions(questions: Sequence[Question], decisions: Sequence[Decision], 
             message = "A result names a candidate or an amendment that fits no motion, so it is left out."
             ctx.add_diagnostic("motion-unclaimed", message, question.unplaced)
         if question.in_doubt:
-            message = "A result on an amendment may be that of the motion before it, so the motion has no outcome."
+            message = "It is not clear which question a vote was on, or which side won, so a motion has no outcome."
             ctx.add_diagnostic("motion-unclaimed", message, question.in_doubt)
         if question.unrelated and question.outcome is None:
             message = "The decision after a motion seems to be on another subject, so the motion has no outcome."
             ctx.add_diagnostic("motion-unclaimed", message, question.unrelated)
         if question.conflicts:
-            message = f"A motion that was {question.contradicted} is later given another outcome, so it has none."
+            message = f"A motion that was {question.contradicted} is also given another outcome, so it has none."
             if question.contradicted is None:
                 message = "The votes in an election disagree with its result, so a nomination has no outcome."
             ctx.add_diagnostic("motion-outcome-conflict", message, question.conflicts)

@@ -14,6 +14,7 @@ from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import near, position, with_antecedent
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.announcements import find_announcement
 from agendaparse.grammar.debates.decision_sentences import names_business, statements
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move
@@ -157,8 +158,16 @@ def _record_of(motion: PrintedMotion, body: Sequence[Block], after: int) -> Deci
         found = [(index, *sentence) for index in indexes for sentence in _sentences_with(records, body[index].text)]
         if len(found) > after:
             index, start, text = found[after]
-            return with_antecedent(Decision(Cue("resolved", start, start), body[index], text, index, index + 1), body)
+            record = Decision(Cue("resolved", start, start), body[index], text, index, index + 1)
+            extended = with_antecedent(record, body)
+            return record if _is_of_another_motion(body, extended.start) else extended
     return None
+
+
+def _is_of_another_motion(body: Sequence[Block], index: int) -> bool:
+    """Whether a block is announced as the wording of a motion that was withdrawn, or is another meeting's."""
+    announcement = find_announcement(body[index - 1].text) if index else None
+    return announcement is not None and announcement.wording is None and not announcement.may_wait
 
 
 @cached(maxsize=8)  # for a paragraph with many motions
