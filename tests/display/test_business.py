@@ -130,6 +130,19 @@ def test_an_amendment_that_reprints_the_motion_shows_what_it_changes():
     assert "To buy• oars• sails• rope" in in_sight(item.motions[2])
 
 
+def test_each_decision_follows_its_own_motion_in_a_meeting():
+    item = in_pack(
+        motions=[{"proposer": {"name": name}, "outcome": "carried"} for name in ("Ash", "Elm")],
+        resolutions=[
+            {"text": "Let it.", "motion_index": 0},
+            {"text": "Wait."},
+            {"text": "Paint it.", "motion_index": 1},
+        ],
+    )
+    expected = "Motion · Ash · CarriedRESOLVED: Let it.RESOLVED: Wait.Motion · Elm · CarriedRESOLVED: Paint it."
+    assert in_sight(Minutes(items=[item])).endswith(expected)
+
+
 def test_a_long_decision_is_folded_in_a_meeting_and_never_cut():
     minutes = debate.pack().minutes[0]
     assert "vary the mooring fees;7 more lines" in in_sight(minutes)

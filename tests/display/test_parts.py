@@ -93,9 +93,9 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
     assert str(Minutes(items=(item,))).partition("Untitled\n")[2].split("\n") == [
         "  Interest · Ash · personal · items 4, 5 · stayed",
         "  Motion · Carried",
+        "  Decided: to buy a boat",
         "  Motion · Lost",
         "    to sell it",
-        "  Decided: to buy a boat",
         "  Noted: The report was noted.",
     ]
 

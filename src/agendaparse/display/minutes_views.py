@@ -124,21 +124,36 @@ def _attendance_count(name: str, count: int) -> str:
 
 def _item_entry(item: MinuteItem) -> Entry:
     """A minute among others. One without business takes one line."""
-    motions = (
-        brief_motion_entry(motion, with_wording=not _is_in_decision(item, index))
-        for index, motion in enumerate(item.motions)
-    )
     body: list[Content] = [
         warning_line(item),
         *map(_interest_entry, item.declarations),
-        *motions,
-        *(decision_outline(decision, LINES_IN_MEETING) for decision in item.resolutions),
+        *_motions_and_decisions(item),
         fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
         *map(_brief_action, item.actions),
     ]
     title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
     return Entry(line, body, item.number or "", note=cited(item.where), style="ruled")
+
+
+def _motions_and_decisions(item: MinuteItem) -> Iterator[Content]:
+    """Both in printed order, with each decision straight after the motion that it records."""
+    motions = [
+        brief_motion_entry(motion, with_wording=not _is_in_decision(item, index))
+        for index, motion in enumerate(item.motions)
+    ]
+    given = 0
+    for position, decision in enumerate(item.resolutions):
+        if decision.motion_index is not None:
+            end = decision.motion_index + 1
+        elif any(later.motion_index is not None for later in item.resolutions[position:]):
+            end = given
+        else:
+            end = len(motions)
+        yield from motions[given:end]
+        yield decision_outline(decision, LINES_IN_MEETING)
+        given = max(given, end)
+    yield from motions[given:]
 
 
 def _is_in_decision(item: MinuteItem, index: int) -> bool:
