@@ -108,7 +108,8 @@ def test_every_result_has_html_and_text(results):
         shown = result._repr_mimebundle_()
         for text in (html.fromstring(shown["text/html"])[1].text_content(), shown["text/plain"]):
             assert text.strip(), type(result)
-            assert not re.search(r"<[A-Z]\w+ \w+=|\w\(\w+=|[0-9a-f]{64}|\bNone\b(?![. ])", text), text
+            prose = re.sub(r"archive\.[\w.]+\(", "", text)  # an archive suggests calls, which have keyword arguments
+            assert not re.search(r"<[A-Z]\w+ \w+=|\w\(\w+=|[0-9a-f]{64}|\bNone\b(?![. ])", prose), text
 
 
 def test_every_list_and_slice_has_a_frame_with_the_same_columns_when_empty(results):

@@ -124,7 +124,7 @@ def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
     motion = origin.motion or ParentMotion()
     debate = origin.debate or Debate(vote.where)
     lines = split_lines(motion.text or debate.decision or "", blocks=blocks_at(vote, debate.where))
-    body = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
+    body: list[Content] = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
     return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited(vote.where))
 
 

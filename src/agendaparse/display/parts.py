@@ -100,7 +100,7 @@ def pack_view(pack: AgendaPack, max_papers: int | None = MAX_PARTS) -> DisplayPa
         Line(describe_quality(pack.quality), "flagged" if is_flagged else "faint"),
         Line(describe_model(pack), "faint"),
     )
-    papers = (*pack.minutes, *pack.reports)
+    papers: list[Minutes | Report] = [*pack.minutes, *pack.reports]
     if pack.meeting or pack.agenda or len(papers) != 1:
         heading = _meeting_heading(pack)
         paper = DisplayPart("", [])
@@ -174,7 +174,7 @@ def _closing_parts(pack: AgendaPack) -> Iterator[DisplayPart]:
     if pack.sections:
         tables = (block.table for blocks in coloured_blocks(pack) for block in blocks)
         sections = sections_table(pack.sections)
-        body = [sections, *coloured_tables(filter(None, tables))]
+        body: list[Content] = [sections, *coloured_tables(filter(None, tables))]
         yield DisplayPart(f"Sections ({len(pack.sections):,})", body, [sections], call="pack.sections").folded()
     if pack.diagnostics:
         yield _diagnostics_part(pack.diagnostics).folded()

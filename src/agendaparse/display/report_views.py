@@ -63,7 +63,7 @@ def report_view(report: Report) -> DisplayPart:
         source_line(report),
     ]
     about = Line(joined((report.committee and f"To {report.committee}", particulars)), "faint")
-    in_pack = [about, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, people]
+    in_pack: list[Content] = [about, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, people]
     return DisplayPart(titled("Report", report.title), body, in_pack, note=place, call="report.to_markdown()")
 
 
