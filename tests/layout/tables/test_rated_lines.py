@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse.layout.tables.ruled import find_ruled_tables
+from agendaparse.pipeline.layout import MEETING_WORDING
 from tests.layout.tables.build import Canvas
 
 XS = [50.0, 200.0, 320.0, 450.0]
@@ -22,7 +23,7 @@ def rows_read(text, *, ruled_rows=0):
         y += 8 + 12 * max(cell.count("/") + 1 for cell in row)
     ys = [y + 30 * number for number in range(ruled_rows + 1)]
     canvas.fill([["Action", "Lead", "Status"]], XS, [100, 130]).fill([["Wait", "Clerk", "Red"]] * ruled_rows, XS, ys)
-    [found] = find_ruled_tables(canvas.grid(XS, [100, 130, *ys]).page, canvas.page.runs)
+    [found] = find_ruled_tables(canvas.grid(XS, [100, 130, *ys]).page, canvas.page.runs, wording=MEETING_WORDING)
     rows = [[cell.text for cell in row] for row in found.table.rows]
     return rows[1 : len(rows) - ruled_rows]
 

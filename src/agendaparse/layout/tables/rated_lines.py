@@ -10,11 +10,10 @@ These are three rows, although a cell is empty and another is wrapped.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
-from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.columns import runs_by_line
 from agendaparse.layout.tables.tolerances import BASELINE_STEP
@@ -26,18 +25,19 @@ STATUS_SHARE = 0.6  # of the lines of that cell; the others may have words that 
 _Lines = dict[int, str]  # the text of a cell on each baseline
 
 
-def row_edges(cells: Sequence[Sequence[Run]], *, is_body: bool) -> list[float]:
+def row_edges(cells: Sequence[Sequence[Run]], is_status: Callable[[str], bool], *, is_body: bool) -> list[float]:
     """The heights of the edges between the rows inside a drawn row; none if it is one row.
 
     Args:
         cells: The runs of each cell that has any, from left to right.
+        is_status: Whether a text is a status and nothing else.
         is_body: Whether the drawn row is most of its table. Then its titles need not be in the first cell.
     """
     needed = MIN_STATUSES_IN_BODY if is_body else MIN_STATUSES
     if sum(len(cell) >= needed for cell in cells) < 2:
         return []
     texts = [{_baseline(line): text_of(line).strip() for line in runs_by_line(cell)} for cell in cells]
-    statuses = next((lines for lines in texts if _are_statuses(lines, needed)), None)
+    statuses = next((lines for lines in texts if _are_statuses(lines, needed, is_status)), None)
     if statuses is None:
         return []
     others = [lines for lines in (texts if is_body else texts[:1]) if lines is not statuses]
@@ -56,7 +56,7 @@ def row_edges(cells: Sequence[Sequence[Run]], *, is_body: bool) -> list[float]:
     return edges
 
 
-def _are_statuses(lines: _Lines, needed: int) -> bool:
+def _are_statuses(lines: _Lines, needed: int, is_status: Callable[[str], bool]) -> bool:
     if len(lines) < needed or not all(_starts_text(lines, at) for at in lines):
         return False
     return sum(map(is_status, lines.values())) >= max(needed, STATUS_SHARE * len(lines))

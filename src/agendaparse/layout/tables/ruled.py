@@ -14,12 +14,17 @@ from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_t
 from agendaparse.layout.tables.joined_grids import join_grids
 from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns, with_continued_rows
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
+from agendaparse.layout.wording import NO_WORDING, Wording
 
 ROTATED_SHARE = 0.9  # of the runs in a table that is printed sideways
 
 
 def find_ruled_tables(
-    page: Page, runs: Sequence[Run], taken: Sequence[Box] = (), drawn: GridCache | None = None
+    page: Page,
+    runs: Sequence[Run],
+    taken: Sequence[Box] = (),
+    drawn: GridCache | None = None,
+    wording: Wording = NO_WORDING,
 ) -> list[FoundTable]:
     """The tables whose cells are bounded by rules, frames or the edges of fills, from top to bottom.
 
@@ -28,6 +33,7 @@ def find_ruled_tables(
         runs: Its text, without furniture.
         taken: The boxes of tables already read from the structure tree; rules inside them are ignored.
         drawn: A cache of the grids on each page.
+        wording: Recognises statuses, which show the rows where no rules do.
     """
     if not page.shapes or not runs:
         return []
@@ -39,7 +45,7 @@ def find_ruled_tables(
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
-    tables = (fill_grid(subdivided(grid, runs), runs, page.number) for grid in continued)
+    tables = (fill_grid(subdivided(grid, runs, wording), runs, page.number) for grid in continued)
     found = [
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
     ]

@@ -22,6 +22,7 @@ from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.rated_lines import row_edges
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
+from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.utils.grouping import group_pairs
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
@@ -30,13 +31,13 @@ NUMERIC_SHARE = 0.5  # of the runs in a drawn column that may hide several colum
 CENTRED_PT = 4.0  # from the middle of a header to the middle of its drawn cell, at most
 
 
-def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
+def subdivided(grid: RuledGrid, runs: Sequence[Run], wording: Wording = NO_WORDING) -> RuledGrid:
     """The grid with a row for each line of text, from the first drawn row that holds several rows."""
     rows: dict[int, dict[int, list[Run]]] = {}
     for run, index in runs_in_cells(grid, runs):
         rows.setdefault(grid.regions[index].row, {}).setdefault(index, []).append(run)
     stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
-    rated = _edges_of_rated_lines(grid, rows)
+    rated = _edges_of_rated_lines(grid, rows, wording)
     if not stacked:
         return _with_row_edges(grid, [y for edges in rated.values() for y in edges])
     top = grid.ys[min([*stacked, *rated])]
@@ -53,13 +54,15 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     return RuledGrid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
 
 
-def _edges_of_rated_lines(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]]) -> dict[int, list[float]]:
+def _edges_of_rated_lines(
+    grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]], wording: Wording
+) -> dict[int, list[float]]:
     """The edges inside each drawn row whose lines have their own statuses."""
     found = {}
     for row, cells in rows.items():
         if all(grid.regions[index].rowspan == 1 for index in cells):
             is_body = 2 * (grid.ys[row + 1] - grid.ys[row]) > grid.ys[-1] - grid.ys[0]
-            if edges := row_edges([cells[index] for index in sorted(cells)], is_body=is_body):
+            if edges := row_edges([cells[index] for index in sorted(cells)], wording.is_status, is_body=is_body):
                 found[row] = edges
     return found
 
