@@ -225,6 +225,12 @@ def test_every_kind_of_record_has_one_frame_by_all_three_routes(tmp_path):
     assert compared == {*PARTS, *inner.split(), "agenda_applications"}
 
 
+def test_the_frames_of_a_pack_import_no_library_of_the_archive():
+    code = "import sys, agendaparse.exporters.frames; print(*sys.modules)"
+    modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
+    assert not set(modules) & set(MODULES_OF_EXTRA["archive"])
+
+
 WITH_PANDAS_ALONE = """
 import pickle, sys, warnings
 folder, *missing = sys.argv[1:]

@@ -54,7 +54,9 @@ def check_ordinary_calls(frame):
 @pytest.mark.parametrize("name", TABLES)
 def test_the_frame_of_every_table(monkeypatch, name, tidy):
     monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    pack = SimpleNamespace(minutes=(), agenda=(), _tables={name: TableReader(name, load_catalogue(MemoryStore()))})
+    pack = SimpleNamespace(
+        minutes=(), agenda=(), reports=(), _tables={name: TableReader(name, load_catalogue(MemoryStore()))}
+    )
     frame = table_frame(pack, name, tidy=tidy)
     if name == "files" and not tidy:  # only an archive records these times, and only its tidy frames are to be saved
         frame = frame.drop(columns=["recorded", "added"])

@@ -24,7 +24,7 @@ def stored_by(release, folder):
     return folder / "archive", json.loads((folder / "contents.json").read_text("utf8"))
 
 
-@pytest.mark.filterwarnings("ignore:`agenda_applications` leaves out")
+@pytest.mark.filterwarnings("ignore:`agenda_applications` leaves out", "ignore:`warning_codes` is empty")
 @pytest.mark.parametrize("release", RELEASES[::-1])
 def test_a_released_archive_keeps_its_rows_and_the_order_of_its_columns(release, tmp_path):
     folder, before = stored_by(release, tmp_path)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from agendaparse.archive.query.cited_names import CitedNames
+if TYPE_CHECKING:  # the frames of a pack import this module, and must not need pyarrow
+    from agendaparse.archive.query.cited_names import CitedNames
 
 FILE_COLUMNS: Final = ("pack", "source", "name", "status", "url", "version", "needs_review")
 
