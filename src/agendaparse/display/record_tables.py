@@ -78,11 +78,11 @@ def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
 
 def applications_table(applications: Sequence[Application], outcome_header: str) -> DisplayTable:
     """Applications with their outcomes, or with the printed comment where there is none."""
-    rows = [
-        (case.reference, case.site, case.proposal, case.outcome or case.outcome_raw, cited(case.where))
-        for case in applications
-    ]
-    return DisplayTable(("application", "site", "proposal", outcome_header, ""), rows)
+    rows = []
+    for case in applications:
+        subject = [line for line in (Line(case.site or "", "strong"), Line(case.proposal or "")) if line.text]
+        rows.append((case.reference, subject, case.outcome or case.outcome_raw, cited(case.where)))
+    return DisplayTable(("application", "site and proposal", outcome_header, ""), rows)
 
 
 def actions_table(actions: Sequence[Action]) -> DisplayTable:
