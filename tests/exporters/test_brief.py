@@ -145,6 +145,13 @@ def test_reports_without_an_agenda_are_dated_by_themselves_or_their_file(name, d
     assert pack.reports.to_frame(brief=True).meeting_date.dt.day.tolist() == expected
 
 
+def test_a_pack_names_a_committee_as_an_archive_does_although_it_only_implies_its_council():
+    report = Report(title="Pier", committee="Harnwell Combined Authority Committee", date=dt.date(2030, 5, 7))
+    pack = AgendaPack(source=Source(name="pier.pdf", sha256="0" * 64), reports=[report])
+    assert pack.to_frame("reports", brief=True).committee.tolist() == ["Harnwell Combined Authority"]
+    assert_frame_equal(pack.to_frame("reports", brief=True), brief_table(linked_tables([pack])["reports"]))
+
+
 def test_a_second_pack_in_the_file_does_not_get_the_first_meeting(pack):
     later = Section(kind="front_sheet", first_page=99, last_page=99, in_later_pack=True)
     frame = pack.model_copy(update={"sections": (*pack.sections, later)}).sections.to_frame(brief=True)

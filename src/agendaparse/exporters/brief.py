@@ -69,9 +69,22 @@ _COMPUTED: Final[dict[tuple[type, str], Callable[[Any], str | None]]] = {
 
 
 def brief_frame(
-    kind: type | None, records: Sequence[Any], *, repeats: bool | None = None, table: str | None = None
+    kind: type | None,
+    records: Sequence[Any],
+    *,
+    repeats: bool | None = None,
+    table: str | None = None,
+    council: str | None = None,
 ) -> pd.DataFrame:
-    """See `RecordTuple.to_frame`. `kind` is the type of the records, and `table` their table, if these are known."""
+    """See `RecordTuple.to_frame`.
+
+    Args:
+        kind: The type of the records, if it is known.
+        records: The records.
+        repeats: As for `RecordTuple.to_frame`.
+        table: The name of their table, which an empty list cannot show.
+        council: The council of their pack, for those that name none. A committee's name may include it.
+    """
     pandas = import_pandas()
     columns: dict[str, pd.Series] = {}
     last: dict[str, pd.Series] = {}
@@ -83,7 +96,7 @@ def brief_frame(
         columns = {name: _column(kind, name, records) for name in content}
         for name in AFTER_CONTEXT.get(table or "", ()):
             last |= warning_column(records) if name == WARNING_CODES else {name: _column(kind, name, records)}
-    meetings = list(map(_meeting_of, records))
+    meetings = [_meeting_of(record, council) for record in records]
     context = (
         pandas.Series([date for date, _ in meetings], dtype=DTYPES[dt.date]),
         text_column([committee for _, committee in meetings]),
@@ -153,13 +166,13 @@ def _is_in(record: object, parent_type: str) -> bool:
     return _origin(record).parent_type == parent_type
 
 
-def _meeting_of(record: Any) -> tuple[dt.date | None, str | None]:
+def _meeting_of(record: Any, council: str | None) -> tuple[dt.date | None, str | None]:
     """The date and committee of a record's meeting, as an archive has them. The result of a query has its own."""
     origin = origin_of(record)
     if origin is None:
         has_meeting = hasattr(record, "committee") or hasattr(record, "citation")
         return (getattr(record, "date", None), getattr(record, "committee", None)) if has_meeting else (None, None)
-    context = context_of_origin(origin)
+    context = context_of_origin(origin if origin.council else origin._replace(council=council))
     return context.date, context.committee
 
 

@@ -56,7 +56,8 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
         warn_caller(note)
     if brief and table in LISTS:
         kind, _ = LISTS[table]
-        return brief_frame(kind, records_of(pack, table), table=table)
+        council = context_of(pack, source=pack.source.name).council
+        return brief_frame(kind, records_of(pack, table), table=table, council=council)
     return _linked_frame(pack, table, tidy=tidy, brief=brief)
 
 
