@@ -3,6 +3,7 @@
 import copy
 import datetime as dt
 import pickle
+import shutil
 
 import pytest
 from lxml import html
@@ -226,6 +227,29 @@ def test_a_timeline_shows_the_matter_and_folds_passing_mentions(archive):
     assert has_in_order(to_text(timeline.timeline_view(found, is_whole=True)), "two stages", "kiosk")
 
 
+@pytest.mark.parametrize(
+    ("kind", "date", "expected"),
+    [
+        ("noted", "2030-06-04", "last noted by Audit Committee on 4 Jun 2030"),
+        ("noted", "2030-05-07", "last decided by Audit Committee and Cabinet on 7 May 2030"),
+    ],
+)
+def test_a_timeline_says_who_acted_last(tmp_path, kind, date, expected):
+    decided = paper(1, {"title": "Pier", "resolutions": [{"text": "that it be let."}]})
+    item = {"title": "Pier", "resolutions": [{"text": "the report.", "kind": kind}]}
+    archive = archive_of_packs(tmp_path, decided, paper(2, item, date=date, committee="Audit Committee"))
+    assert expected in str(archive.timeline("pier"))
+
+
+def test_a_passage_stops_where_it_would_repeat_a_decision(tmp_path):
+    decision = "The following jobs were agreed • Paint the gates • Cut the hedge"
+    passage = f"The handyman had sent a list. {decision}"
+    item = {"title": "Village", "paragraphs": [{"text": passage}], "resolutions": [{"text": decision}]}
+    shown = str(archive_of_packs(tmp_path, paper(1, item)).timeline("handyman"))
+    assert has_in_order(shown, "had sent a list. …", "• Paint the gates\n")
+    assert shown.count("Paint") == 1
+
+
 def test_mentions_are_in_sight_if_there_is_nothing_else(archive):
     assert "The Leader thanked" in words(archive.timeline("kiosk"), in_sight=True)
 
@@ -254,6 +278,15 @@ def test_a_copy_is_equal_and_shows_its_fields(archive, copied):
     assert (copied(quill), copied(lido)) == (quill, lido)
     assert has_in_order(words(copied(quill)), "attended 4 of 5", "Ferry Society", "look them up again")
     assert has_in_order(words(copied(lido)), "motion carried, 4 for, 3 against", "two stages")
+
+
+def test_results_still_show_their_fields_when_the_archive_is_gone(archive, tmp_path):
+    folder = shutil.copytree(archive.store.local, tmp_path / "copy")
+    with agendaparse.open_archive(folder) as copied:
+        quill, lido = copied.person("Quill"), copied.timeline("Saltings Lido")
+    shutil.rmtree(folder)
+    assert has_in_order(words(quill), "2 of 3", "Ferry Society", "look them up again")
+    assert has_in_order(words(lido), "motion carried, 4 for, 3 against", "two stages")
 
 
 def test_hits_have_an_index_a_date_in_words_and_their_minute(archive):

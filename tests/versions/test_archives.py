@@ -2,6 +2,7 @@
 
 import json
 
+import pyarrow.compute as pc
 import pytest
 
 import agendaparse
@@ -38,6 +39,22 @@ def test_a_released_archive_keeps_its_rows_and_the_order_of_its_columns(release,
             assert now["columns"][table][: len(columns)] == columns, f"new columns of {table} must come last"
         if table not in INFERRED:
             assert now["rows"][table] >= before["rows"][table], table
+
+
+@pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_released_archive_has_every_view(release, tmp_path):
+    folder, _ = stored_by(release, tmp_path)
+    columns = ("council", "committee", "meeting_date", "title")
+    with agendaparse.open_archive(folder) as archive:
+        minute = archive.tables.minutes.filter(pc.field("meeting_key").is_valid()).rows(*columns)[-1]
+        meeting = archive.meeting(minute["council"], minute["committee"], minute["meeting_date"])
+        voter = archive.tables.people.where(part="aye").rows("name")[0]["name"]
+        assert "Try next" in archive._repr_html_()
+        assert minute["title"] in meeting._repr_html_()
+        assert "Named votes" in archive.person(voter)[0]._repr_html_()
+        for item in archive.tables["items"].where(decided=True).rows("id")[:5]:
+            assert "decision" in archive.timeline(item["id"])._repr_html_()
 
 
 @pytest.mark.parametrize("release", RELEASES)

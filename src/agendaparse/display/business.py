@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from agendaparse.display.printed_lines import (
     MAX_GIST_CHARS,
@@ -76,9 +76,12 @@ def motion_lines(motion: Motion) -> list[OutlineLine]:
     return split_lines(motion.text or debate.decision or "", blocks=blocks_at(motion, where))
 
 
-def motion_gist(motion: Motion) -> str:
-    """The wording of a motion in one line; nothing if it is not printed. An amendment gives what it changes."""
-    lines = motion_lines(motion)
+def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
+    """The wording of a motion in one line; nothing if it is not printed. An amendment gives what it changes.
+
+    `lines` takes the place of its printed lines, if its pack is not at hand.
+    """
+    lines = lines or motion_lines(motion)
     reprinted = _text_to_amend(motion)
     if motion.struck and first_new_line(lines, reprinted) is None:
         return shortened(f"Strikes out: {' … '.join(motion.struck)}", MAX_GIST_CHARS)

@@ -74,7 +74,7 @@ def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:
     items = meeting.tables["items"].rows("position", "number", "title", "page", "label", "first_line")
     items.sort(key=lambda row: row["position"] or 0)
     when = joined((long_date(meeting.date), own.get("time"), own.get("venue")))
-    facts = [when, Line(counted(len(items), "item"), "faint")]
+    facts = (when, Line(counted(len(items), "item"), "faint"))
     if called_off := next((row for row in rows if row["not_held"]), None):
         moved = f" to {short_date(called_off['moved_to'])}" if called_off["moved_to"] else ""
         why = Line(f"This meeting was {called_off['not_held']}{moved}.", "flagged")

@@ -9,12 +9,12 @@ from typing import NamedTuple
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
-from agendaparse.display.business import MOTION_KINDS, tally_of
-from agendaparse.display.printed_lines import gist
+from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
 from agendaparse.display.view import OutlineLine, Tally
-from agendaparse.matching.substantive import source_of_wording
-from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
+from agendaparse.matching.substantive import with_substantive_wordings
+from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Person, Resolution, Source, Vote, VoteSide
 
+_NO_SOURCE = Source(sha256="0" * 64)
 _SIDES = ("ayes", "noes", "abstentions")
 _LINE_START = re.compile(
     r"""
@@ -48,31 +48,37 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
     if not minutes:
         return {}
     wanted = is_in("minute", minutes)
-    motions = tables["all_motions"].filter(wanted).rows("id", "minute", "kind", "text", "outcome")
+    motions = tables["all_motions"].filter(wanted).rows("id", "minute", "kind", "text", "struck", "outcome")
     decisions = grouped(tables["all_resolutions"].filter(wanted).rows("minute", "motion", "text", "basis"), "minute")
     voted = tables["all_votes"].filter(is_in("motion", [row["id"] for row in motions]))
     votes = {row["motion"]: row for row in voted.rows()}
-    summaries = {}
-    for minute, rows in grouped(motions, "minute").items():
-        item = _item(rows, votes, decisions[minute])
-        summaries |= {row["id"]: _summary(item, index, with_names=with_names) for index, row in enumerate(rows)}
-    return summaries
+    by_minute = grouped(motions, "minute")
+    items = tuple(_item(rows, votes, decisions[minute]) for minute, rows in by_minute.items())
+    # A pack links each motion to its debate. Before 0.20, a substantive motion was stored without its wording.
+    pack = with_substantive_wordings(AgendaPack(source=_NO_SOURCE, minutes=(Minutes(items=items),)))
+    return {
+        row["id"]: _summary(item, index, with_names=with_names)
+        for rows, item in zip(by_minute.values(), pack.minutes[0].items, strict=True)
+        for index, row in enumerate(rows)
+    }
 
 
 def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:
     """The motions of a minute, and the decisions that record them, as records."""
     indexes = {row["id"]: index for index, row in enumerate(motions)}
-    return MinuteItem.model_construct(
-        motions=tuple(
-            Motion(kind=row["kind"], text=row["text"], outcome=row["outcome"], vote=_vote(votes.get(row["id"])))
-            for row in motions
-        ),
+    return MinuteItem(
+        motions=tuple(_motion(row, votes.get(row["id"])) for row in motions),
         resolutions=tuple(
             Resolution(text=row["text"], basis=row["basis"] or "cue", motion_index=indexes[row["motion"]])
             for row in decisions
             if row["motion"] in indexes
         ),
     )
+
+
+def _motion(row: Row, vote: Row | None) -> Motion:
+    struck = tuple(row["struck"] or ())
+    return Motion(kind=row["kind"], text=row["text"], struck=struck, outcome=row["outcome"], vote=_vote(vote))
 
 
 def _vote(row: Row | None) -> Vote | None:
@@ -87,13 +93,12 @@ def _vote(row: Row | None) -> Vote | None:
 
 def _summary(item: MinuteItem, index: int, *, with_names: bool) -> MotionSummary:
     motion = item.motions[index]
-    wording = motion.text or _wording_elsewhere(item, index)
-    amended = _motion_as_amended(item.motions[:index]) if motion.kind == "amendment" else None
+    wording = " ".join(line.full_text for line in motion_lines(motion))
     final = _put_later(item, index)
     return MotionSummary(
         kind=MOTION_KINDS[motion.kind],
         wording=wording,
-        gist=gist(_likely_lines(wording), amended),
+        gist=motion_gist(motion, _likely_lines(wording)),
         tally=tally_of(motion, with_names=with_names),
         final_tally=tally_of(final, with_names=with_names) if final else None,
     )
@@ -103,25 +108,6 @@ def _likely_lines(text: str) -> list[OutlineLine]:
     """Cut a text at labels and sentences, because the tables do not keep a motion's printed lines."""
     parts = [None, *_LINE_START.split(text)]
     return [OutlineLine(words, label or "") for label, words in zip(parts[::2], parts[1::2], strict=True) if words]
-
-
-def _motion_as_amended(earlier: Sequence[Motion]) -> str:
-    """The words of the last original motion, and of the amendments to it that were carried."""
-    texts: list[str] = []
-    for motion in earlier:
-        if motion.kind == "original":
-            texts = [motion.text or ""]
-        elif motion.kind == "amendment" and motion.outcome == "carried":
-            texts.append(motion.text or "")
-    return " ".join(texts)
-
-
-def _wording_elsewhere(item: MinuteItem, index: int) -> str:
-    """The wording of a motion that has none of its own. Before 0.20 a substantive motion was stored without it."""
-    printed = (decision for decision in item.resolutions if decision.basis != "motion")
-    decisions = (decision for decision in printed if decision.motion_index == index)
-    source = source_of_wording(item, index) or next(decisions, None)
-    return (source.text or "") if source else ""
 
 
 def _put_later(item: MinuteItem, index: int) -> Motion | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
@@ -31,6 +32,7 @@ from agendaparse.display.view import (
     shortened,
 )
 from agendaparse.display.wording import ATTENDED, body_name, date_range, joined, review_line, short_date
+from agendaparse.errors import SourceError
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body
@@ -39,7 +41,7 @@ _VOTED: Final = {"aye": "For", "no": "Against", "abstention": "Abstained"}
 _HOW_VOTED: Final = {"aye": "voted for", "no": "voted against", "abstention": "abstained"}
 _MOVED: Final = {"proposer": "Moved", "seconder": "Seconded"}
 _WITHDREW: Final = {True: "left the room", False: "stayed", None: None}
-_PARTS: Final = {
+_PARTS: Final[dict[str, str]] = {
     **{status: name.lower() for status, name in ATTENDED.items()},
     "aye": "voted", "no": "voted", "abstention": "voted", "proposer": "moved", "seconder": "seconded",
     "declarant": "declared an interest", "vice_chair": "vice-chair", "substituted": "sent a substitute",
@@ -52,10 +54,10 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
         return person_view(people[0])
     rows = [
         (f"[{index}]", person.name, person.council, ", ".join(_bodies(person)), str(len(person.meetings)),
-         date_range(person.first, person.last), str(person.attendance or ""))
+         short_date(person.first), short_date(person.last), str(person.attendance or ""))
         for index, person in enumerate(people)
     ]  # fmt: skip
-    heading = ("", "name", "council", "committees", "meetings", "dates", "attendance")
+    heading = ("", "name", "council", "committees", "meetings", "first", "last", "attendance")
     advice = Line("Take one by its index, such as [0], to see their attendance, motions and votes.", "faint")
     return DisplayPart("", [DisplayTable(heading, rows), advice])
 
@@ -65,7 +67,7 @@ def _bodies(person: ArchivedPerson) -> list[str]:
 
 
 def person_view(person: ArchivedPerson) -> DisplayPart:
-    """A person's page. One that was copied or unpickled has no link to its archive, and so lacks its motions."""
+    """A person's page. One that was copied or unpickled has only what its fields hold."""
     source: PersonSource | None = person._source()
     tables, attendance = source or (None, ())
     spellings = [Line("; ".join(person.spellings)), *(Line(str(evidence), "faint") for evidence in person.evidence)]
@@ -74,7 +76,7 @@ def person_view(person: ArchivedPerson) -> DisplayPart:
         *(Line(warning, "flagged") for warning in person.warnings),
         section("Attendance", [DisplayTable((), [_attendance_row(own, person.council) for own in attendance])]),
         _interests(person),
-        *(_motions_and_votes(person, tables) if tables is not None else _without_archive(person)),
+        *_business(person, tables),
         _meetings(person),
         fold(f"Spellings ({len(person.spellings)})", spellings if len(person.spellings) > 1 else []),
     ]
@@ -143,7 +145,11 @@ def _meeting_of(record: Mention | DeclaredInterest, council: str | None) -> str:
     return joined((body_name(record.committee, council), short_date(record.date)))
 
 
-def _without_archive(person: ArchivedPerson) -> list[Content]:
+def _business(person: ArchivedPerson, tables: Tables | None) -> list[Content]:
+    """Their motions and votes, or how to get them if the archive is not at hand."""
+    if tables is not None:
+        with suppress(SourceError):  # the archive has been rewritten or removed since the query
+            return _motions_and_votes(person, tables)
     if any(mention.part in _MOVED or mention.part in _VOTED for mention in person.mentions):
         return [Line("To see their motions and votes, look them up again with archive.person().", "faint")]
     return []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
@@ -33,6 +34,7 @@ from agendaparse.models import AgendaPack, Recommendation, Resolution
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
+OPENING_CHARS: Final = 30  # of a decision, which show that a passage repeats it
 MAX_OPENED_PACKS: Final = 10  # the tables have the clauses of a decision, but only its pack has its subheadings
 
 _CALL: Final = "timeline.to_frame()"
@@ -89,8 +91,11 @@ def _last_decision(decisions: Sequence[TimelineEvent]) -> str:
     if not decisions:
         return "no decision was read"
     last = decisions[-1]
-    verb = last.outcome if last.outcome in ("noted", "recommended") else "decided"
-    body = body_name(last.committee, last.council)
+    that_day = [event for event in decisions if event.date == last.date]  # the order of their meetings may be unknown
+    bodies = dict.fromkeys(body_name(event.committee, event.council) for event in that_day)
+    body = " and ".join(filter(None, bodies))
+    kinds = {event.outcome for event in that_day}
+    verb = last.outcome if kinds in ({"noted"}, {"recommended"}) else "decided"
     by = f" by {body}" if body else ""
     on = f" on {short_date(last.date)}" if last.date else ""
     return f"last {verb}{by}{on}" if by or on else ""
@@ -128,18 +133,16 @@ class _Entries:
             voted = {
                 _motion_id(source.row).rpartition("/motions/")[0] for event, source in same if event.kind == "vote"
             }
-            self._motions |= motion_summaries(tables, voted, with_names=True)
-            self._open_packs(tables, [event for event, _ in reversed(same)])
+            with suppress(SourceError):  # the archive has been rewritten or damaged; the events have all the words
+                self._motions |= motion_summaries(tables, voted, with_names=True)
+                self._open_packs(tables, [event for event, _ in reversed(same)])
 
     def _open_packs(self, tables: Tables, events: Sequence[TimelineEvent]) -> None:
         """Open the packs of the decisions that have lists, and then those of such recommendations."""
         listing = [event for kind in ("decision", "recommendation") for event in events if event.kind == kind]
         packs = dict.fromkeys(event.citation.pack for event in listing if _has_list(event))
         for pack in list(packs)[: MAX_OPENED_PACKS - len(self._packs)]:
-            try:
-                self._packs[pack] = tables.catalogue.store.read_pack(tables.json_names[pack])
-            except SourceError:
-                continue  # the row has all the words; `check` reports the damage
+            self._packs[pack] = tables.catalogue.store.read_pack(tables.json_names[pack])
 
     def fold(self, title: str, body: Sequence[Content]) -> DisplayPart | None:
         """A fold, of which text prints only the title unless the view is whole."""
@@ -219,7 +222,7 @@ class _Entries:
                 return Entry("Report", detail=text)
             case "interest":
                 return Entry("Interest", [Line(text)], detail=event.outcome or "")
-        return Line(text)
+        return Line(_before_decisions(text, item))
 
     def _decision(self, event: TimelineEvent) -> Outline:
         if isinstance(record := self._record(event), Resolution):
@@ -256,6 +259,16 @@ class _Entries:
             return motion.tally
         wording = [] if is_repeated else [Line(motion.gist)]
         return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
+
+
+def _before_decisions(passage: str, item: _Item) -> str:
+    """A passage up to where it starts to repeat a decision of its item, which is shown in its own lines."""
+    openings = (event.text[:OPENING_CHARS] for event in item if event.kind == "decision" and event.text)
+    starts = [passage.find(opening) for opening in openings if len(opening) == OPENING_CHARS and opening in passage]
+    if not starts:
+        return passage
+    before = passage[: min(starts)].rstrip("… ")
+    return before and f"{before} …"
 
 
 def _row(event: TimelineEvent) -> Row:
