@@ -13,6 +13,7 @@ from nbclient import NotebookClient
 from nbformat import NotebookNode
 from PIL import Image
 
+from fixtures import wexmere
 from fixtures.archive import make
 
 NOTEBOOK = Path(__file__).with_suffix(".ipynb")
@@ -48,5 +49,7 @@ def _reduce_colours(picture: str) -> str:
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
         make(Path(scratch, "samples"))
-        nbformat.write(run(Path(scratch), Path(scratch, "samples/larkholme"), MONITORING), NOTEBOOK)
+        wexmere.make(Path(scratch, "wexmere"))
+        folders = Path(scratch, "samples/larkholme"), MONITORING, Path(scratch, "wexmere")
+        nbformat.write(run(Path(scratch), *folders), NOTEBOOK)
     print(f"{NOTEBOOK} ({NOTEBOOK.stat().st_size // 1024} kB)")

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from fixtures import wexmere
 from tests.batch.samples import all_samples
 from tests.conftest import ROOT
 from tests.markers import NEEDS_DEV
@@ -24,10 +25,12 @@ def maker():
 
 def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) -> None:
     stored = nbformat.read(maker["NOTEBOOK"], as_version=4)
-    now = maker["run"](tmp_path, all_samples() / "larkholme", maker["MONITORING"])
+    wexmere.make(tmp_path / "wexmere")
+    now = maker["run"](tmp_path, all_samples() / "larkholme", maker["MONITORING"], tmp_path / "wexmere")
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
-    assert shown[1].count(["text/html"]) == 17
+    assert shown[1].count(["text/html"]) == 19
+    assert "Lost 12–42, 7 abstained" in nbformat.writes(now)
     assert shown[1].count(["image/png"]) == 5
 
 
