@@ -71,12 +71,46 @@ def test_a_short_line_below_a_paragraph_is_not_beside_it(tmp_path):
     assert shown_lines(tmp_path, paragraphs(72) + text("Chair", x=400, y=580))[-2:] == [" ".join(GATE), "Chair"]
 
 
+def tall_row(content):
+    """A ruled table with one row under its header."""
+    rules = "".join(f"{x} 500 m {x} 720 l S " for x in (60, 120, 480, 550))
+    rules += "".join(f"60 {y} m 550 {y} l S " for y in (500, 700, 720))
+    return rules + text("Minute", x=66, y=706) + text("Item", x=126, y=706) + text("Action", x=486, y=706) + content
+
+
 def test_the_notes_of_a_tall_row_are_beside_their_paragraphs(tmp_path):
-    rules = "".join(f"{x} 600 m {x} 720 l S " for x in (60, 120, 480, 550))
-    rules += "".join(f"60 {y} m 550 {y} l S " for y in (600, 700, 720))
-    header = text("Minute", x=66, y=706) + text("Item", x=126, y=706) + text("Action", x=486, y=706)
     notes = text("31/12", x=66, y=680) + text("31/13", x=66, y=630) + text("AA", x=486, y=666)
-    assert shown_lines(tmp_path, rules + header + notes + paragraphs(126))[-2:] == [
+    assert shown_lines(tmp_path, tall_row(notes + paragraphs(126)))[-2:] == [
         f"31/12 | {' '.join(TALK)} | AA",
         f"31/13 | {' '.join(GATE)}",
     ]
+
+
+def test_the_records_of_a_tall_row_stay_in_their_minutes(tmp_path):
+    rows = [
+        ("12.", "SEATS", ""),
+        ("", "Bench - It has still not come from the supplier in Leeds.", "AA"),
+        ("13.", "FIELD", ""),
+        ("", "The gate to the playing field has still not been mended.", "BE"),
+        ("14.", "HALL", ""),
+    ]
+    cells = (
+        (cell, x, 680 - 36 * index)
+        for index, row in enumerate(rows)
+        for cell, x in zip(row, (66, 126, 486), strict=True)
+    )
+    opening = text(OPENING[0], x=72, y=770) + text("Present: Cllrs Ann Ash and Bo Elm", x=72, y=740)
+    page = opening + tall_row("".join(text(cell, x=x, y=y) for cell, x, y in cells if cell))
+
+    def model(request):
+        def at(words):
+            return re.search(rf"\[\d+(?=[a-z ]*\] [^\[]*{re.escape(words)})", request.text)[0] + f"] {words}"
+
+        items = [{"number": at(number), "title": at(title)} for number, title, _ in rows if number]
+        action = {"text": at("It has still not come"), "owner": at("AA")}
+        return {"kind": "minutes", "items": [*items, {"title": at("Bench"), "sub_item": True, "actions": [action]}]}
+
+    items = agendaparse.parse(make_pdf(page.encode()), model=model, answers=tmp_path).minutes[0].items
+    assert [(item.title, [action.owner for action in item.actions]) for item in items] == [
+        ("SEATS", []), ("Bench", ["AA"]), ("FIELD", ["BE"]), ("HALL", []),
+    ]  # fmt: skip

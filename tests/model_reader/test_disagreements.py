@@ -4,6 +4,7 @@ import pytest
 
 from agendaparse import MinuteItem, Motion, Person, Resolution, Where
 from agendaparse.model_reader.merge.disagreements import on_items, on_texts
+from agendaparse.models.prose import minute_name
 
 
 def decision(text, line=1, **fields):
@@ -17,6 +18,25 @@ def compared(ours, rules):
 @pytest.mark.parametrize("text", ["The minutes were signed.", "That the minutes were signed", "MINUTES WERE SIGNED"])
 def test_a_leading_word_is_no_disagreement(text):
     assert compared([decision(text)], [decision("minutes were signed.")]) == []
+
+
+@pytest.mark.parametrize(("lead_in", "count"), [("After a debate it was agreed", 0), ("It was not agreed", 1)])
+def test_a_sentence_may_include_the_cue(lead_in, count):
+    ours = decision(f"{lead_in} that the pier be let.", basis="narrative")
+    assert len(compared([ours], [decision("that the pier be let.")])) == count
+
+
+@pytest.mark.parametrize(
+    ("number", "title", "name"),
+    [
+        ("12", "Pier", "minute 12"),
+        ("a", "Pier", "the minute “Pier”"),
+        ("a", None, "minute a"),
+        (None, "", "a minute without a title"),
+    ],
+)
+def test_a_minute_is_named_by_what_finds_it(number, title, name):
+    assert minute_name(MinuteItem(number=number, title=title)) == name
 
 
 def test_a_leading_negation_is_one():

@@ -128,6 +128,14 @@ def test_two_applications_in_one_paragraph_are_not_one(tmp_path):
     assert [case.reference for case in pack.minutes[0].item(4).applications] == ["31/0412/F", "31/0107/F"]
 
 
+def test_a_reference_that_the_answer_has_in_a_proposal_is_no_application(tmp_path):
+    text = "Case 77: Changes to the plans below.\n\n31/0412/F 4 Mill Lane. Rear extension. No objection."
+    case = {"reference": "@77", "proposal": "@Changes to the plans ... @Rear extension."}
+    for fields, reference in ({}, "31/0412/F"), ({"applications": [case]}, "77"):
+        found = with_minute(text, fields, tmp_path / reference[:2]).minutes[0].item(4).applications
+        assert [application.reference for application in found] == [reference]
+
+
 def test_an_application_that_is_quoted_without_its_suffix_is_not_given_twice(tmp_path):
     case = {"reference": "@31/0412", "site": "@4 Mill Lane"}
     pack = with_minute("31/0412/F 4 Mill Lane. Rear extension. No objection.", {"applications": [case]}, tmp_path)

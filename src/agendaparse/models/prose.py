@@ -21,8 +21,8 @@ def with_number(number: str | None, text: str | None) -> str:
 
 
 def minute_name(item: MinuteItem) -> str:
-    """How a message refers to a minute: "minute 12", or by the start of its title if it has no number."""
-    if item.number:
+    """How a message refers to a minute: "minute 12", or by the start of its title if it has no number or only "a"."""
+    if item.number and (any(map(str.isdecimal, item.number)) or not item.title):
         return f"minute {item.number}"
     if not item.title:
         return "a minute without a title"

@@ -108,7 +108,7 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
         records = _records(item, ground)
         if fields.spans:
             denied = frozenset(name for name in records if getattr(item, name) == [])
-            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), fields.spans), records, denied)
+            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), _in_flow(fields.spans)), records, denied)
             continue
         starts = [placed.start for found in records.values() for placed in found]
         if rest := _rest_of_decision(item, ground):
@@ -117,6 +117,12 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
             # If the heading was not found, its records must not go to the minute before.
             heading_lost = models.MinuteItem() if item.number or item.title else None
             yield ItemDraft(heading_lost, min(starts), min(starts), records, rest=rest)
+
+
+def _in_flow(heading: Sequence[Span]) -> Sequence[Span]:
+    """The parts of a heading that show where its minute starts. A column of numbers may precede all of the titles."""
+    number, title = heading[0].fragments[0].entry, heading[-1].fragments[0].entry
+    return heading[-1:] if number.beside is not None and number.beside is title.block else heading
 
 
 def _rest_of_decision(item: answer.MinuteItem, ground: Grounder) -> Span | None:
@@ -159,7 +165,7 @@ def _action(action: answer.Action, ground: Grounder) -> Placed[Any] | None:
     fields = RecordBuilder(ground)
     text = fields.read("text", action.text, values.text)
     fields.read("owner", action.owner, values.title)
-    return placed_at(fields.build(models.Action), fields.spans) if text else None
+    return placed_at(fields.build(models.Action), [text]) if text else None  # a column of owners may be far below
 
 
 def ground_application(application: answer.Application, ground: Grounder) -> Placed[Any] | None:

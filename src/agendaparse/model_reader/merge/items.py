@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -10,6 +10,7 @@ from agendaparse import models
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft, Placed, minute_at
 from agendaparse.model_reader.ground.minutes import ItemField
+from agendaparse.model_reader.ground.values import number
 from agendaparse.model_reader.merge.actions import file_narrative_actions, with_narrative_actions
 from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions, without_comments
 from agendaparse.model_reader.merge.fields import merged_record
@@ -112,6 +113,7 @@ def completed_items(
     decisions = file_decisions(placed, drafts)
     tasks = file_narrative_actions(placed, drafts)
     declarations = file_records("declarations", placed, drafts)
+    numbers = {draft.heading.number for draft in drafts if draft.heading and draft.heading.number}
     items = []
     for index, draft in enumerate(_with_merged_motions(drafts, placed)):
         like = rules[partly[index]] if index in partly else models.MinuteItem()
@@ -119,7 +121,7 @@ def completed_items(
             base = like
         else:
             end = drafts[index + 1].start if index + 1 < len(drafts) else None
-            spans = _spans_between(text.entries, draft.end, end)
+            spans = [span for span in _spans_between(text.entries, draft.end, end) if not _is_number(span, numbers)]
             base = models.MinuteItem(
                 number=like.number,
                 level=like.level,
@@ -185,6 +187,11 @@ def _spans_between(entries: Sequence[NumberedEntry], start: Position, end: Posit
         if entry.block is not None and words_of(fragment.text):
             spans.append(Span((fragment,)))
     return spans
+
+
+def _is_number(span: Span, numbers: Collection[str]) -> bool:
+    """Whether a block is only the number of a minute, in a column beside the text."""
+    return span.fragments[0].entry.beside is not None and number(span) in numbers
 
 
 def _paragraph(span: Span, cite: Cite) -> models.MinuteParagraph:

@@ -63,7 +63,9 @@ def _is_distinct(ours: Any, rules: Any) -> bool:
     """Whether two records of one kind are of different people or applications, wherever they are printed."""
     if isinstance(ours, models.Declaration):
         return ours.person is not None and not has_same_declarer(ours, rules)
-    return isinstance(ours, models.Application) and has_other_reference(ours, rules)
+    if not (isinstance(ours, models.Application) and has_other_reference(ours, rules)):
+        return False
+    return rules.reference not in (ours.proposal or "")  # else it is that of an earlier permission
 
 
 def _shares_block(ours: Placed[Any], rules: Placed[Any]) -> bool:
