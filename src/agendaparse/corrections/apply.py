@@ -140,7 +140,7 @@ def _without_own_wording(result: Json, pack: AgendaPack) -> set[int]:
 def _follow_wordings(result: Json, motions: Container[int]) -> None:
     """Word some motions again, by their ids, because their original, amendments or decision may be corrected."""
     for item, record in _minute_items(result, _validated(result)):
-        for index, motion in enumerate(item["motions"]):
+        for index, motion in enumerate(item.get("motions", ())):  # a minute that a correction added may have none
             if id(motion) in motions and motion["kind"] == "substantive":
                 source = source_of_wording(record, index)
                 motion["text"] = source.text if source else None
