@@ -138,3 +138,15 @@ def test_one_line_of_an_amendment_starts_at_its_first_change():
     lines = split_lines("To buy • oars • sails • rope")
     assert gist(lines, "To buy • oars • flags • rope") == "… • sails • rope"
     assert gist(lines, "To sell the boat") == gist(lines) == "To buy • oars • sails • rope"
+
+
+def test_a_sum_in_the_middle_of_a_row_is_no_label():
+    rows = ["To pay:", "101 317.00 Mower", "102 6.80 Stamps"]
+    clauses = [("317.00", "Mower 102"), ("6.80", "Stamps")]
+    assert drawn(split_lines(" ".join(rows), clauses, [PrintedBlock(None, row) for row in rows])) == rows
+
+
+def test_a_clause_with_two_decimals_starts_a_line_where_its_block_does():
+    blocks = [PrintedBlock("2.10", "Mend the pier."), PrintedBlock("2.11", "Let it.")]
+    lines = split_lines("2.10 Mend the pier. 2.11 Let it.", [block[:2] for block in blocks], blocks)
+    assert [line.label for line in lines] == ["2.10", "2.11"]

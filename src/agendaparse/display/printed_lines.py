@@ -23,6 +23,7 @@ OPENING_WORDS = 6  # that identify a block or a clause
 MAX_SUBHEADING_CHARS = 80
 MAX_GIST_CHARS = 170
 _WORD = re.compile(rf"{BULLET}|[^\s{BULLET}]+")
+_SUM_OF_MONEY = re.compile(r"\d+\.\d\d")
 _PUNCTUATION = ".,;:()[]'\"‘’“”"
 _SENTENCE_END = "."  # in a key, stands for any word that ends a sentence
 
@@ -100,6 +101,8 @@ def split_lines(
 ) -> list[OutlineLine]:
     """Cut a text into lines, given the label and text of each of its clauses, and the blocks where it is printed."""
     words = _WORD.findall(text)
+    if blocks:  # "317.00" may have been read as a label, although it is in the middle of a row
+        clauses = [(label, clause) for label, clause in clauses if not _SUM_OF_MONEY.fullmatch(label)]
     of_clauses = {_key(label, _WORD.findall(clause)): _Start(has_label=True) for label, clause in clauses}
     starts = _find_starts(words, _starts_of_blocks(tuple(blocks)) | of_clauses)
     lines = []
