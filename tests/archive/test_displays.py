@@ -292,3 +292,18 @@ def test_results_still_show_their_fields_when_the_archive_is_gone(archive, tmp_p
 def test_hits_have_an_index_a_date_in_words_and_their_minute(archive):
     hits = archive.search("dredging", since=dt.date(2031, 1, 1))
     assert has_in_order(words(hits), "[0] 20 Feb 2031 · Full council", "resolution · minute 75 · Harbour Plan")
+
+
+@pytest.mark.parametrize(
+    ("kind", "outcome", "expected"),
+    [
+        ("original", "carried", ["Carried"]),
+        ("original", "lost", ["Motion · Lost", "that the pier be sold"]),
+        ("amendment", "carried", ["Amendment · Carried"]),
+    ],
+)
+def test_a_result_stands_alone_only_if_it_is_that_of_the_decision(tmp_path, kind, outcome, expected):
+    motion = {"kind": kind, "text": "that the pier be sold", "outcome": outcome}
+    item = {"title": "Pier", "motions": [motion], "resolutions": [{"text": "that the pier be sold in ten years"}]}
+    shown = lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
+    assert shown[4 : shown.index("RESOLVED: that the pier be sold in ten years")] == expected

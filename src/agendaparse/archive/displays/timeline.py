@@ -12,7 +12,7 @@ from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
-from agendaparse.display.business import NO_WORDING, decision_outline, recommendation_outline
+from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
 from agendaparse.display.printed_lines import contains_wording, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -249,13 +249,17 @@ class _Entries:
         return record
 
     def _vote(self, event: TimelineEvent, item: _Item) -> Content:
-        """A result, with the wording of its motion unless a decision below repeats that."""
+        """A result, with the wording of its motion unless that was carried and a decision below repeats it."""
         motion = self._motions.get(_motion_id(_row(event)))
         if motion is None:
             return Entry("Vote", [Line(shortened(event.text))], detail=event.outcome or "")
         decisions = (other.text for other in item if other.kind == "decision")
-        is_repeated = bool(motion.wording) and any(contains_wording(text, motion.wording) for text in decisions)
-        if is_repeated and sum(other.kind == "vote" for other in item) == 1:
+        is_carried = motion.tally is not None and motion.tally.outcome == "carried"
+        is_repeated = (
+            is_carried and motion.wording and any(contains_wording(text, motion.wording) for text in decisions)
+        )
+        is_only_vote = sum(other.kind == "vote" for other in item) == 1
+        if is_repeated and is_only_vote and motion.kind != MOTION_KINDS["amendment"]:
             return motion.tally
         wording = [] if is_repeated else [Line(motion.gist)]
         return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
