@@ -307,3 +307,19 @@ def test_a_result_stands_alone_only_if_it_is_that_of_the_decision(tmp_path, kind
     item = {"title": "Pier", "motions": [motion], "resolutions": [{"text": "that the pier be sold in ten years"}]}
     shown = lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
     assert shown[4 : shown.index("RESOLVED: that the pier be sold in ten years")] == expected
+
+
+def test_a_timeline_cites_the_business_rather_than_an_interest_in_it(tmp_path):
+    interest = {"who": "Cllr Ash", "interest": "a tenant of the pier", "items": ["2"], "where": [{"page": 1}]}
+    decision = {"text": "that the pier be sold", "where": [{"page": 7}]}
+    items = {"number": "1", "declarations": [interest]}, {"number": "2", "title": "Pier", "resolutions": [decision]}
+    shown = str(archive_of_packs(tmp_path, paper(1, *items)).timeline("pier"))
+    assert has_in_order(shown, "a tenant of the pier", "that the pier be sold", "PDF page 7")
+
+
+def test_a_timeline_names_its_only_council_once(tmp_path):
+    item = {"title": "Pier", "resolutions": [{"text": "that the pier be sold"}]}
+    packs = paper(1, item), paper(2, item, date="2030-06-04"), paper(3, item, date="2030-07-02", council=None)
+    shown = lines(archive_of_packs(tmp_path, *packs).timeline("pier"))
+    assert [line for line in shown if "Elmbury" in line] == ["Timeline · Elmbury District Council"]
+    assert sum("council not named" in line for line in shown) == 1

@@ -83,7 +83,14 @@ def _heading(timeline: Timeline, about: Sequence[_Item]) -> Heading:
     summary = joined((counted(len(about), "item"), counted(len(decisions), "decision"), _last_decision(decisions)))
     if not about:
         summary = "No item is about this, but some mention it."
-    return Heading(joined(("Timeline", timeline.council)), timeline.title or "Untitled", [Line(summary, "faint")])
+    context = joined(("Timeline", _council_of(timeline)))
+    return Heading(context, timeline.title or "Untitled", [Line(summary, "faint")])
+
+
+def _council_of(timeline: Timeline) -> str | None:
+    """The council of a timeline, or the only one that its papers name."""
+    named = {event.council for event in timeline.events if event.council}
+    return named.pop() if len(named) == 1 else timeline.council
 
 
 def _last_decision(decisions: Sequence[TimelineEvent]) -> str:
@@ -121,7 +128,7 @@ class _Entries:
 
     def __init__(self, items: Sequence[_Item], timeline: Timeline, *, is_whole: bool) -> None:
         """Read the motions of the items, and a few packs. Those of the last items are opened first."""
-        self._council = timeline.council
+        self._council = _council_of(timeline)
         self._matter_numbers = _matter_numbers(timeline, is_whole=is_whole)
         self._is_whole = is_whole
         self._has_one_body = len({(item[0].council, item[0].committee) for item in items if item[0].is_about}) <= 1
@@ -162,7 +169,9 @@ class _Entries:
             review_line(_row(first).get("warning_codes")),
             *(self._all_steps(item) if self._is_whole else self._main_steps(item, is_decided=is_decided)),
         ]
-        council = None if first.council == self._council else first.council
+        council = None
+        if first.council != self._council:
+            council = first.council or "council not named"
         number = self._matter_numbers.get(first.matter_id or "")
         names = [body_name(first.committee, first.council), first.text if first.kind == "item" else None]
         if self._has_one_body:  # the titles then tell the items apart
@@ -191,7 +200,8 @@ class _Entries:
         steps = [event for event in item if event.kind not in folded]
         yield reports
         yield from (self._step(event, item) for event in steps)
-        for first, *_ in grouped(steps or item[:1], lambda event: event.citation.pack).values():
+        business_first = sorted(steps, key=lambda event: event.kind == "interest")  # which are declared earlier
+        for first, *_ in grouped(business_first or item[:1], lambda event: event.citation.pack).values():
             yield citation_line(first.citation)
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
