@@ -323,3 +323,11 @@ def test_a_timeline_names_its_only_council_once(tmp_path):
     shown = lines(archive_of_packs(tmp_path, *packs).timeline("pier"))
     assert [line for line in shown if "Elmbury" in line] == ["Timeline · Elmbury District Council"]
     assert sum("council not named" in line for line in shown) == 1
+
+
+@pytest.mark.parametrize(("against", "is_unclear"), [("Ann Ash", True), ("Bob Birch", False)])
+def test_a_person_on_two_sides_of_a_vote_is_said_to_be(tmp_path, against, is_unclear):
+    vote = {"ayes": {"people": [{"name": "Ann Ash"}]}, "noes": {"people": [{"name": against}]}}
+    item = {"title": "Pier", "motions": [{"text": "Sell it.", "vote": vote}, {"text": "Let it.", "vote": vote}]}
+    shown = str(archive_of_packs(tmp_path, paper(1, item, present=["Ann Ash", "Bob Birch"])).person("Ann Ash"))
+    assert ("named on more than one side" in shown) is is_unclear

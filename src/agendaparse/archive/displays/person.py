@@ -198,8 +198,11 @@ def _by_item(
     """A person's parts in some motions, under the titles of their minutes."""
     for key, (*own,) in groupby(mentions, key=_minute_id):
         minute = minutes[key]
+        sides = {(mention.record, mention.part) for mention in own if mention.part in _VOTED}
+        is_unclear = len(sides) > len({vote for vote, _ in sides})
         body = [
             review_line(minute["warning_codes"]),
+            Line("They are named on more than one side of a vote here.", "flagged") if is_unclear else None,
             *(_part_in_motion(mention, motions[mention.record.removesuffix("/vote")]) for mention in own),
             citation_line(own[0].citation),
         ]
