@@ -237,3 +237,16 @@ def test_a_list_shows_a_hundred_and_says_how_many_are_left():
     decisions = RecordTuple(Resolution(text=f"Task {number}.") for number in range(103))
     for text in (str(decisions), in_sight(decisions)):
         assert ("Task 99." in text, "Task 100." in text, "3 more decisions not shown" in text) == (True, False, True)
+
+
+def test_a_meeting_does_not_repeat_a_decision_as_an_action():
+    text = "It was agreed that the Clerk would ask for prices."
+    item = in_pack(
+        declarations=[{"who": "Ash", "withdrew": True}],
+        resolutions=[{"text": text}],
+        actions=[{"owner": "Clerk", "text": text}, {"owner": "Chair", "text": "Chair to sign."}],
+    )
+    shown = in_sight(Minutes(items=[item]))
+    assert shown.count(text) == 1
+    for phrase in ("Action · Clerk · as in the decision", "Chair to sign.", "Interest · Ash · left the room"):
+        assert phrase in shown

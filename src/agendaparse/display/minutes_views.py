@@ -13,7 +13,7 @@ from agendaparse.display.business import (
     motion_entry,
     vote_entry,
 )
-from agendaparse.display.printed_lines import blocks_at, contains_wording, split_lines
+from agendaparse.display.printed_lines import blocks_at, contains_wording, is_same_wording, split_lines
 from agendaparse.display.record_tables import actions_table, applications_table, coloured_tables, printed_table
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -129,7 +129,7 @@ def _item_entry(item: MinuteItem) -> Entry:
         *map(_interest_entry, item.declarations),
         *_motions_and_decisions(item),
         fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
-        *map(_brief_action, item.actions),
+        *(_brief_action(action, item.resolutions) for action in item.actions),
     ]
     title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
@@ -175,8 +175,10 @@ def _action_entry(action: Action) -> Entry:
     return Entry("Action", [Line(action.text)], detail=joined((action.owner, action.due)))
 
 
-def _brief_action(action: Action) -> Content:
-    """An action among other business. One that is a whole paragraph is folded."""
+def _brief_action(action: Action, decisions: Sequence[Resolution]) -> Content:
+    """An action among other business. One that is a whole paragraph is folded, and a decision is not repeated."""
+    if len(decisions) == 1 and is_same_wording(action.text, decisions[0].text):
+        return Entry("Action", detail=joined((action.owner, action.due, "as in the decision")))
     if len(action.text) <= MAX_ACTION_CHARS:
         return _action_entry(action)
     length = counted(len(action.text.split()), "word")

@@ -66,6 +66,7 @@ _ENTRIES = """
 & .entry-title { display: flex; justify-content: space-between; align-items: baseline; gap: 0 1em; margin: 0; }
 & .entry-title > :first-child { min-width: 0; }
 & .entry-title:has(.result) { flex-wrap: wrap; }
+& .entry-title > .result { margin-left: auto; }
 & .gutter { display: grid; width: auto; grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); }
 & .gutter > dt { padding-right: .5em; }
 & .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }

@@ -26,7 +26,7 @@ ATTENDED: dict[AttendanceStatus, str] = {
 }  # fmt: skip
 DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
 _WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
-_WITHDREW = {True: "withdrew", False: "stayed", None: None}
+WITHDREW = {True: "left the room", False: "stayed", None: None}
 
 
 def decision_label(kind: str, basis: str | None) -> str:
@@ -44,7 +44,7 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
     kind = declaration.kind
     items = declaration.items
     numbers = f"{plural('item', len(items))} {', '.join(items)}" if items else None
-    return kind and kind.replace("_", "-"), numbers, _WITHDREW[declaration.withdrew]
+    return kind and kind.replace("_", "-"), numbers, WITHDREW[declaration.withdrew]
 
 
 def warning_line(record: object) -> Line | None:

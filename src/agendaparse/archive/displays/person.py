@@ -31,7 +31,7 @@ from agendaparse.display.view import (
     section,
     shortened,
 )
-from agendaparse.display.wording import ATTENDED, body_name, date_range, joined, review_line, short_date
+from agendaparse.display.wording import ATTENDED, WITHDREW, body_name, date_range, joined, review_line, short_date
 from agendaparse.errors import SourceError
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
@@ -40,7 +40,6 @@ MAX_ABSENCES: Final = 12  # whose dates are given, for one body
 _VOTED: Final = {"aye": "For", "no": "Against", "abstention": "Abstained"}
 _HOW_VOTED: Final = {"aye": "voted for", "no": "voted against", "abstention": "abstained"}
 _MOVED: Final = {"proposer": "Moved", "seconder": "Seconded"}
-_WITHDREW: Final = {True: "left the room", False: "stayed", None: None}
 _PARTS: Final[dict[str, str]] = {
     **{status: name.lower() for status, name in ATTENDED.items()},
     "aye": "voted", "no": "voted", "abstention": "voted", "proposer": "moved", "seconder": "seconded",
@@ -124,7 +123,7 @@ def _interest(rows: Sequence[DeclaredInterest], council: str | None) -> Entry:
     words = first.interest or "The interest is not stated."
     kind = (first.kind or "").replace("_", "-")
     votes = dict.fromkeys(_HOW_VOTED[row.vote] for row in rows if row.vote)
-    notes = ", ".join(filter(None, (None if kind in words.lower() else kind, _WITHDREW[first.withdrew], *votes)))
+    notes = ", ".join(filter(None, (None if kind in words.lower() else kind, WITHDREW[first.withdrew], *votes)))
     results = [Line(result) for result in dict.fromkeys(map(_result_of_business, rows)) if result]
     body = [
         Line(f"{words} ({notes})" if notes else words),
