@@ -250,3 +250,9 @@ def test_a_meeting_does_not_repeat_a_decision_as_an_action():
     assert shown.count(text) == 1
     for phrase in ("Action · Clerk · as in the decision", "Chair to sign.", "Interest · Ash · left the room"):
         assert phrase in shown
+
+
+@pytest.mark.parametrize("summary", [None, "The pier leaks.", "To agree repairs. The pier leaks."])
+def test_a_report_shows_its_purpose_once(summary):
+    report = Report(executive_summary=summary, purpose="To agree repairs.")
+    assert page(report).text_content().count("To agree repairs.") == 1

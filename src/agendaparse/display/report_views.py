@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 
 from agendaparse.display.business import recommendation_outline
-from agendaparse.display.printed_lines import PrintedBlock, blocks_at, split_lines
+from agendaparse.display.printed_lines import PrintedBlock, blocks_at, contains_wording, split_lines
 from agendaparse.display.record_tables import applications_table, coloured_tables
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -54,6 +54,7 @@ def report_view(report: Report) -> DisplayPart:
     body: list[Content] = [
         Heading(joined((kind, short_date(report.date), place)), report.title or "Report", [Line(particulars, "faint")]),
         _opening(summary, blocks),
+        _purpose(report, blocks),
         *proposals,
         _opening(reason, blocks, cue="Reason") if reason else None,
         applications_table(report.applications, "recommended"),
@@ -72,6 +73,13 @@ def _opening(text: str, blocks: Sequence[PrintedBlock], cue: str = "") -> Outlin
     lines = split_lines(text, blocks=blocks)
     fitting = bisect_right(list(accumulate(len(line.text) for line in lines)), MAX_OPENING_CHARS)
     return Outline(lines, cue, shown=max(fitting, 1))
+
+
+def _purpose(report: Report, blocks: Sequence[PrintedBlock]) -> DisplayPart | None:
+    """The purpose of a report that has a summary too, unless the summary repeats it."""
+    if not report.executive_summary or not report.purpose or contains_wording(report.executive_summary, report.purpose):
+        return None
+    return DisplayPart("Purpose", [Outline(split_lines(report.purpose, blocks=blocks))]).folded()
 
 
 def _proposals(report: Report, blocks: Sequence[PrintedBlock]) -> list[Outline]:
