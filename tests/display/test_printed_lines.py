@@ -150,3 +150,23 @@ def test_a_clause_with_two_decimals_starts_a_line_where_its_block_does():
     blocks = [PrintedBlock("2.10", "Mend the pier."), PrintedBlock("2.11", "Let it.")]
     lines = split_lines("2.10 Mend the pier. 2.11 Let it.", [block[:2] for block in blocks], blocks)
     assert [line.label for line in lines] == ["2.10", "2.11"]
+
+
+def test_a_record_pickled_alone_has_only_the_text_of_its_minute():
+    (decision,) = debate.item(75).resolutions
+    assert b"regatta" not in pickle.dumps(decision)
+    assert b"regatta" in pickle.dumps(debate.pack().minutes[0])
+
+
+def test_a_pickled_recommendation_has_only_the_text_of_its_pages():
+    texts = [("Cabinet is asked to mend the pier.", 1), ("It should then be let.", 1), ("The regatta is in May.", 2)]
+    blocks = [{"kind": "paragraph", "text": text, "where": [{"page": page}]} for text, page in texts]
+    recommendation = Recommendation(text=f"{texts[0][0]} {texts[1][0]}", where=[{"page": 1}])
+    pack = AgendaPack(
+        source={"sha256": "0" * 64},
+        reports=[Report(recommendations=[recommendation], where=[{"page": 1}, {"page": 2}])],
+        sections=[{"kind": "report", "blocks": blocks, "first_page": 1, "last_page": 2}],
+    )
+    pickled = pickle.dumps(pack.reports[0].recommendations[0])
+    assert b"regatta" not in pickled
+    assert len(recommendation_outline(pickle.loads(pickled)).lines) == 2

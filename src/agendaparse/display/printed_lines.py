@@ -17,7 +17,8 @@ from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import SectionBlock, Where
-from agendaparse.models.parents import PaperText, origin_of
+from agendaparse.models.paper_text import PaperText
+from agendaparse.models.parents import origin_of
 
 OPENING_WORDS = 6  # that identify a block or a clause
 MAX_SUBHEADING_CHARS = 80

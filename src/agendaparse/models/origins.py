@@ -14,10 +14,10 @@ from agendaparse.models.meeting import Meeting
 from agendaparse.models.minute_links import position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
 from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.paper_text import PaperText
 from agendaparse.models.parents import (
     Debate,
     Origin,
-    PaperText,
     ParentMinute,
     ParentMotion,
     WithParent,
@@ -26,7 +26,7 @@ from agendaparse.models.parents import (
     with_parent,
 )
 from agendaparse.models.rag import RagRow, RagTable
-from agendaparse.models.report import Report
+from agendaparse.models.report import Recommendation, Report
 from agendaparse.models.section import Section
 from agendaparse.models.workplan import WorkPlan
 from agendaparse.utils.grouping import group_by
@@ -130,6 +130,8 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
 
 def _with_origin(record: R, origin: Origin) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
+    if origin.paper_text and isinstance(record, MinuteItem | Recommendation):
+        origin = origin._replace(paper_text=origin.paper_text.part(record.where))
     if origin_of(record) not in (None, origin):
         record = record.model_copy()
     set_origin(record, origin)

@@ -7,7 +7,6 @@ version have it.
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
 
 from agendaparse.models.common import Model
@@ -15,7 +14,7 @@ from agendaparse.models.common import Model
 if TYPE_CHECKING:
     from agendaparse.models.common import Where
     from agendaparse.models.diagnostic import Diagnostic
-    from agendaparse.models.section import SectionBlock
+    from agendaparse.models.paper_text import PaperText
 
 R = TypeVar("R", bound="WithParent")
 
@@ -63,31 +62,6 @@ class Debate(NamedTuple):
     amended: str | None = None
     decision: str | None = None
     is_put_later: bool = False
-
-
-class PaperText:
-    """The blocks of a record's paper, from which a display derives its printed lines.
-
-    It is compared by identity, so that building a pack never reads the blocks.
-    """
-
-    __slots__ = ("blocks",)
-
-    def __init__(self, blocks: Sequence[SectionBlock]) -> None:
-        """Refer to the blocks of a section."""
-        self.blocks = blocks
-
-    def __eq__(self, other: object) -> bool:
-        """Whether both refer to the same blocks."""
-        return isinstance(other, PaperText) and other.blocks is self.blocks
-
-    def __hash__(self) -> int:
-        """Hash by identity."""
-        return id(self.blocks)
-
-    def __reduce__(self) -> tuple[type[PaperText], tuple[Sequence[SectionBlock]]]:
-        """Pickle through the constructor, which every protocol can do."""
-        return PaperText, (self.blocks,)
 
 
 class Origin(NamedTuple):
