@@ -35,8 +35,10 @@ def is_from_pymupdf(source: Any) -> bool:
 def extracted_rows(frame: Any) -> list[list[object]]:
     """The rows from which PyMuPDF made a frame. Like pdfplumber's, they have None for a covered cell."""
     first, *others = _header_row(frame.columns) or [""] * len(frame.columns)
-    body = ([cell if isinstance(cell, str) else text_of(cell) or None for cell in row] for row in frame.to_numpy())
-    return [[first, *(name or None for name in others)], *map(list, body)]
+    rows: list[list[object]] = [[first, *(name or None for name in others)]]
+    for row in frame.itertuples(index=False, name=None):
+        rows.append([cell if isinstance(cell, str) else text_of(cell) or None for cell in row])
+    return rows
 
 
 def rows_of_frame(frame: Any) -> list[Sequence[object]]:
