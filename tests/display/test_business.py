@@ -256,3 +256,8 @@ def test_a_meeting_does_not_repeat_a_decision_as_an_action():
 def test_a_report_shows_its_purpose_once(summary):
     report = Report(executive_summary=summary, purpose="To agree repairs.")
     assert page(report).text_content().count("To agree repairs.") == 1
+
+
+def test_an_action_says_which_of_several_decisions_it_repeats():
+    item = in_pack(resolutions=[{"text": "Let the pier."}, {"text": "Mend it."}], actions=[{"text": "Mend it."}])
+    assert "Action · as in decision 2 above" in in_sight(Minutes(items=[item]))

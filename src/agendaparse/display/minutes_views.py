@@ -177,8 +177,10 @@ def _action_entry(action: Action) -> Entry:
 
 def _brief_action(action: Action, decisions: Sequence[Resolution]) -> Content:
     """An action among other business. One that is a whole paragraph is folded, and a decision is not repeated."""
-    if len(decisions) == 1 and is_same_wording(action.text, decisions[0].text):
-        return Entry("Action", detail=joined((action.owner, action.due, "as in the decision")))
+    for number, decision in enumerate(decisions, 1):
+        if is_same_wording(action.text, decision.text):
+            source = "as in the decision" if len(decisions) == 1 else f"as in decision {number} above"
+            return Entry("Action", detail=joined((action.owner, action.due, source)))
     if len(action.text) <= MAX_ACTION_CHARS:
         return _action_entry(action)
     length = counted(len(action.text.split()), "word")
