@@ -331,3 +331,11 @@ def test_a_person_on_two_sides_of_a_vote_is_said_to_be(tmp_path, against, is_unc
     item = {"title": "Pier", "motions": [{"text": "Sell it.", "vote": vote}, {"text": "Let it.", "vote": vote}]}
     shown = str(archive_of_packs(tmp_path, paper(1, item, present=["Ann Ash", "Bob Birch"])).person("Ann Ash"))
     assert ("named on more than one side" in shown) is is_unclear
+
+
+def test_the_record_of_a_members_decision_keeps_its_paragraphs(tmp_path):
+    paragraphs = ["I agree to:", "APPROVE the sale of the pier.", "DELEGATE the terms to the Director."]
+    report = {"title": "Pier", "date": "2030-05-07", "decided_by": "The Leader", "decision": " ".join(paragraphs)}
+    section = {"kind": "report", "blocks": [{"kind": "paragraph", "text": text} for text in paragraphs]}
+    pack = m.AgendaPack(source={"sha256": "0" * 64}, reports=[report], sections=[section])
+    assert set(paragraphs[1:]) < set(lines(archive_of_packs(tmp_path, pack).timeline("pier")))

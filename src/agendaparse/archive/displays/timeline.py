@@ -13,7 +13,7 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
-from agendaparse.display.printed_lines import contains_wording, split_lines
+from agendaparse.display.printed_lines import blocks_at, contains_wording, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
     Content,
@@ -30,7 +30,7 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import body_name, counted, date_range, decision_label, joined, review_line, short_date
 from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models import AgendaPack, Recommendation, Resolution
+from agendaparse.models import AgendaPack, Recommendation, Report, Resolution
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
@@ -235,8 +235,10 @@ class _Entries:
         return Line(_before_decisions(text, item))
 
     def _decision(self, event: TimelineEvent) -> Outline:
-        if isinstance(record := self._record(event), Resolution):
+        record = self._record(event)
+        if isinstance(record, Resolution):
             return decision_outline(record, SHOWN_LINES)
+        blocks = blocks_at(record, record.where) if isinstance(record, Report) else ()  # the record of a decision
         row = _row(event)
         kind = row.get("resolution_kind") or event.outcome
         if kind in ("resolved", "recommended", "noted"):
@@ -244,7 +246,7 @@ class _Entries:
         else:
             cue = "Decided"
         addressed = f"{cue} to {row['addressed_to']}" if row.get("addressed_to") else cue
-        return Outline(split_lines(event.text or "", _clauses(event)), addressed, SHOWN_LINES, "decided")
+        return Outline(split_lines(event.text or "", _clauses(event), blocks), addressed, SHOWN_LINES, "decided")
 
     def _recommendation(self, event: TimelineEvent, shown: int | None) -> Outline:
         if isinstance(record := self._record(event), Recommendation):
