@@ -111,7 +111,7 @@ _WORKS = regex.compile(
 )
 _INTERIM_STEP = regex.compile(r"\b(?:authoris|quot(?:e|ation)s|site visit|survey)", regex.IGNORECASE)
 _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his rent deferred"
-    r"""(?: \b be \ (?:\w+ly\ )? (?P<verb> \w+(?:ed|en) | cut | let | paid | sold | bought ) \b
+    r"""(?: \b be \ (?:\w+ly\ )? (?P<verb> \w+(?:ed|en) | cut | paid | sold | bought ) \b
           | (?: ^ | \b(?: agreed | resolved | decided )\  ) to \ (?P<verb> \w+ )
         ) (?P<rest> [^.;]{0,200}? ) \ (?: and | but ) \ (?: that\  )?
         (?P<subject> (?: [^\ .;]+\  ){0,8}? ) (?: should\  )? (?: be\  )?
@@ -121,8 +121,8 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
 _SETTLES = regex.compile(  # unlike the verbs for taking note, finding out and leaving things as they are
-    r"""(?: giv(?:e|en) | grant | allow | offer | accept | appoint | buy | bought | order | pay | paid | sell | sold
-          | let | cut | mend | repair | replac | install | remov ) (?:e|ed)? $""",
+    r"""(?: giv(?:e|en) | grant | offer | appoint | buy | bought | purchas | order | pay | paid | sell | sold
+          | cut | fell | mend | paint | repair | replac | install ) (?:e|ed)? $""",
     regex.IX,
 )
 _OTHER_MATTER = regex.compile(
