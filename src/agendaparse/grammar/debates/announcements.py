@@ -47,7 +47,8 @@ _AS_SUBJECT = regex.compile(
     regex.IX,
 )
 _POINTS_ELSEWHERE = regex.compile(  # "that set out in the agenda", "that of the Green Group"
-    r"that (?:of|in|on|at|from|which|as|set out|shown|given|put|above|below|\w+ly|\w+ed (?:at|by|in|on|to|with))\b"
+    r"that (?!.*\b(?:be|should|shall)\b)"  # but not "that from April the fees be frozen"
+    r"(?:of|in|on|at|from|which|as|set out|shown|given|put|above|below|\w+ly|\w+ed (?:at|by|in|on|to|with))\b"
 )
 _OTHER_MEETING = regex.compile(
     rf"""\b(?: (?:last|previous|earlier|next|future) \s (?:\w+\s){{0,2}}? (?:meeting|month|year|motion|amendment)
@@ -58,11 +59,14 @@ _OTHER_MEETING = regex.compile(
 _DECIDED_BEFORE = regex.compile(rf"\b{OUTCOME} (?:at|by|in|on)\b")  # "The motion adopted by the County Council"
 _SET_ASIDE = regex.compile(
     r"""\b(?: withdrawn | withdrew(?!\sfrom) | out\sof\sorder | lapsed
-            | (?:was|stood|be)\s(?:\w+\s)?(?:referred|deferred) | not\s(?:be\s)?(?:moved|debated|taken) )\b""",
+            | (?:was|stood|be)\s(?:\w+\s)?(?:referred|deferred)(?!\sfrom)
+            | not\s(?:be\s)?(?:moved|seconded|debated|taken|proceeded) )\b""",
     regex.IX,
 )
 _MEMBER = regex.compile(rf"\b{ANY_CLLR}\.? \p{{Lu}}")
-_NAMES_QUESTION = regex.compile(r"\b(?:motions?|amendments?|proposal|it|this)\b", regex.IGNORECASE)
+_NAMES_QUESTION = regex.compile(
+    r"\b(?:motions?|amendments?|proposal|(?:withdrew|ruled) (?:it|this))\b|^(?:it|this) was\b", regex.IGNORECASE
+)
 _ANOTHER_QUESTION = regex.compile(
     r"""\b(?: second | third | next | further | (?:an)?other | alternative | different | separate | new | revised )
         \s (?:notice\sof\s)? (?:motion|amendment|proposal) \b""",

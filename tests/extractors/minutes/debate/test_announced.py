@@ -36,7 +36,10 @@ def wordings(text):
         (f"Members saw the following motion:\n{LET}\nThis was proposed by Councillor Ash and seconded by Councillor Elm.", [LET]),
         (f"Members saw the following motion:\n{LET}\nCouncillor Yew said that the ferry had been withdrawn.\n{MOVERS}", [LET]),
         (f"The motion before the meeting was as follows:\n{LET}\n{MOVERS}{CARRIED}", [LET]),
+        (f"The following motion was referred from the Council:\n{LET}\n{MOVERS}{CARRIED}", [LET]),
+        (f"Members saw the following motion:\n{LET}\nCouncillor Yew had an interest in this item and withdrew.\n{MOVERS}", [LET]),
         # Below them
+        (f"{MOVERS}The motion was that from April the pier be let.\n{CARRIED}", ["that from April the pier be let."]),
         (f"Councillor Ash moved the following motion, seconded by Councillor Elm:\nThis Council notes the rust.\nThis Council resolves to let the pier.\n{CARRIED}", ["This Council notes the rust. This Council resolves to let the pier."]),
         (f"{MOVERS}{SPEECH}The motion read:\n{LET}\n{CARRIED}", [LET]),
         (f"{MOVERS}The text of the motion is set out below.\n{LET}\nRESOLVED accordingly.", [LET]),
@@ -91,6 +94,8 @@ def test_an_announced_wording_goes_to_its_question(text, expected):
         f"Oxmere Town Council had passed the following motion:\n{SOLD}\n{MOVERS}{CARRIED}",
         f"The following motion will go to the county conference:\n{SOLD}\n{MOVERS}{CARRIED}",
         # A motion that was set aside
+        f"The following motion was not proceeded with:\n{SOLD}\n{MOVERS}{CARRIED}",
+        f"Members saw the following motion:\n{SOLD}\nIt was not seconded.\n{MOVERS}{CARRIED}",
         f"The following motion was ruled out of order:\n{SOLD}\n{MOVERS}{CARRIED}",
         f"Members saw the following motion:\n{SOLD}\nCouncillor Fir withdrew it.\n{MOVERS}{CARRIED}",
         f"Members saw the following motion:\n{SOLD}\nCouncillor Ash moved the second motion, seconded by Councillor Elm.\n{CARRIED}",
