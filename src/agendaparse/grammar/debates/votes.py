@@ -113,9 +113,14 @@ _SCORE = regex.compile(
 )
 _MEASURE = regex.compile(rf"\s+(?:{MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
 _AGAINST = regex.compile(  # after a score, where it may be said of the result or only of the second count
-    r"\s*against\b(?:(?P<object>\s(?:the|this|it|an?|\w+ing)\b)|(?P<end>\W*$))?", regex.IGNORECASE
+    r"""\s* against \b
+        (?: \s (?: (?P<advice> (?:the\s)? (?:officer|advice|recommendation) )
+                 | (?P<question> (?:the|this|it|an?|\w+ing) \b )
+                 | (?P<decision> (?:to|that) \b ) ) )?""",
+    regex.IX,
 )
-_DECIDED = regex.compile(r"\b(?:resolved|decided|granted|refused)\b", regex.IGNORECASE)
+_RESOLVED = regex.compile(r"\bresolved\b", regex.IGNORECASE)
+_VOTED_BY = regex.compile(r"\bvoted\s(?:by\s)?$", regex.IGNORECASE)
 _DIGIT = regex.compile(r"\d")
 _WORD = regex.compile(r"[a-z]+")
 _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
@@ -298,28 +303,33 @@ def _score(text: str) -> VoteText | None:
     may_be_lost = outcome_of(text) == "lost" or contains_any(text.lower(), ("vot", "refused"))
     if match.group().startswith("(") and first < second and not may_be_lost:
         return None  # a range of years or pages: "(30-31)"
-    side = _side_of_larger_count(text, match.end()) if first > second else "ayes"
+    side = _side_of_larger_count(match) if first > second else "ayes"
     if side == "noes":
         return VoteText({"ayes": second, "noes": first})
     return VoteText({"ayes": first, "noes": second}, sides_in_doubt=side is None)
 
 
-def _side_of_larger_count(text: str, end: int) -> Side | None:
-    """Return the side of the 5 in a score such as "5 votes to 2", which ends at an offset; None if it is in doubt.
+def _side_of_larger_count(score: regex.Match[str]) -> Side | None:
+    """Return the side of the 5 in a score such as "5 votes to 2"; None if it is in doubt.
 
     Five are in favour in "resolved by 5 votes to 2 against", and against in "voted by 5 votes to 2 against it".
+    Five "against the officer's advice" may be for a motion or against it.
     """
+    text = score.string
     outcome = outcome_of(text)
     if outcome == "lost":
         return "ayes" if names_special_majority(text) else "noes"
-    against = _AGAINST.match(text, end)
+    against = _AGAINST.match(text, score.end())
     if against is None or outcome == "carried":
         return "ayes"
-    if against["object"]:
+    if against["advice"]:
+        return None
+    if against["question"]:
         return "noes"
-    if _DECIDED.search(text):
+    if _RESOLVED.search(text):
         return "ayes"
-    return "noes" if against["end"] is not None and "voted" in text.lower() else None
+    voted_against = _VOTED_BY.search(text[: score.start("first")]) is not None and not against["decision"]
+    return "noes" if voted_against else None
 
 
 def _counts_by_side(text: str, min_sides: int) -> dict[Side, int]:

@@ -8,6 +8,7 @@ from tests.extractors.minutes.debate.build import AMENDMENT, CLOSURE, MOTION, su
 LET = "RESOLVED that the pier be let.\n"
 SCORE = "The vote was 5 votes to 2 against.\n"
 DEFER = "Councillor Yew moved, seconded by Councillor Elm, that the item be deferred.\n"
+ADJOURN = "Councillor Yew moved, seconded by Councillor Elm, that the meeting be adjourned.\n"
 DIVISION = "On a division, there voted:- for the motion (5); for the amendment (2)."
 
 
@@ -19,12 +20,14 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         ("RESOLVED (by 5 votes to 2 against) that the pier be let.", "original carried 5-2"),
         ("The application was refused by 5 votes to 2 against.", "original carried 5-2"),
         (f"{LET}(Voting: 5 votes to 2 against)", "original carried 5-2"),
+        (f"{MOTION}RESOLVED by 5 votes to 2 against that the lease be signed.", "original Ash carried 5-2"),
         (f"{MOTION}The motion was carried by 5 votes to 2 against.", "original Ash carried 5-2"),
         (f"{MOTION}{SCORE}The motion was carried.", "original Ash carried 5-2"),
         (f"{MOTION}{SCORE}{LET}", "original Ash carried 5-2"),
         # It is said of the result
         (f"{MOTION}The motion was lost by 5 votes to 2 against.", "original Ash lost 2-5"),
         (f"{MOTION}Members voted by 5 votes to 2 against.", "original Ash lost 2-5"),
+        (f"{MOTION}Members voted by 5 votes to 2 against, with 1 abstention.", "original Ash lost 2-5-1"),
         (f"{MOTION}The vote was 5 votes to 2 against the motion.", "original Ash lost 2-5"),
         (f"{MOTION}{SCORE}The motion was lost.", "original Ash lost 2-5"),
         # A defeat beside a decision is that of another question
@@ -36,6 +39,7 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         (f"{DEFER}{AMENDMENT}On a division, the motion was carried by 5 votes to 2.", "procedural Yew carried 5-2; amendment Fir lost 2-5"),
         (f"{DEFER}{MOTION}{DIVISION}", "procedural Yew carried 5-2; amendment Ash lost 2-5"),
         (f"{MOTION}{AMENDMENT}{CLOSURE}{DIVISION}", "original Ash carried 5-2; amendment Fir lost 2-5; procedural Yew"),
+        (f"{MOTION}{CLOSURE}{AMENDMENT}{DIVISION}", "original Ash carried 5-2; procedural Yew; amendment Fir lost 2-5"),
         (f"{AMENDMENT}{DIVISION}", "amendment Fir lost 2-5; original carried 5-2"),
     ],
 )
@@ -49,6 +53,12 @@ def test_each_side_has_its_own_count(text, expected):
     [
         (f"{MOTION}{SCORE}", "original Ash", "motion-unclaimed"),
         (f"{MOTION}{SCORE}RESOLVED that the pier stay shut.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}{SCORE}RESOLVED that the pier be let next year instead.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}The motion was refused by 5 votes to 2 against.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}Members voted in favour by 5 votes to 2 against.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}Members voted by 5 votes to 2 against to let it.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}Members voted by 5 votes to 2 against the officer's advice.", "original Ash", "motion-unclaimed"),
+        (f"{MOTION}{ADJOURN}{AMENDMENT}{DIVISION}", "original Ash 5-2; procedural Yew; amendment Fir lost 2-5", "motion-unclaimed"),
         ("RESOLVED (2 for, 5 against) that the pier be let.", "original 2-5", "motion-outcome-conflict"),
         (f"{LET}(Voting: 2 for, 5 against)", "original 2-5", "motion-outcome-conflict"),
         (f"{LET}For: Cllr Ash\nAgainst: Cllrs Elm and Fir", "original", "motion-outcome-conflict"),

@@ -25,7 +25,9 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\n{LOST}", "amendment Fir lost"),
         (f"Cllr Fir moved, seconded by Cllr Oak, that the recommendation be changed to June.\nCllr Yew spoke.\n{LOST}The original motion was carried.", "amendment Fir lost; original carried"),
         # It is another question
-        (f"{MOTION}{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
+        (f"{MOTION}The amendment (to sell it) was lost.\nRESOLVED that the rents rise.", "original Ash carried; amendment lost"),
+        (f"{MOTION}Cllr Fir wanted it sold.\n{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
+        (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
         (f"{MOTION}{LOST}The original motion was carried.", "original Ash carried; amendment lost"),
         (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}The original motion was carried.", "original Fir carried; amendment lost"),
         (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}RESOLVED accordingly.", "original Fir carried; amendment lost"),
@@ -135,6 +137,20 @@ def test_an_aside_does_not_carry_a_motion_on_an_application(decision, outcome):
     assert [motion.outcome for motion in item.motions] == [outcome]
 
 
+@pytest.mark.parametrize(
+    ("rest", "expected"),
+    [
+        (DEFEAT, "original Ash lost 2-4"),
+        ("Cllr Ash withdrew the motion.", "original Ash withdrawn"),
+        ("Cllr Fir moved an amendment, seconded by Cllr Oak, that it be sold.", "original Ash; amendment Fir"),
+        (EXTRA, "original Ash carried; original Fir"),
+    ],
+)
+def test_a_decision_in_other_words_carries_no_motion_that_is_still_debated(rest, expected):
+    item, _ = typed_minute(f"{MOTION}Cllr Yew spoke.\nIt was AGREED that the Clerk write to the police.\n{rest}")
+    assert summaries(item) == expected
+
+
 def test_a_motion_waits_for_the_next_decision_if_that_repeats_it():
     item, _ = typed_minute(f"{MOTION}Cllr Yew spoke.\nIt was AGREED that the Clerk write to the police.\nRESOLVED that the pier be let.")
     assert [resolution.motion_index for resolution in item.resolutions] == [None, 0]
@@ -156,10 +172,17 @@ def test_an_approval_does_not_carry_a_denial(wording, decision, outcome):
 
 
 @pytest.mark.parametrize(
-    "rest", [f"{LOST}The motion was then carried.", f"Cllr Yew spoke against it.\n{LOST}RESOLVED that the rents rise."]
+    "text",
+    [
+        f"{SWAP}{LOST}The motion was then carried.",
+        f"{SWAP}Cllr Yew spoke against it.\n{LOST}RESOLVED that the rents rise.",
+        f"{EXTRA}{LOST}RESOLVED that the rents rise.",
+        f"{EXTRA}This amendment was lost.\nRESOLVED that the rents rise.",
+        f"{EXTRA}{LOST}The recommendations were then put to the vote and carried.",
+    ],
 )
-def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(rest):
-    item, warnings = typed_minute(f"{SWAP}{rest}")
+def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(text):
+    item, warnings = typed_minute(text)
     assert (summaries(item), warnings) == ("original Fir; amendment lost", {"motion-unclaimed"})
 
 

@@ -175,8 +175,8 @@ def shows_motion(ballot: Ballot, question: Question) -> bool:
 def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
 
-    "The motion" may be an amendment, and "the amendment" may be a motion to amend something. A paragraph of narrative
-    makes either less likely, as the question may have been disposed of in it, or another put forward.
+    "The motion" may be an amendment, and "the amendment" may be what was moved without that word. A paragraph of
+    narrative makes either less likely, as the question may have been disposed of in it, or another put forward.
     """
     if not question.formal or question.proposer is None or not is_consistent(question, ballot):
         return False
@@ -193,14 +193,24 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
         return False
     if _CHANGES_MOTION.match(question.text):
         return True
-    is_separate = ballot.follows_narrative and (ballot.result != "lost" or _precedes_result_of_motion(ballot))
-    return _AMENDS.search(question.text) is not None and not is_separate
+    if _AMENDS.search(question.text):
+        return not ballot.follows_narrative or (ballot.result == "lost" and not _precedes_result_of_motion(ballot))
+    return ballot.result == "lost" and not ballot.follows_narrative and _may_amend_advice(question, ballot)
+
+
+def _may_amend_advice(question: Question, ballot: Ballot) -> bool:
+    """Return whether what is decided after a ballot may be a report's recommendation, and not a member's motion."""
+    if question.adopts_advice or question.moves_advice:
+        return False
+    return ballot.precedes_vote_on_advice or (bool(ballot.resolution) and not _precedes_result_of_motion(ballot))
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
-    """Return whether a motion "that the fees be amended" may after all not be the amendment that a result names."""
+    """Return whether a motion may after all not be "the amendment" of a result, so that its outcome is in doubt."""
     if question.kind == "amendment" or _CHANGES_MOTION.match(question.text or ""):
         return False
+    if not _AMENDS.search(question.text or ""):
+        return True
     return ballot.follows_narrative or _precedes_result_of_motion(ballot)
 
 
@@ -282,7 +292,7 @@ def is_on_another_subject(decision: Resolved, question: Question) -> bool:
     """Return whether a decision has no word or aim in common with a motion, and does not put it in other words.
 
     Clerks often reword a motion, so different words alone show nothing. The decision must be on the conduct of the
-    meeting, or be printed apart from a motion that decides an application or that the next decision fits.
+    meeting, or be printed apart from a motion that decides an application or is dealt with afterwards.
     """
     if question.text is None or decision.with_movers:
         return False
@@ -294,7 +304,8 @@ def is_on_another_subject(decision: Resolved, question: Question) -> bool:
         return True
     if _is_directly_below(decision, question) and not decision.is_aside:
         return False
-    return _application_aim(question.text) is not None or repeats(question.text, decision.next_decision)
+    is_dealt_with_later = decision.precedes_debate or repeats(question.text, decision.next_decision)
+    return is_dealt_with_later or _application_aim(question.text) is not None
 
 
 def _is_directly_below(decision: Resolved, question: Question) -> bool:

@@ -157,6 +157,7 @@ class Ballot:
         has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
         is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
         follows_narrative: Whether a paragraph without a move or a vote stands between the last moving and it.
+        precedes_vote_on_advice: Whether the next event is a result on "the recommendation".
         is_of_decision: Whether it is in the paragraph of a decision, or directly below one.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
@@ -180,6 +181,7 @@ class Ballot:
     has_term_of_voting: bool = False
     is_first_mention: bool = False
     follows_narrative: bool = False
+    precedes_vote_on_advice: bool = False
     is_of_decision: bool = False
     unmoved: UnmovedMotion | None = None
 
@@ -226,6 +228,7 @@ class Resolved:
         sources: Its first block and the one above, in which a result is surely about the same business.
         is_aside: Whether its paragraph reports something else first.
         next_decision: The text of the next event, if that is another decision.
+        precedes_debate: Whether the next event is an amendment, or a result other than "carried".
     """
 
     text: str
@@ -234,6 +237,7 @@ class Resolved:
     sources: list[Block] = field(default_factory=list)
     is_aside: bool = False
     next_decision: str = ""
+    precedes_debate: bool = False
 
 
 @dataclass(slots=True)

@@ -72,7 +72,7 @@ from agendaparse.extractors.minutes.debate.events import (
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar.debates.motions import is_deferral, is_procedural
 from agendaparse.grammar.debates.nominations import nominee_in
-from agendaparse.grammar.debates.pairing import is_conduct_of_debate, repeats
+from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.questions import LATEST, QuestionReference
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
@@ -287,9 +287,9 @@ class Debate:
         self._last_put = leaders[0]
 
     def _doubt_amended_motion(self, rivals: list[Question], sources: list[Block]) -> None:
-        """Mark "the motion" of a division if it may mean a motion to defer, which was moved before the amendment."""
+        """Mark "the motion" of a division if it may mean a procedural one, which was moved before the amendment."""
         for motion, between, amendment in zip(self._pending, self._pending[1:], self._pending[2:], strict=False):
-            may_be_amended = between not in rivals and is_deferral(between.text or "")
+            may_be_amended = between.kind == "procedural" and not is_closure_motion(between)
             if may_be_amended and motion in rivals and amendment in rivals:
                 motion.in_doubt += sources
 
@@ -360,7 +360,7 @@ class Debate:
             self._decide(question, outcome)
         elif rejects_by_aim(event.text, question):
             self._decide(question, "lost")
-        elif question.tally.sides_in_doubt and not repeats(question.text or "", event.text):
+        elif question.tally.sides_in_doubt and words_of(question) != set(folded_words(event.text)):
             return  # it may be what was decided after a defeat
         elif not decides_otherwise(event.text, question):
             self._decide(question, "carried")

@@ -102,7 +102,7 @@ _ANSWERS_SUGGESTION = regex.compile(  # only a motion is "carried" or "lost"
 )
 _AMENDMENT_TO_MOTION = regex.compile(r"(?i)the amendment to the (?:\w+ )?motion (?:moved|proposed) by\b")
 _THE_AMENDMENT = regex.compile(  # but not "the amendment by the Green Group"
-    r"(?i)\bthe amendment\b(?!,? (?:by|from|of|in|\w+ed by|to(?! (?:the|a) vote))\b)"
+    r"(?i)\b(?:the|this) amendment\b(?!,? \(?(?:by|from|of|in|\w+ed by|to(?! (?:the|a) vote))\b)"
 )
 _SUGGESTS = regex.compile(r"(?<!\b(?:the|as) )\b(?:suggested|proposed|requested|asked (?:that|for))\b")
 _NEGATIVE_WORDS = frozenset({"no", "not", "decline", "declined", "object", "objects", "oppose", "opposed"})
