@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from tests.model_reader.samples import Scripted, codes
+from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, Scripted, codes, parse
 from tests.readers.pdf.build import text
 from tests.readers.small_pdf import make_pdf
 
@@ -116,3 +116,42 @@ def test_an_answer_cannot_deny_what_it_was_not_shown(tmp_path):
     assert (results(item), len(item.actions)) == ([("Elm", "lost")], 1)
     assert "model-disagrees" not in pack.quality.reasons
     assert "model-misquoted" not in codes(pack)
+
+
+def test_a_decision_whose_cue_is_far_above_it_is_whole(tmp_path):
+    first = {"resolutions": [{"cue": "@Upshot:", "text": "@(a) That the dues be frozen."}]}
+    second = {"resolutions": [{"cue": "", "text": "@(a) That the dues ... @moorings be counted."}]}
+    _, item = read(tmp_path, [["Upshot:", "See the next page."], *CLAUSES[:2]], first, second)
+    assert [decision.text for decision in item.resolutions] == [" ".join(CLAUSES[0] + CLAUSES[1])]
+
+
+def test_the_rest_of_a_decision_alone_is_no_minute(tmp_path):
+    items = [{"resolutions": [{"cue": "", "text": "@Councillor Di Oak"}]}, *MINUTES_ANSWER["items"]]
+    pack = parse(MINUTES, MINUTES_ANSWER | {"items": items}, tmp_path)
+    assert [item.number for item in pack.minutes[0].items] == ["1", "2", "3"]
+
+
+def test_what_is_printed_between_a_motion_and_its_result_stays(tmp_path):
+    debate = ["Oak wanted a cut, which fell.", "Job: sweep the slipway.", "The freeze went through."]
+    carried = {"kind": "original", "outcome": "carried", "outcome_words": "@went through"}
+    amendment = FELL | {"kind": "amendment", "text": "@a cut", "mover": "@Oak^wanted"}
+    actions = {"actions": [{"text": "@sweep the slipway."}]}
+    first, second = {"motions": [FLOATED | carried, amendment]}, {"motions": [amendment, carried]}
+    pages = [["Elm floated a freeze of the dues."], debate, ["There was talk."]]
+    _, item = read(tmp_path, pages, first | actions, second | actions)
+    assert (results(item), len(item.actions)) == ([("Elm", "carried"), ("Oak", "lost")], 1)
+
+
+def test_the_rest_of_an_amendment_may_be_taken_for_an_original_motion(tmp_path):
+    pages = [["Elm floated a freeze of the dues.", "Oak wanted these:", *CLAUSES[0]], CLAUSES[1], ["It fell."]]
+    amendment = {"kind": "amendment", "mover": "@Oak^wanted", "text": "@(a) That the dues ... @moorings be counted."}
+    rest = FELL | {"text": "@(b) That the moorings be counted."}
+    _, item = read(tmp_path, pages, {"motions": [FLOATED, amendment]}, {"motions": [rest]})
+    assert results(item) == [("Elm", None), ("Oak", "lost")]
+
+
+def test_a_motion_with_another_seconder_is_another_motion(tmp_path):
+    pages = [["Elm floated a freeze of the dues, with Oak."], ["There was talk."], ["The plan of Elm and Fir fell."]]
+    first, second = FLOATED | {"seconder": "@Oak^floated"}, FELL | {"mover": "@Elm^plan", "seconder": "@Fir^plan"}
+    _, item = read(tmp_path, pages, {"motions": [first]}, {"motions": [second]})
+    assert results(item) == [("Elm", None), ("Elm", "lost")]

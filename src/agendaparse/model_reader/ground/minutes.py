@@ -126,8 +126,8 @@ def _in_flow(heading: Sequence[Span]) -> Sequence[Span]:
 
 
 def _rest_of_decision(item: answer.MinuteItem, ground: Grounder) -> Span | None:
-    """The text of the first resolution, if the request does not show its cue."""
-    if not item.resolutions or item.resolutions[0].cue:
+    """The text of the first resolution, if the request shows neither its cue nor the heading of its minute."""
+    if item.number or item.title or not item.resolutions or item.resolutions[0].cue:
         return None
     return ground.span(item.resolutions[0].text)
 

@@ -22,6 +22,16 @@ from agendaparse.models.common import by_page
 
 _DECISION_FIELDS: tuple[ItemField, ...] = ("resolutions", "narrative_decisions")
 
+# What a record may be a part of, if its window does not show the start.
+_PART_OF: dict[ItemField, tuple[ItemField, ...]] = {
+    "resolutions": _DECISION_FIELDS,
+    "narrative_decisions": (*_DECISION_FIELDS, "motions"),
+    "actions": ("actions",),
+    "applications": ("applications",),
+    "declarations": ("declarations",),
+    "motions": (),  # an amendment is printed inside its motion, so the parts of motions are matched separately
+}
+
 
 def join_windows(windows: Sequence[Sequence[ItemDraft]], ground: Grounder) -> list[ItemDraft]:
     """Join the minutes of all windows.
@@ -30,10 +40,8 @@ def join_windows(windows: Sequence[Sequence[ItemDraft]], ground: Grounder) -> li
     """
     joined: list[ItemDraft] = []
     for index, drafts in enumerate(windows):
-        until = min((draft.start.entry for later in windows[index + 1 :] for draft in later), default=None)
-        covered = max(
-            (placed.end for draft in joined for found in draft.records.values() for placed in found), default=None
-        )
+        later = [draft for window in windows[index + 1 :] for draft in window]
+        until = min((start.entry for draft in later for start in _starts(draft)), default=None)
         for draft in drafts:
             if until is not None and draft.start.entry >= until:
                 continue
@@ -41,30 +49,51 @@ def join_windows(windows: Sequence[Sequence[ItemDraft]], ground: Grounder) -> li
             is_cut = draft is drafts[-1] and index + 1 < len(windows)
             if is_resumed or is_cut:
                 draft = _without_denials(draft)
-            if is_resumed and covered is not None:
+            if is_resumed:
                 joined[-1] = _with_rest_of_decision(joined[-1], draft, ground)
-                joined[-1], draft = _with_rest_of_motions(joined[-1], draft, covered, ground)
-            _append(joined, draft, None if draft.heading else covered, until)
+                joined[-1], draft = _with_rest_of_motions(joined[-1], draft, ground)
+                draft = _without_repeats(draft, joined[-1])
+            if until is not None:
+                draft = _before(until, draft)
+            if draft.heading is None and joined:
+                joined[-1] = _with_records(joined[-1], draft)
+            elif _starts(draft):
+                joined.append(draft)
     once = {draft.start: draft for draft in reversed(joined)}  # of two minutes at one heading, the first
     return [once[start] for start in sorted(once)]
 
 
-def _append(joined: list[ItemDraft], draft: ItemDraft, covered: Position | None, until: int | None) -> None:
-    """Add a minute, or the rest of the last one, with the records that no other window has."""
+def _starts(draft: ItemDraft) -> list[Position]:
+    """Where a minute's heading starts, or else each of its records. The rest of a decision is no record."""
+    if draft.heading is not None:
+        return [draft.start]
+    return [placed.start for found in draft.records.values() for placed in found]
+
+
+def _before(entry: int, draft: ItemDraft) -> ItemDraft:
+    """A minute with only the records that start before an entry."""
     records = {
-        name: [placed for placed in found if _is_between(placed, covered, until)]
-        for name, found in draft.records.items()
+        name: [placed for placed in found if placed.start.entry < entry] for name, found in draft.records.items()
     }
-    if draft.heading is None and joined:
-        earlier = joined[-1].records
-        records = {name: [*earlier.get(name, ()), *records.get(name, ())] for name in earlier | records}
-        joined[-1] = replace(joined[-1], records=records)
-    else:
-        joined.append(replace(draft, records=records))
+    return replace(draft, records=records)
 
 
-def _is_between(placed: Placed[Any], covered: Position | None, until: int | None) -> bool:
-    return (covered is None or placed.start >= covered) and (until is None or placed.start.entry < until)
+def _with_records(draft: ItemDraft, rest: ItemDraft) -> ItemDraft:
+    names = draft.records | rest.records
+    records = {name: [*draft.records.get(name, ()), *rest.records.get(name, ())] for name in names}
+    return replace(draft, records=records)
+
+
+def _without_repeats(later: ItemDraft, earlier: ItemDraft) -> ItemDraft:
+    """The rest of a minute, without the records that are parts of those in the window before."""
+
+    def is_repeat(name: ItemField, placed: Placed[Any]) -> bool:
+        return any(placed.overlaps(other) for whole in _PART_OF[name] for other in earlier.records.get(whole, ()))
+
+    records = {
+        name: [placed for placed in found if not is_repeat(name, placed)] for name, found in later.records.items()
+    }
+    return replace(later, records=records)
 
 
 def _without_denials(draft: ItemDraft) -> ItemDraft:
@@ -120,16 +149,14 @@ def _with_text(decision: Resolution, span: Span, ground: Grounder) -> Resolution
     )
 
 
-def _with_rest_of_motions(
-    earlier: ItemDraft, later: ItemDraft, covered: Position, ground: Grounder
-) -> tuple[ItemDraft, ItemDraft]:
+def _with_rest_of_motions(earlier: ItemDraft, later: ItemDraft, ground: Grounder) -> tuple[ItemDraft, ItemDraft]:
     """Complete the motions of one window from the next. Return both minutes, the later without the motions used."""
     if "motions" not in earlier.records or "motions" not in later.records:
         return earlier, later
     motions = list(earlier.records["motions"])
     others = []
     for rest in later.records["motions"]:
-        index = _continued_motion(motions, rest) if rest.end > covered else None
+        index = _continued_motion(motions, rest)
         if index is None:
             others.append(rest)
         else:
@@ -141,18 +168,39 @@ def _with_rest_of_motions(
 
 
 def _continued_motion(motions: Sequence[Placed[Motion]], rest: Placed[Motion]) -> int | None:
-    """The index of the last motion that shares text with a later part, or still awaits the result that it gives."""
-    later = rest.record
-    for index, placed in reversed(list(enumerate(motions))):
-        motion = placed.record
-        if "kind" in motion.model_fields_set & later.model_fields_set and motion.kind != later.kind:
-            continue
-        if later.proposer and not (motion.proposer and same_person(motion.proposer.name, later.proposer.name)):
-            continue
-        has_other_wording = later.text and motion.text and not repeats(later.text, motion.text)
-        if placed.overlaps(rest) or (motion.outcome is None and not has_other_wording):
-            return index
+    """The index of the last motion that shares text with a later part, or else still awaits the result."""
+    candidates = [index for index, placed in enumerate(motions) if not _has_other_movers(placed.record, rest.record)]
+    for is_continued in (_shares_text, _awaits_result):
+        if found := [index for index in candidates if is_continued(motions[index], rest)]:
+            return found[-1]
     return None
+
+
+def _has_other_movers(motion: Motion, later: Motion) -> bool:
+    """Whether a later part names a mover that a motion does not have, or another seconder."""
+    if later.proposer and not (motion.proposer and same_person(motion.proposer.name, later.proposer.name)):
+        return True
+    if motion.seconder is None or later.seconder is None:
+        return False
+    return not same_person(motion.seconder.name, later.seconder.name)
+
+
+def _shares_text(first: Placed[Motion], rest: Placed[Motion]) -> bool:
+    """Whether two parts overlap. An answer that was not shown the start may take any motion for an original one."""
+    motion, later = first.record, rest.record
+    has_other_result = None not in (motion.outcome, later.outcome) and motion.outcome != later.outcome
+    may_be_guess = later.kind == "original" and not has_other_result
+    return first.overlaps(rest) and (may_be_guess or not _has_other_kind(motion, later))
+
+
+def _awaits_result(first: Placed[Motion], rest: Placed[Motion]) -> bool:
+    motion, later = first.record, rest.record
+    has_other_wording = later.text and motion.text and not repeats(later.text, motion.text)
+    return motion.outcome is None and not has_other_wording and not _has_other_kind(motion, later)
+
+
+def _has_other_kind(motion: Motion, later: Motion) -> bool:
+    return "kind" in motion.model_fields_set & later.model_fields_set and motion.kind != later.kind
 
 
 def _joined_motion(first: Placed[Motion], rest: Placed[Motion], ground: Grounder) -> Placed[Motion]:
