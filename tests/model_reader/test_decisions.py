@@ -114,3 +114,11 @@ def test_a_motion_that_the_model_lists_under_the_parent_is_one_decision(read):
 def test_a_declaration_gets_only_its_own_details(read, text, pointers, expected):
     pack = read(text, {"declarations": [{"name": f"@{name}", "interest": f"@{words}"} for name, words in pointers]})
     assert [(one.kind, one.items, one.withdrew) for one in pack.minutes[0].item(4).declarations] == expected
+
+
+@pytest.mark.parametrize(("decisions", "is_reported"), [(["@The accounts were approved."], False), ([], True)])
+def test_a_decision_that_is_filed_under_the_parent_was_extracted(tmp_path, decisions, is_reported):
+    text = "(a) Insurance – The quotes are late.\n\n(b) The accounts were approved."
+    sub_item = {"number": "@(a)", "title": "@Insurance", "sub_item": True, "narrative_decisions": []}
+    pack = with_minute(text, {"narrative_decisions": decisions}, tmp_path, sub_item)
+    assert any(note.code == "decision-unclaimed" for note in pack.diagnostics) == is_reported
