@@ -164,3 +164,49 @@ def test_an_application_that_is_quoted_without_its_suffix_is_not_given_twice(tmp
 )
 def test_a_record_that_is_quoted_from_another_place_is_not_given_twice(tmp_path, text, name, record):
     assert len(getattr(with_minute(text, {name: [record]}, tmp_path).minutes[0].item(4), name)) == 1
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "fields"),
+    [
+        (
+            "RESOLVED that a grant of £100 be paid to the Scouts.\n\nUpshot: a grant of £100 be paid to the Guides.",
+            "resolutions",
+            {"resolutions": [{"cue": "@Upshot", "text": "@a grant of £100 be paid to the Guides."}]},
+        ),
+        (
+            "The report was noted.\n\nRESOLVED that the report be sent to the Harbour Board and its reply noted.",
+            "resolutions",
+            {"resolutions": [], "narrative_decisions": ["@The report was noted."]},
+        ),
+        (
+            "Job: write to the County Council about drains.\n\nAction: Write to the County Council about lamps.",
+            "actions",
+            {"actions": [{"text": "@write to the County Council about drains."}]},
+        ),
+        (
+            "31/0412/F 4 Mill Lane. Rear extension. No objection.\n\nSomebody wants a mast at 4 Mill Lane.",
+            "applications",
+            {"applications": [{"site": "@4 Mill Lane^mast", "proposal": "@a mast"}]},
+        ),
+    ],
+)
+def test_a_similar_record_does_not_stand_for_an_omitted_one(tmp_path, text, name, fields):
+    assert len(getattr(with_minute(text, fields, tmp_path).minutes[0].item(4), name)) == 2
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "record", "kept"),
+    [
+        ("Action: Clerk to order signs.", "actions", {"text": "@Clerk to order signs."}, "owner"),
+        ("31/0412/F 4 Mill Lane. New porch. No objection.", "applications", {"reference": "@31/0412/F"}, "outcome_raw"),
+        ("Cllr Ash declared a personal interest.", "declarations", {"name": "@Ash^declared"}, "kind"),
+        ("Cllr Oak moved that it be sold. This was lost.", "motions", {"text": "@that it be sold."}, "outcome"),
+    ],
+)
+def test_a_record_that_is_listed_under_another_minute_is_moved_whole(tmp_path, text, name, record, kept):
+    pier = {"number": "@5^5. Pier", "title": "@Pier"}
+    minutes = with_minute(f"It rained.\n\n## 5. Pier\n\n{text}", {name: [record]}, tmp_path, pier).minutes[0]
+    (moved,) = getattr(minutes.item(4), name)
+    assert getattr(moved, kept) is not None
+    assert getattr(minutes.item(5), name) == ()

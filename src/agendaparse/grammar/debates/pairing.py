@@ -151,6 +151,12 @@ def repeats(text: str, other: str) -> bool:
     return len(words & _stems(other)) >= MIN_REPEATED_SHARE * len(words)
 
 
+def restates(text: str, other: str) -> bool:
+    """Return whether one text has all the words of the other, and few more."""
+    fewer, more = sorted((_stems(text), _stems(other)), key=len)
+    return fewer <= more and len(fewer) >= MIN_REPEATED_SHARE * len(more)
+
+
 def rephrases(text: str, other: str) -> bool:
     """Return whether two texts both grant, refuse or defer, and share some of their words."""
     return is_related(text, other) and aim_of(text) is not None and aim_of(text) == aim_of(other)

@@ -75,14 +75,33 @@ def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[model
 def file_records(
     name: ItemField, rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]
 ) -> dict[int, list[Placed[Any]]]:
-    """File the rules' records of one field under the index of the model's minute in which each is printed."""
+    """File the rules' records of one field under the index of the model's minute that lists or prints each."""
     same = same_items([draft.heading for draft in drafts], [minute.heading.record for minute in rules])
     owners = {partner: index for index, partner in same.items()}
-    return group_pairs(
+    filed = group_pairs(
         (owners.get(partner, minute_at(drafts, placed.start)), placed)
         for partner, minute in enumerate(rules)
         for placed in minute.placed(name)
     )
+    for index, moved in moved_records(name, rules, drafts).items():
+        filed = {other: [placed for placed in found if placed not in moved] for other, found in filed.items()}
+        filed[index] = sorted([*filed.get(index, ()), *moved], key=lambda placed: placed.start)
+    return filed
+
+
+def moved_records(
+    name: ItemField, rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]
+) -> dict[int, list[Placed[Any]]]:
+    """The rules' records that the model lists only under another minute, such as a sub-item's parent, by its index."""
+    listed = [(index, ours) for index, draft in enumerate(drafts) for ours in draft.records.get(name, ())]
+    strays = [(index, ours) for index, ours in listed if minute_at(drafts, ours.start) != index]
+    moved = []
+    for theirs in (placed for minute in rules for placed in minute.placed(name)):
+        owners = [index for index, ours in strays if ours.overlaps(theirs)]
+        printed_in = minute_at(drafts, theirs.start)
+        if owners and not any(index == printed_in and ours.overlaps(theirs) for index, ours in listed):
+            moved.append((owners[0], theirs))
+    return group_pairs(moved)
 
 
 def _with_merged_motions(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Iterator[ItemDraft]:
@@ -113,6 +132,8 @@ def completed_items(
     decisions = file_decisions(placed, drafts)
     tasks = file_narrative_actions(placed, drafts)
     declarations = file_records("declarations", placed, drafts)
+    moved_cases = moved_records("applications", placed, drafts)
+    moved_actions = moved_records("actions", placed, drafts)
     numbers = {draft.heading.number for draft in drafts if draft.heading and draft.heading.number}
     items = []
     for index, draft in enumerate(_with_merged_motions(drafts, placed)):
@@ -132,14 +153,17 @@ def completed_items(
                 tables=tuple(tables.get(index, ())),
                 where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans), lines_of(spans))),
             )
+        actions = [*base.actions, *(action.record for action in moved_actions.get(index, ()))]
+        cued = [action for action in actions if action.basis == "cue"]
         cases = [case for item in ([like] if index in partners else unmatched) for case in item.applications]
+        cases += [case.record for case in moved_cases.get(index, ()) if case.record not in cases]
         decided = decisions.get(index, ())
         resolutions = merged_decisions(
             without_comments(draft, decided, cases), decided, text, like if index in partners else None
         )
         kept = [resolution for resolution in resolutions if not IGNORED_DECISIONS.starts(resolution.text)]
         declared = [declaration.record for declaration in declarations.get(index, ())]
-        items.append(_with_draft(base, draft, kept, declared, cases, tasks.get(index, ())))
+        items.append(_with_draft(base, draft, kept, declared, cases, cued, tasks.get(index, ())))
     return tuple(items)
 
 
@@ -149,18 +173,18 @@ def _with_draft(
     resolutions: Sequence[models.Resolution],
     rules_declarations: Sequence[models.Declaration],
     rules_applications: Sequence[models.Application],
+    cued_actions: Sequence[models.Action],
     narrative_actions: Sequence[models.Action],
 ) -> models.MinuteItem:
     heading = merged_record(draft.heading or models.MinuteItem(), base)
     given = dict(base) | {name: tuple(placed.record for placed in found) for name, found in draft.records.items()}
-    cued = [action for action in base.actions if action.basis == "cue"]
-    answered = given["actions"] if "actions" in draft.records else cued
-    actions = completed_actions(answered, cued)
+    answered = given["actions"] if "actions" in draft.records else cued_actions
+    actions = completed_actions(answered, cued_actions)
     values = {name: getattr(heading, name) for name in _HEADING_FIELDS} | {
         "declarations": tuple(merged_declarations(given["declarations"], rules_declarations)),
         "resolutions": tuple(_with_rules_decisions(resolutions, base.resolutions)),
         "motions": given["motions"],
-        "actions": with_narrative_actions(actions, cued, narrative_actions),
+        "actions": with_narrative_actions(actions, cued_actions, narrative_actions),
         "applications": completed_applications(given["applications"], rules_applications),
     }
     return base.model_copy(update=values)

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from agendaparse import models
 from agendaparse.model_reader.ground import Placed
-from agendaparse.model_reader.ground.minutes import ItemDraft, minute_at
-from agendaparse.model_reader.merge.items import file_records, same_items
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
+from agendaparse.model_reader.merge.items import file_records, moved_records, same_items
 from agendaparse.model_reader.merge.motions import decisions_on_motions
 from agendaparse.model_reader.merge.omissions import supported_items
 from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
 from agendaparse.model_reader.merge.omitted_records import omitted_records
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import Position
+
+_LISTED_FIELDS: tuple[ItemField, ...] = ("declarations", "motions", "actions", "applications")
 
 
 class Restored(NamedTuple):
@@ -43,6 +45,8 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
         if ours := merged[index].records.get("motions"):
             ours[:], accounted_for = with_omitted_motions(ours, theirs, decisions)
             settled += accounted_for
+    for name in _LISTED_FIELDS:
+        _leave_out_moved(name, merged, rules, unchanged)
     denied = []
     for name, placed in omitted_records(merged, rules):
         index = minute_at(merged, placed.start)
@@ -54,6 +58,17 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
         if name in merged[index].denied:
             denied.append((index, placed.record))
     return Restored(merged, denied)
+
+
+def _leave_out_moved(
+    name: ItemField, drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute], unchanged: Mapping[int, int]
+) -> None:
+    """Give a minute on which the answer is silent the rules' records, except those that it lists under another."""
+    moved = [placed for found in moved_records(name, rules, drafts).values() for placed in found]
+    for index, partner in unchanged.items():
+        theirs = [placed for placed in rules[partner].placed(name) if getattr(placed.record, "basis", "cue") == "cue"]
+        if name not in drafts[index].records and any(placed in moved for placed in theirs):
+            drafts[index].records[name] = [placed for placed in theirs if placed not in moved]
 
 
 def _with_headings(drafts: Sequence[ItemDraft], omitted: Sequence[ItemDraft]) -> list[ItemDraft]:

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from agendaparse import models
-from agendaparse.grammar.debates.pairing import repeats
+from agendaparse.grammar.debates.pairing import repeats, restates
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
 from agendaparse.model_reader.merge.evidence import may_overlap
@@ -86,9 +86,16 @@ def _has_same_subject(ours: Any, rules: Any) -> bool:
     if isinstance(ours, models.Declaration):
         return has_same_declarer(ours, rules)
     if isinstance(ours, models.Application):
-        return bool(ours.reference and rules.reference) or (
-            ours.site is not None and letters_of(ours.site) == letters_of(rules.site)
-        )
+        return _is_same_case(ours, rules)
     if isinstance(ours, models.Motion):
         return not is_other_motion(ours, rules)
-    return repeats(ours.text, rules.text) or repeats(rules.text, ours.text)
+    return restates(ours.text, rules.text)
+
+
+def _is_same_case(ours: models.Application, rules: models.Application) -> bool:
+    """Whether two applications, whose references do not differ, are one. A site may have several."""
+    if ours.reference and rules.reference:
+        return True
+    if ours.proposal and rules.proposal and not repeats(*sorted((ours.proposal, rules.proposal), key=len)):
+        return False
+    return ours.site is not None and letters_of(ours.site) == letters_of(rules.site)
