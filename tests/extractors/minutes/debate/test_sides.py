@@ -40,6 +40,7 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         (f"{DEFER}{MOTION}{DIVISION}", "procedural Yew carried 5-2; amendment Ash lost 2-5"),
         (f"{MOTION}{AMENDMENT}{CLOSURE}{DIVISION}", "original Ash carried 5-2; amendment Fir lost 2-5; procedural Yew"),
         (f"{MOTION}{CLOSURE}{AMENDMENT}{DIVISION}", "original Ash carried 5-2; procedural Yew; amendment Fir lost 2-5"),
+        (f"{MOTION}{AMENDMENT}Councillor Yew moved, seconded by Councillor Elm, that the vote be by roll call.\n{DIVISION}", "original Ash carried 5-2; amendment Fir lost 2-5; original Yew"),
         (f"{AMENDMENT}{DIVISION}", "amendment Fir lost 2-5; original carried 5-2"),
     ],
 )

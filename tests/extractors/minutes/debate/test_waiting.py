@@ -186,6 +186,11 @@ def test_a_motion_that_may_be_the_lost_amendment_has_no_outcome(text):
     assert (summaries(item), warnings) == ("original Fir; amendment lost", {"motion-unclaimed"})
 
 
+def test_a_decision_does_not_carry_the_motion_of_a_member_whose_amendment_was_lost():
+    item, warnings = typed_minute(f"{EXTRA}Councillor Fir's amendment was lost.\nRESOLVED that the rents rise.")
+    assert (item.motions[0].outcome, warnings) == (None, {"motion-unclaimed"})
+
+
 def test_a_second_outcome_of_the_same_motion_is_a_conflict():
     item, warnings = typed_minute(f"{MOTION}The motion was lost.\nOn being put again the motion was carried.")
     assert summaries(item) == "original Ash"

@@ -185,7 +185,8 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
             return False
         is_not_final = ballot.result == "lost" or (ballot.result is not None and ballot.precedes_main_vote)
         return ballot.reference.kind == "motion" and is_not_final and not _opposes(question, ballot.reference.aim)
-    if not ballot.is_first_mention or question.text is None:
+    names_its_mover = ballot.reference.is_movers_amendment and is_moved_by(question, ballot.reference.mover or "")
+    if not (ballot.is_first_mention or names_its_mover) or question.text is None:
         return False
     if not (ballot.put or ballot.has_term_of_voting):  # "The amendment was agreed" may be said of a document
         return False

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import reduce
+from itertools import takewhile
 from operator import add, attrgetter
 
 from agendaparse.document import Block
@@ -659,9 +660,15 @@ class Debate:
         return question
 
     def _motions_in_division(self, undecided: list[Question]) -> list[Question]:
-        """Return what "the motion" of a division may be, the most likely first. An amendment must have won before."""
+        """Return what "the motion" of a division may be, the most likely first.
+
+        A motion that was moved after the amendment is not the one amended. An amendment must have won before.
+        """
         mains = [question for question in undecided if question.kind in _MAIN]
         others = [other for other in reversed(undecided) if other.kind != "amendment" or other is self._last_put]
+        if any(question.kind == "amendment" for question in self._pending):
+            moved_later = list(takewhile(lambda question: question.kind != "amendment", reversed(self._pending)))
+            mains = [question for question in mains if question not in moved_later]
         if any(question.kind == "amendment" for question in undecided):
             return [*mains[::-1], *others]
         if len(self._pending) == 2:  # only the vote calls the second an amendment
