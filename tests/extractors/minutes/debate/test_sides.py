@@ -34,6 +34,9 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         (f"{LET}A further proposal was put: 2 for, 5 against.", "original lost 2-5"),
         (f"{MOTION}RESOLVED (2 for, 5 against) that the pier stay shut.", "original Ash lost 2-5"),
         ("RESOLVED that a recorded vote be taken.\nFor: 2\nAgainst: 5", "original lost 2-5"),
+        ("Cllr Ash moved approval, seconded by Cllr Elm.\nRESOLVED (2 for, 5 against) that the application be refused.", "original Ash lost 2-5"),
+        ("RESOLVED that the motion be lost.\nFor: 2\nAgainst: 5", "original lost 2-5"),
+        ("The vote was 2 for and 5 against, and it was RESOLVED that the pier stay shut.", "original lost 2-5"),
         # A division on a procedural motion
         (f"{DEFER}{AMENDMENT}{DIVISION}", "procedural Yew carried 5-2; amendment Fir lost 2-5"),
         (f"{DEFER}{AMENDMENT}On a division, the motion was carried by 5 votes to 2.", "procedural Yew carried 5-2; amendment Fir lost 2-5"),

@@ -28,6 +28,7 @@ DEFEAT = "The motion was lost by 4 votes to 2.\n"
         (f"{MOTION}The amendment (to sell it) was lost.\nRESOLVED that the rents rise.", "original Ash carried; amendment lost"),
         (f"{MOTION}Cllr Fir wanted it sold.\n{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
         (f"Cllr Ash moved, seconded by Cllr Elm, that the recommendation be agreed.\n{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
+        (f"Cllr Ash moved the recommendation, seconded by Cllr Elm, that the pier be let.\n{LOST}RESOLVED that the rents rise.", "original Ash carried; amendment lost"),
         (f"{MOTION}{LOST}The original motion was carried.", "original Ash carried; amendment lost"),
         (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}The original motion was carried.", "original Fir carried; amendment lost"),
         (f"{SWAP}Cllr Yew wanted three swapped.\n{LOST}RESOLVED accordingly.", "original Fir carried; amendment lost"),
