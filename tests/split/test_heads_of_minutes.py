@@ -14,7 +14,13 @@ def pack_with(*lines):
 
 
 @pytest.mark.parametrize(
-    "head", [DATED, f"{DATED}\n\nTown Hall", "6 May 2031\n\n| Start | 6.00 pm |\n|---|---|\n| End | 7.10 pm |"]
+    "head",
+    [
+        DATED,
+        f"{DATED}\n\nTown Hall",
+        f"{DATED}\n\nRoom One\n\nTown Hall",
+        "6 May 2031\n\n| Start | 6.00 pm |\n|---|---|\n| End | 7.10 pm |",
+    ],
 )
 def test_a_small_table_above_those_present(head):
     pack = pack_with("# CABINET", head)
@@ -41,3 +47,21 @@ def test_a_signature_is_not_the_head_of_the_minutes(line, is_signature):
     pack = pack_with(f"**{line}**", "## CABINET", "Minutes of the meeting held on 6 May 2031")
     assert pack.minutes[0].council == "Elmbury Borough Council"
     assert (pack.sections[0].blocks[-1].text == line) is is_signature
+
+
+def test_a_dated_table_above_a_dated_title_stays_in_the_front_sheet():
+    pack = pack_with("| Next meeting | 1 July 2031 |\n|---|---|", "# Minutes of the Cabinet held on 6 May 2031")
+    assert [section.blocks[0].kind for section in pack.sections] == ["heading", "heading"]
+    assert str(pack.minutes[0].date) == "2031-05-06"
+
+
+@pytest.mark.parametrize("signer", ["Managing Director", "Governance Team,", "Solicitor"])
+def test_a_signer_is_no_part_of_a_name(signer):
+    signature = f"**{signer} Elmbury Borough Council**"
+    [minutes] = pack_with(signature, "## Cabinet", "Minutes of the meeting held on 6 May 2031").minutes
+    assert (minutes.council, minutes.committee) == ("Elmbury Borough Council", "Cabinet")
+
+
+def test_a_committee_that_is_named_after_a_post():
+    name = "Chief Officers - Appointments Committee"
+    assert pack_with(f"# {name}", "6 May 2031").minutes[0].committee == name

@@ -298,4 +298,9 @@ def _is_issuer(line: str) -> bool:
     if not (is_committee(line) or is_council_name(line)):
         return False
     signer, *rest = _AFTER_SIGNER.split(line, maxsplit=1)
-    return not (rest and (is_person_name(" ".join(signer.split()[:2])) or is_job_title(signer)))
+    if not rest:
+        return True
+    is_officer = is_job_title(signer) and is_council_name(
+        rest[0].strip()
+    )  # not "Chief Officers - Appointments Committee"
+    return not (is_officer or is_person_name(" ".join(signer.split()[:2])))

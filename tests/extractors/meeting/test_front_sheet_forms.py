@@ -212,7 +212,15 @@ def test_bulleted_members_that_end_in_commas_keep_their_own_roles():
 
 @pytest.mark.parametrize(
     ("line", "committee"),
-    [("Our Ref Harbour Committee 03.06.31", None), ("Ref. Cabinet", None), ("Refuse Committee", "Refuse Committee")],
+    [
+        ("Our Ref Harbour Committee 03.06.31", None),
+        ("Ref. Cabinet", None),
+        ("Reference Harbour Committee 03.06.31", None),
+        ("Ein Cyf / Our Ref Harbour Committee", None),
+        ("Doc Ref Harbour Committee", None),
+        ("Reference Sub-Committee", "Reference Sub-Committee"),
+        ("Refuse Committee", "Refuse Committee"),
+    ],
 )
 def test_a_reference_line_names_no_committee(line, committee):
     assert body_in_heading(line) == committee
