@@ -247,3 +247,19 @@ def test_a_passing_mention_costs_no_decision():
 )
 def test_an_application_in_a_sentence_with_its_comment(title, comment):
     assert [found.proposal for found in minute_with(title, MENTION, comment).applications] == ["a barn"]
+
+
+@pytest.mark.parametrize(
+    ("title", "comment", "is_its_own"),
+    [
+        ("Planning", "The purchase of a bench was approved.", False),
+        ("Planning", "The barn was approved.", True),
+        ("Planning", "The scheme was approved.", True),
+        ("Open Forum", "Members supported the idea of a fete.", False),
+        ("Open Forum", "Members had no objection to the fete.", False),
+        ("Open Forum", "Members supported the proposal.", True),
+        ("Planning", "Members supported the design.", True),
+    ],
+)
+def test_a_mention_takes_no_comment_on_another_matter(title, comment, is_its_own):
+    assert bool(minute_with(title, MENTION, comment).applications) is is_its_own

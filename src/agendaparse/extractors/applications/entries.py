@@ -13,6 +13,7 @@ from itertools import groupby, pairwise, takewhile, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.extractors.applications.headings import (
+    cited_permissions,
     file_numbers,
     heading_references,
     is_prose,
@@ -122,7 +123,8 @@ def split_entries(
     seen = _Seen(entries[0].parts)
     is_titled = bool(seen.numbers)
     is_list = is_consultee and not is_titled
-    references = list(map(heading_references, lines))
+    cited = {number.text for line in title for number in cited_permissions(line.text)}
+    references = [_uncited_references(line, cited) for line in lines]
     order = ListOrder({}) if is_titled else find_order(lines, references)
     leading = {index - offset - 1 for index, above in order.leading.items() for offset in range(len(above))}
     stacked = _stacked_references(lines, references) if is_list else set()
@@ -390,3 +392,8 @@ def _marker(line: FieldLine) -> str | None:
     ):
         return None
     return _SERIAL.sub(lambda serial: "1" if serial[0].isdecimal() else "a", block.label)
+
+
+def _uncited_references(line: FieldLine, cited: set[str]) -> list[ApplicationNumber]:
+    """The references that a line introduces. One that the title cites as an earlier case must lead the line."""
+    return [number for number in heading_references(line) if number.text not in cited or leads_line(number, line)]

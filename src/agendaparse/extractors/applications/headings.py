@@ -146,6 +146,11 @@ def cites_permission(text: str) -> bool:
     return _EARLIER_PERMISSION.match(text) is not None
 
 
+def cited_permissions(heading: str) -> list[ApplicationNumber]:
+    """The numbers of the earlier cases that a heading cites: "To vary condition 2 of permission 29/0412/FUL"."""
+    return [number for number in find_references(heading) if cites_permission(heading[: number.start])]
+
+
 def _is_heading(text: str) -> bool:
     """Whether a text is short and is no sentence. A description may have a verb: "Removal of a wall that is unsafe"."""
     return len(text.split()) <= MAX_HEADING_WORDS and (
@@ -166,14 +171,17 @@ def _own_references(heading: FieldLine, found: list[ApplicationNumber], *, is_ti
     before = text[: found[0].start]
     if cites_next(before) or cites_permission(before.removesuffix("(") if len(found) > 1 else before):
         # "Variation of condition 2 of 29/0412/FUL to allow ...", unless its own number is set off after that
-        own = (at for at in range(1, len(found)) if _is_set_off(text[found[at - 1].end : found[at].start]))
+        own = (at for at in range(1, len(found)) if _is_set_off(text, found[at - 1], found[at]))
         return found[next(own, len(found)) :]
     return found[bracketed[-1] :] if bracketed and starts_proposal(text) else found
 
 
-def _is_set_off(between: str) -> bool:
-    """Whether the text since the last cited number starts a new detail, and does not continue their list."""
-    return between.rstrip().endswith(("(", " -", " –")) or (between.endswith(", ") and address_score(between) > 0)
+def _is_set_off(text: str, cited: ApplicationNumber, number: ApplicationNumber) -> bool:
+    """Whether a number is a detail of its own, and continues neither the list of cited ones nor their sentence."""
+    between = text[cited.end : number.start].rstrip()
+    if text[number.end :].lstrip(") ")[:1].islower():  # "of 29/0412/FUL (30/0100/NMA) at Fernlea"
+        return False
+    return between.endswith(("(", " -", " –")) or (between.endswith((",", ":", ".")) and address_score(between) > 0)
 
 
 def _closing_reference(works: str, found: list[ApplicationNumber]) -> list[ApplicationNumber]:

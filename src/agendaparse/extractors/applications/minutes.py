@@ -243,7 +243,7 @@ def consulted_applications(
         if _is_payment(draft, topic):
             continue
         stated = _comment(draft, decisions)
-        if stated and not _has_planning_title(topic) and is_passing_mention(draft, stated.raw):
+        if stated and is_passing_mention(draft, stated.raw, has_planning_title=_has_planning_title(topic)):
             stated = None
         if not draft.references and (topic.is_planning_item or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)

@@ -24,11 +24,16 @@ from agendaparse.grammar.applications.subjects import (
 )
 from agendaparse.grammar.applications.works import is_public_works, names_building_works
 from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.text import folded_words
 
 MAX_UNUSUAL_WORDS = 4  # of works that start with none of the usual words; a longer phrase may only mention some
 MAX_SUBHEADING_WORDS = 4
+MIN_NOUN_CHARS = 4  # a shorter word that two phrases share may be "the" or "for"
 INTRODUCING_REMARKS = 3  # at the start of a minute on other business; a later one only mentions its application
 _APPLICATION_FOR = regex.compile(r"\bapplication(?::|,? (?:\S+ ){0,4}for\b)", regex.IGNORECASE)
+_WAS_APPROVED = regex.compile(r"(?:The|An?) (?P<matter>[^,;:]{1,80}?) (?:was|were|ha[sd] been) approved$")
+_SUPPORTS = regex.compile(r"\b(?:support(?:ed)?|no objections? to) (?:the|an?) (?P<matter>.+)")
+_NAMES_CASE = regex.compile(r"\b(?:applica|propos|scheme|plans|develop|permission|consent|works)", regex.IGNORECASE)
 _PRIVATE_PROPERTY = regex.compile(r"\b(?:Farm|Cottages?|House|Lodge|Barn)\b")
 _HOUSE_NAME = regex.compile(r"The .+|[^ ]+(?:, .+)?")  # two plain words may be the applicant
 _LIST_WORD = regex.compile(
@@ -123,15 +128,29 @@ def is_listed_with_comment(draft: Draft, comment: StatedOutcome, *, is_planning_
     return address_score(site) > 0 and (is_verdict or is_called_application)
 
 
-def is_passing_mention(draft: Draft, comment: str) -> bool:
+def is_passing_mention(draft: Draft, comment: str, *, has_planning_title: bool) -> bool:
     """Whether only a sentence describes an application, and its supposed comment may be on anything in the minute.
 
     A chair's report may mention "a planning application for a barn at Hill Farm", and then that a bench "was approved".
     """
     if draft.references or draft.labelled or draft.site or draft.proposal:
         return False
+    if _is_on_other_matter(_WAS_APPROVED.match(comment), draft):
+        return True
+    if has_planning_title:
+        return False
+    if _is_on_other_matter(_SUPPORTS.search(comment), draft):
+        return True
     if not any(_APPLICATION_FOR.search(line.text) for line in draft.remarks[:INTRODUCING_REMARKS]):
         return True
     is_verdict = not split_remark(comment)[0]
     is_resolved = any(line.decision is not None and comment in line.text for line in draft.remarks)
     return not (is_verdict or concludes_on_application(comment, is_resolved=is_resolved))
+
+
+def _is_on_other_matter(comment: regex.Match[str] | None, draft: Draft) -> bool:
+    """Whether what a comment approves or supports is named as neither the case, its site nor its works."""
+    if comment is None or _NAMES_CASE.search(comment["matter"]):
+        return False
+    nouns = {word for word in folded_words(comment["matter"]) if len(word) >= MIN_NOUN_CHARS}
+    return nouns.isdisjoint(folded_words(" ".join(filter(None, draft.subject))))

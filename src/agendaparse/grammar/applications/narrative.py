@@ -104,8 +104,9 @@ _OTHER_CASE = regex.compile(
 )
 _INTRODUCES_CASE = regex.compile(  # the words before "application" that make it the minute's own; matched backwards
     r"""(?r)\b(?: this                                                   # "this further| application"
-                | (?: considered | presented | introduced | received | heard | concerned | (?:given|related)\ to
-                    | report\ on | before\ \w+ | (?:this|it)\ (?:was|is) )\ (?:an?|another) )
+                | (?<!\bhad\ )                                           # not "had received a separate| application"
+                  (?: considered | presented | introduced | outlined | received | heard | concerned
+                    | (?:given|related)\ to | report\ on | before\ \w+ | (?:this|it)\ (?:was|is) )\ (?:an?|another) )
         \ (?:(?:further|similar|separate)\ )?(?:(?:full|outline|planning|revised|retrospective)\ ){0,2}
     """,
     regex.IX,
@@ -167,11 +168,20 @@ def _is_other_case(lead_in: regex.Match[str], subject: Subject, site: str | None
     is_introduced = _INTRODUCES_CASE.match(sentence, 0, lead_in.start()) is not None
     if _OTHER_CASE.search(sentence, lead_in.start() if is_introduced else 0, lead_in.end()):
         return True
-    if site is None or not address_score(site) or _DEFINES_CASE.match(lead_in.group()):
+    if site is None or not address_score(site):
         return False
-    named = _PLACE_OF_CASE.finditer(sentence, 0, lead_in.end())
-    places = [place["place"] for place in named if place.end() >= lead_in.start()]
-    return any(_is_elsewhere(place, site) for place in filter(None, (*places, subject.site)))
+    places = list(_places_of_case(lead_in))
+    if subject.site and not _DEFINES_CASE.match(lead_in.group()):
+        places.append(subject.site)
+    return any(_is_elsewhere(place, site) for place in places)
+
+
+def _places_of_case(lead_in: regex.Match[str]) -> Iterator[str]:
+    """The places by which a case is named. Other capitals, as in "the Reserved Matters application", name none."""
+    for named in _PLACE_OF_CASE.finditer(lead_in.string, 0, lead_in.end()):
+        place = named["place"].strip()
+        if named.end() >= lead_in.start() and (named.group().startswith("at ") or address_score(place)):
+            yield place
 
 
 def _is_elsewhere(place: str, site: str) -> bool:

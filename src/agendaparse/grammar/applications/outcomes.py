@@ -188,8 +188,13 @@ _AFTER_VOTE = regex.compile(  # in the sentence of a vote: its defeat, or else t
                  | moved | proposed(?=\ (?:by|that|to)\b) | motion | amendment | carried )\b )""",
     regex.IX,
 )
-_STATES_DEFEAT = regex.compile(rf"(?:(?:however|(?:up)?on\ [\w ]{{1,30}}?),?\ )?{_WAS_LOST}", regex.IX)
-_COUNTS_VOTES = regex.compile(r"\b(?:in favour|against|abst(?:ained|entions?))\b", regex.IGNORECASE)
+_STATES_DEFEAT = regex.compile(
+    rf"""(?: (?: however | (?:up)?on\ [\w ]{{1,30}}? ) ,?\              # "On a show of hands, this was lost"
+           | [\w ]{{1,60}}?\b(?:vote|tied|against) ,?\ (?:and|so)\    # "The vote was tied and the motion was lost"
+         )? {_WAS_LOST}""",
+    regex.IX,
+)
+_DESCRIBES_VOTE = regex.compile(r"\b(?:votes?|the result|in favour|against|abst(?:ained|entions?))\b", regex.IGNORECASE)
 _DETAIL = regex.compile(
     r"""
     (?: to\ approve\  )?
@@ -378,7 +383,7 @@ def _without_lost_votes(text: str) -> list[str]:
 
 
 def _is_lost_vote(sentence: str, following: Sequence[str]) -> bool:
-    """Whether a vote's defeat is the next thing said, apart from its counts. A later one may be of a condition."""
+    """Whether a vote's defeat is the next thing said, apart from its details. A later one may be of a condition."""
     vote = _VOTED.search(sentence)
     if vote is None:
         return False
@@ -387,7 +392,7 @@ def _is_lost_vote(sentence: str, following: Sequence[str]) -> bool:
     for later in following:
         if _STATES_DEFEAT.match(later):
             return True
-        if not _COUNTS_VOTES.search(later):
+        if not _DESCRIBES_VOTE.search(later):
             break
     return False
 
