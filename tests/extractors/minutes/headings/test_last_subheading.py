@@ -93,9 +93,8 @@ GRANTED = "Resolved: That the application be approved.|"
         pytest.param(f"{REPORT}{CASE}## 9 Ash Road, Overton{NOTE}{GRANTED}", ["Ash Road, Overton"], id="numbered"),
         pytest.param(f"{REPORT}{CASE}## Land at Ash Road{NOTE}{GRANTED}", ["Land at Ash Road"], id="address"),
         pytest.param(f"{REPORT}{CASE}## Cemetery{NOTE}{GRANTED}", ["Cemetery"], id="other business"),
-        pytest.param(
-            f"{REPORT}{CASE}No objection.|## Hall Update{NOTE}{GRANTED}", ["Hall Update"], id="after a comment"
-        ),
+        pytest.param(f"{REPORT}{CASE}## Hall Update{NOTE}{GRANTED}", ["Hall Update"], id="other update"),
+        pytest.param(f"{REPORT}{CASE}No objection.|## Updates{NOTE}{GRANTED}", ["Updates"], id="after a comment"),
         pytest.param(f"{REPORT}{CASE}## Grant Applications{NOTE}{GRANTED}", ["Grant Applications"], id="other list"),
         pytest.param(f"{REPORT}{CASE}## Any Other Business{NOTE}{GRANTED}", ["Any Other Business"], id="late item"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{GRANTED}## 10. Buoys|", ["Updates", "Buoys"], id="lost number"),

@@ -7,17 +7,26 @@ from collections.abc import Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
-from agendaparse.extractors.applications.headings import is_on_proceedings, split_remark
+from agendaparse.extractors.applications.headings import split_remark
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import is_next_heading
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.series import find_decision_series
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import mentions_permission
 from agendaparse.grammar.applications.outcomes import ADVISORY, is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.text import folded_words
+
+_STAGE = regex.compile(  # of a hearing. "Hall Update" and "Public Questions" are other business.
+    r"""(?: (?:(?:public|officer|member|committee|late|verbal)\S{0,2}\ )?
+            (?: speakers? | speaking | objectors? | site\ (?:visit|inspection)s? | debate | discussion
+              | presentation | updates? | representations )
+          | questions ) :?""",
+    regex.IX,
+)
 
 
 def without_clauses(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
@@ -69,7 +78,7 @@ def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[Headin
 
 
 def _is_stage(heading: HeadingCandidate) -> bool:
-    return is_on_proceedings(heading.title)
+    return _STAGE.fullmatch(heading.title) is not None
 
 
 def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
