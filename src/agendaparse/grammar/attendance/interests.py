@@ -63,9 +63,9 @@ _MOVEMENT = regex.compile(
     )"""
 )
 _OTHER_CAUSE = regex.compile(  # of an absence
-    r"""\b (?: late | arriv\w+ | delayed | joined | apolog\w+ ) \b
+    r"""\b (?: late | arriv\w+ | delayed | held\ up | not\ yet | joined\ the\ meeting | apolog\w+ | ill | unwell ) \b
       | (?: ^ | (?<=\b(?:absent|present)\b[^.]{0,80}) \b )  # "As she was ill, she was absent", "absent as she was ill"
-        (?: as(?!\ an?\b) | because | since | (?:owing|due)\ to ) \b (?! [^,.]{0,60} \binterest )""",
+        (?: as(?!\ (?:an?|such)\b) | because | since | (?:owing|due)\ to ) \b (?! [^,.]{0,60} \binterest )""",
     regex.IX,
 )
 _CLAUSE = regex.compile(r"(?ir)(?:(?!\b(?:and|but|so|however|therefore)\b)[^,;.()–])*")
