@@ -93,6 +93,9 @@ def test_the_number_after_items_taken_together(together, following):
     [
         ("2", "2. Fees", "Fees"),
         ("2", "2.0 Fees", "Fees"),
+        ("2", "2.Fees", "Fees"),
+        ("2", "2: Fees", "Fees"),
+        ("2", "2 - Fees", "Fees"),
         ("31/2", "31/2 Fees", "Fees"),
         ("b", "b) Fees", "Fees"),
         ("2", "2 Quay Road", "2 Quay Road"),

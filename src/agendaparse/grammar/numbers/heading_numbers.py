@@ -13,7 +13,7 @@ from agendaparse.grammar.numbers.labels import RANGE_SEPARATOR, Label, read_numb
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
 MAX_ITEMS_TOGETHER = 12
 
-_AFTER_REPEATED_NUMBER = regex.compile(r"(?:\.0|[.)])?\s+(?=\p{Lu})")
+_AFTER_REPEATED_NUMBER = regex.compile(r"(?:(?:\.0|:| [-–])?\s+|[.)]\s*)(?=\p{Lu})")
 _IN_RANGE = r"(?:\p{Lu}{1,5}[./]?)?\d{1,5}(?:[./]\d{1,4}){0,2}"
 _RANGE = regex.compile(
     rf"""
@@ -30,13 +30,11 @@ def without_own_number(title: str, number: str | None) -> str:
         return title
     rest = title[len(number) :]
     mark = _AFTER_REPEATED_NUMBER.match(rest)
-    if (
-        mark is None
-        or (number.isdecimal() and mark.group().isspace())
-        or (number.isalpha() and ")" not in mark.group())
-    ):
-        return title  # "A. Ash" under A may be a name
-    return rest[mark.end() :]
+    if mark is None:
+        return title
+    may_be_house = number.isdecimal() and mark.group().isspace()
+    may_be_initial = number.isalpha() and ")" not in mark.group()  # "A. Ash" under A
+    return title if may_be_house or may_be_initial else rest[mark.end() :]
 
 
 def parse_number(text: str) -> Label | None:
