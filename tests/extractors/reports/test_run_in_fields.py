@@ -27,3 +27,20 @@ def test_a_contact_beside_the_background_papers(line, papers, contacts):
     [report] = parse_text(f"{HEAD}{ADVICE}Background papers: {line}").reports
     assert [paper.title for paper in report.background_papers] == papers
     assert [contact.name for contact in report.contact_officers] == contacts
+
+
+@pytest.mark.parametrize(
+    "points",
+    [
+        "**Decision Required:** 1. To open a rank.  \n2. To close a rank.",
+        "| Recommendation: | 1. To open a rank. |\n|---|---|\n| | 2. To close a rank. |",
+    ],
+)
+def test_every_point_beside_the_label_is_read(points):
+    [report] = parse_text(f"{HEAD}{points}\n\n### 1. Summary\n\nThere is no rank.").reports
+    assert [found.text for found in report.recommendations] == ["1. To open a rank. 2. To close a rank."]
+
+
+def test_a_status_beside_the_label_is_no_recommendation():
+    [report] = parse_text(f"{HEAD}**Decision Required:** Yes\n\n### 1. Summary\n\nThere is no rank.").reports
+    assert not report.recommendations

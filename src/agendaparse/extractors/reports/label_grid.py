@@ -11,6 +11,7 @@ from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORD
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import is_job_title, names_somebody
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
 from agendaparse.grammar.reports.field_lines import has_typical_value
@@ -239,7 +240,7 @@ class _LabelGrid:
         if unknown is not None and not unknown.value:  # it may start with a known one
             return replace(unknown, field=known.field) if known is not None and " " in known.label else unknown
         if known is not None and _is_set_off(known, block):
-            return None if known.field == "purpose" and not is_status(known.value) else known
+            return None if _heads_section(known) else known
         if unknown is not None and (inner := _label_after_council(text)) is not None:
             return inner
         if known is not None and (has_typical_value(known) or self._has_lost_emphasis(block, known)):
@@ -312,6 +313,13 @@ def _are_prompts(cells: Cells, below: Cells) -> bool:
         return False
     is_section = len(cells) == 1 and (is_opening_heading(cells[0][0].text) or below[0][-1].text.endswith("."))
     return not is_section and not any(":" in cell[0].text or _starts_bold(cell[0]) for cell in below)
+
+
+def _heads_section(label: LabelText) -> bool:
+    """Whether a known label starts a section: "Purpose: To set fees", "Decision required: 1. To buy salt"."""
+    if label.field == "status":
+        return heading_kind(label.label) == "recommendations" and parse_label(label.value) is not None
+    return label.field == "purpose" and not is_status(label.value)
 
 
 def _section_as_label(kind: str, heading: str, rest: str) -> LabelText | None:
