@@ -21,7 +21,7 @@ NO_DECIDED_APPLICATIONS: Final = (
 """The warning for a caller who has probably taken one of these tables for the other."""
 
 MAX_SUGGESTIONS: Final = 3
-MIN_SIMILARITY: Final = 0.7
+MIN_SIMILARITY: Final = 0.75
 MIN_PART_CHARS: Final = 3  # of a name that may start a word of the others, such as "rag"
 
 _MAIN_TABLES: Final = "'members', 'agenda_items', 'minutes', 'decisions', 'attendance', 'reports' and 'rag_rows'"

@@ -123,7 +123,7 @@ def test_the_display_counts_meetings_and_not_dates(two_in_a_day):
     assert "2 meetings" in two_in_a_day._repr_html_()
 
 
-@pytest.mark.parametrize(("name", "advice"), [("agenda", "use 'agenda_items'"), ("piers", "it has meetings, ")])
+@pytest.mark.parametrize(("name", "advice"), [("agenda", "use 'agenda_items'"), ("piers", "The main tables are")])
 def test_an_unknown_table_names_the_right_one(two_in_a_day, name, advice):
     with pytest.raises(KeyError, match=advice):
         two_in_a_day.tables[name]
