@@ -14,13 +14,20 @@ def cells_in(text):
     return [row.split(",") for row in text.split("; ")]
 
 
-def rows_read(text, *, ruled_rows=0):
-    """The rows of a table that has some text in one drawn row, between its header and some rows that are ruled."""
+def rows_read(text, *, ruled_rows=0, padding=8, lowered=0.0):
+    """The rows of a table that has some text in one drawn row, between its header and some rows that are ruled.
+
+    `lowered` is the share of its spare height that is above a cell's text: 0.5 centres it.
+    """
     canvas = Canvas()
     y = 130.0
     for row in cells_in(text):
-        canvas.fill([[cell.replace("/", "\n") for cell in row]], XS, [y, y])
-        y += 8 + 12 * max(cell.count("/") + 1 for cell in row)
+        heights = [12 * (cell.count("/") + 1) for cell in row]
+        for column, (cell, height) in enumerate(zip(row, heights, strict=True)):
+            top = y + lowered * (max(heights) - height)
+            canvas.fill([[cell.replace("/", "\n")]], XS[column : column + 2], [top, top])
+        y += padding + max(heights)
+    y += 8 - padding
     ys = [y + 30 * number for number in range(ruled_rows + 1)]
     canvas.fill([["Action", "Lead", "Status"]], XS, [100, 130]).fill([["Wait", "Clerk", "Red"]] * ruled_rows, XS, ys)
     [found] = find_ruled_tables(canvas.grid(XS, [100, 130, *ys]).page, canvas.page.runs, wording=MEETING_WORDING)
@@ -45,6 +52,31 @@ def test_each_line_with_its_own_status_or_figure_is_a_row(text):
     assert rows_read(text) == cells_in(text.replace("/", " "))
 
 
+@pytest.mark.parametrize("lowered", [0, 0.5, 1])
+@pytest.mark.parametrize(
+    "row", ["Mend the pier and/the wall,Clerk,Green", "Mend/Long/Wall,Head of/Marine,Green", "Mend,Clerk,Not/started"]
+)
+def test_a_wrapped_cell_stays_in_its_row_wherever_the_status_is(row, lowered):
+    text = f"Dredge,Pilot,Red; {row}; Paint,,Amber"
+    assert rows_read(text, lowered=lowered) == cells_in(text.replace("/", " "))
+
+
+@pytest.mark.parametrize("row", ["Mend the pier at/Quay Lane,Clerk,Green", "Mend,Clerk,"])
+def test_without_space_between_rows_a_title_alone_is_a_wrapped_line(row):
+    text = f"Dredge,Pilot,Red; {row}; Paint,,Amber; Light,Clerk,Red"
+    assert rows_read(text, padding=0) == cells_in(text.replace("/", " "))
+
+
+def test_a_blank_line_in_a_cell_does_not_end_its_row():
+    rows = rows_read("Dredge,Pilot//Clerk,Red; Mend,,Green; Paint,Clerk,Amber")
+    assert [row[1].split() for row in rows] == [["Pilot", "Clerk"], [], ["Clerk"]]
+
+
+def test_with_space_between_rows_a_title_alone_is_a_row():
+    text = "Dredge,Pilot,Red; Land,,; Paint,Clerk,Amber"
+    assert rows_read(text) == cells_in(text)
+
+
 def test_a_group_of_rows_between_rules_is_divided():
     text = "Dredge,Pilot,Red; Mend,,Green; Paint,Clerk,Amber"
     assert rows_read(text, ruled_rows=4) == cells_in(text)
@@ -56,6 +88,8 @@ def test_a_group_of_rows_between_rules_is_divided():
         ("Dredge the/inner/basin,Pilot,Red/Amber/Green", 0),
         ("Dredge The/Inner/Basin,Pilot,Red/See the/Report", 0),
         ("Dredge The/Inner Basin,Pilot,Red/Amber", 4),
+        ("Dredge The/Inner Basin,Pilot,Amber/On track", 0),
+        ("Dredge The/Inner/Basin,Pilot,Red/Amber/Green", 4),
         ("Pier,Time/Cost/Quality,Red/Amber/Green", 4),
         ("Dredge the/inner/basin,Pilot,1/2/3", 0),
         ("1/2/3/4,Dredge/Mend/Paint/Light,Pilot/and/Clerk", 0),
