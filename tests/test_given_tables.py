@@ -238,7 +238,8 @@ def with_doubts(source, *names):
         ("H4,Light steps,~,Red", [(None, "red")], "read as empty, .*: Lead of 'H4'\\."),
         ("H4,Light steps,Warden,~", [("Warden", None)], "read as empty, .*: Status of 'H4'\\."),
         ("H4,Light steps,~,~", [(None, None)], "read as empty, .*: Lead of 'H4', Status of 'H4'\\."),
-        ("~,Light steps,Warden,~", [("Warden", "green")], "read as merged .*: Status of 'Light steps'\\."),
+        ("~,Light steps,~,~", [("Boatman", "green")], "read as merged .*: Lead of 'Light steps', Status of"),
+        ("~,Light steps,Withdrawn in May,~", [("Withdrawn in May", None)], "read as empty, .*: Status of"),
         ("H4,~,Warden,Red", [("Warden", "red")], None),
         ("H4,Light steps,,", [(None, None)], None),
         ("2,Safer steps,~,~", [(None, None)], None),
@@ -246,10 +247,16 @@ def with_doubts(source, *names):
         ("Land,~,~,~", [], None),
     ],
 )
-def test_none_takes_a_value_from_above_only_in_a_row_that_starts_with_none(row, expected, message):
+def test_none_takes_a_value_from_above_only_if_its_row_starts_with_none_and_has_no_note(row, expected, message):
     found, messages = with_doubts([*PLAN, *grid(f"{row}; H9,Let kiosk,,Red")], "lead", "status")
     assert found[3:-1] == expected
     assert [bool(re.search(message, text)) for text in messages] == ([True] if message else [])
+
+
+@pytest.mark.parametrize(("cells", "status"), [("12,~,~", "red"), ("12,Amber,~", "red"), ("12,Moved to 2032,~", None)])
+def test_only_words_may_be_a_note_across_the_cells_on_their_right(cells, status):
+    rows = grid(f"Theme,Measure,Target,Previous,RAG; Air,Kites,1,,Green; Water,Lamps lit,40,Green,Red; ~,Buoys,{cells}")
+    assert with_doubts(rows, "status")[0][2] == (status,)
 
 
 def test_a_title_may_be_merged_in_any_row():
@@ -451,6 +458,12 @@ def test_pymupdfs_frames_have_the_covered_cells_of_its_rows():
     assert values(pd.DataFrame(body, columns=names), "status_raw") == ["On track for May", "Overdue"]
 
 
+def test_the_tenth_of_a_series_of_headers_is_no_repeat_of_the_first():
+    names = ["Measure", *(f"P{n}" for n in range(1, 13)), "Status"]
+    [table], _ = read(pd.DataFrame([["Berths let", *range(12), "Red"]], columns=names))
+    assert table.columns == tuple(names)
+
+
 def test_a_header_may_start_with_its_position():
     frame = pd.DataFrame(grid("Berths let,4,Red"), columns=["Measure", "1-year target", "Status"])
     assert read(frame)[0][0].columns[1] == "1-year target"
@@ -471,6 +484,12 @@ def test_a_scorecard_goes_on_with_words_in_place_of_figures(order):
     first = [["Indicator", "Target", "Actual", "RAG"], *parts[0]]
     assert [len(table.rows) for table in read([first, parts[1]])[0]] == [4]
     assert len(read([first, OTHER, parts[1]])[0][0].rows) == 2
+
+
+def test_a_plan_with_comments_does_not_continue_a_scorecard():
+    scorecard = grid("Indicator,Target,Actual,RAG; Berths let,90,94,Green; Lamps lit,40,30,Red")
+    plan = grid("Dredge the basin,Ann Ash,Quotes were sought in May,Amber; Mend it,Bo Elm,Work starts in June,Green")
+    assert len(read([scorecard, plan])[0][0].rows) == 2
 
 
 @pytest.mark.parametrize("counts", [",1,,1,,1,1", ",1,,1,n/a,1,1"])

@@ -18,6 +18,7 @@ MAX_ALIGNMENTS = 100  # ways to drop the further empty columns of a page
 MAX_INTERRUPTIONS = 3  # tables between two parts, such as those printed inside a cell
 MAX_COMPARED_ROWS = 50  # of a table, to learn what its columns hold
 MIN_PHRASE_WORDS = 3  # of a text that is seldom a header
+MAX_RESULT_WORDS = 3  # of a text in place of a figure
 MAX_MISFITS = 0.25  # share of the columns that hold another kind of text in a part without a known status
 
 _RESULT_ROLES = ("target", "actual", "previous", "period", "tolerance", "due")  # "90%" on one page, "Yes" on the next
@@ -142,7 +143,9 @@ class _Columns:
         if not misfits.isdisjoint(self.statuses) or not self._is_record(records[0]):
             return False
         if any(map(self._has_status, records)):
-            return 2 * len(misfits if needs_status else misfits - self._results) < len(columns)
+            if not needs_status and not any(_has_phrases(columns[n]) for n in misfits):
+                misfits -= self._results
+            return 2 * len(misfits) < len(columns)
         if needs_status or len(misfits) > MAX_MISFITS * len(columns):
             return False
         return any(map(_are_alike, self._texts, columns))
@@ -185,6 +188,11 @@ class _Columns:
 
     def _has_status(self, row: Row) -> bool:
         return any(is_rating(text) or read_status(text) for text in texts_in(row[n] for n in self.statuses))
+
+
+def _has_phrases(texts: Sequence[str]) -> bool:
+    """Whether most texts of a column are too long to be results, unlike "Yes" and "Not yet due"."""
+    return 2 * sum(len(text.split()) > MAX_RESULT_WORDS for text in texts) > len(texts)
 
 
 def _joined(rows: Sequence[Row]) -> str:

@@ -41,10 +41,14 @@ def decide_cells(rows: Sequence[Row], header: int | None) -> list[DoubtfulCell]:
     above = [""] * len(names)  # the value of each column in the row before
     doubtful = []
     for number, row in enumerate(rows):
+        may_be_note = False  # whether the nearest text on the left may run across the cell: "Withdrawn in May"
         for column, cell in enumerate(row):
-            if cell in (Cover.LIKELY_ABOVE, Cover.UNKNOWN):
+            if own_text(cell):
+                may_be_note = _may_be_note(own_text(cell), roles[column])
+            elif cell in (Cover.LIKELY_ABOVE, Cover.UNKNOWN):
                 is_name = roles[column] in _NAMING_ROLES
-                is_filled = cell is Cover.LIKELY_ABOVE or is_name or number < top
+                is_shared = cell is Cover.LIKELY_ABOVE and not may_be_note
+                is_filled = is_shared or is_name or number < top
                 row[column] = Cover.ABOVE if is_filled else ""
                 value = above[column]
                 if value and not is_name and (roles[column] in _RESULT_ROLES or is_rating(value) or shape_of(value)):
@@ -52,3 +56,8 @@ def decide_cells(rows: Sequence[Row], header: int | None) -> list[DoubtfulCell]:
             if number >= top and row[column] is not Cover.ABOVE:
                 above[column] = own_text(row[column])
     return doubtful
+
+
+def _may_be_note(text: str, role: str | None) -> bool:
+    """Whether a text may be merged with the cells on its right. A row's name, a figure or a status seldom is."""
+    return role not in _NAMING_ROLES and not is_rating(text) and any(map(str.isalpha, text))

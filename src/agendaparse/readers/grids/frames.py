@@ -71,7 +71,10 @@ def _header_row(labels: Iterable[object]) -> list[str]:
     seen: Counter[str] = Counter()
     repeats: dict[str, str] = {}  # the names that a further column with an earlier header would have
     for name in names:
-        first = repeats.pop(name, name)
+        is_next_in_series = (
+            name.endswith("0") and bool(printed) and printed[-1].endswith("9")
+        )  # "P10" is no second "P1"
+        first = name if is_next_in_series else repeats.pop(name, name)
         printed.append(first)
         seen[first] += 1
         if first and not _NUMBER.fullmatch(first):
