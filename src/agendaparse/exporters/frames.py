@@ -88,10 +88,12 @@ def _linked_frame(pack: AgendaPack, table: str, *, tidy: bool, brief: bool) -> p
 
 def _what_needs_archive(table: str) -> str:
     """The start of the error for a missing library, with the call that works without it if there is one."""
-    simpler = "resolutions" if table == "decisions" else table
-    if simpler in LISTS:
-        return f"to_frame({simpler!r}, brief=True) needs only pandas. Frames that link records"
-    return f"Tables that link records, such as {table!r},"
+    if table in LISTS:
+        return f"to_frame({table!r}, brief=True) needs only pandas, but plain and tidy frames"
+    linked = f"Tables that link records, such as {table!r},"
+    if table == "decisions":
+        return f"For the decisions in minutes, to_frame('resolutions', brief=True) needs only pandas. {linked}"
+    return linked
 
 
 def _flat_frame(reader: TableReader) -> pd.DataFrame:
