@@ -295,7 +295,7 @@ def test_an_archive_is_in_the_order_of_its_meetings(form):
 @pytest.mark.parametrize(
     ("typed", "advice"),
     [
-        ("atendance", "Did you mean 'attendance' or 'attendance_rates'?"),
+        ("atendance", "Did you mean 'attendance'?"),
         ("Member votes", "Did you mean 'member_votes'?"),
         ("rag", "Did you mean 'rag_rows' or 'rag_periods'"),
         ("zebras", "The main tables are"),
