@@ -160,6 +160,25 @@ def test_notes_beside_the_papers_files_are_named_and_kept(synced):
     assert [(synced / name).read_text() for name in notes] == ["mine"] * len(notes)
 
 
+def test_files_that_the_user_named_like_the_archives_own_are_kept(synced):
+    [corrections] = (synced / "corrections").iterdir()
+    result = min(synced.glob(f"packs/*/{corrections.stem}*"))
+    mine = [
+        corrections.with_stem(f"{corrections.stem}-Notes"),
+        result.with_name(result.name.replace(".json", "-mine.json")),
+        synced / "cache/search-notes.sqlite",
+        *(synced / "manifests/old" / path.name for path in (synced / "manifests").iterdir()),
+    ]
+    for path in mine:
+        path.parent.mkdir(exist_ok=True)
+        path.write_text("mine")
+
+    removal = remove_papers(synced, "june.md")
+
+    assert [path for path in mine if not path.exists()] == []
+    assert [synced / name for name in removal.kept_copies] == mine[:2]
+
+
 def test_a_copy_of_a_tables_folder_is_named_and_kept(synced, batch):
     copies = every_file(shutil.copytree(synced / "tables/resolutions", synced / "tables/resolutions_backup"))
 

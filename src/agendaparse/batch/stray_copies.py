@@ -11,6 +11,7 @@ from collections.abc import Collection
 from typing import Final, NamedTuple
 
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.storage.folder import INDEX_NAME
 from agendaparse.archive.storage.manifest import CHUNK_NAME, Catalogue, chunk_of
 from agendaparse.batch.traces import ANSWER_PATH, MARKER_PATH, RESULT_PATH
 from agendaparse.model_reader.requests import HASH_CHARS
@@ -18,7 +19,7 @@ from agendaparse.model_reader.requests import HASH_CHARS
 _ABOUT_MANY_PAPERS: Final = re.compile(rf"(?<![a-z]){CHUNK_NAME}.*\.(?:parquet|zst)|\bsearch-\d\d?(?!\d).*\.sqlite")
 _HASH: Final = re.compile(rf"(?<![-\w])[0-9a-f]{{{HASH_CHARS}}}")
 _OF_CHUNK: Final = re.compile(rf"tables/(?P<table>\w+)/{CHUNK_NAME}\.parquet|recovery/{CHUNK_NAME}\.json\.zst")
-_OTHER_OWN_PATH: Final = re.compile(r"(?:corrections|staging)/[0-9a-f]+\.json|cache/search[-.\w]*\.sqlite(?:-\w+)?")
+_OTHER_OWN_PATH: Final = re.compile(rf"(?:corrections|staging)/[0-9a-f]+\.json|cache/{INDEX_NAME}")
 _PLACEHOLDER: Final = re.compile(r"\.(?P<name>.+)\.icloud")  # of a file that is only in the cloud
 _MARK_OF_COPY: Final = re.compile(
     r"""(?x)
@@ -27,7 +28,7 @@ _MARK_OF_COPY: Final = re.compile(
     | (?: \ (?:-\ )? [Cc]opy (?:\ \d+)? | \ \d+ ) (?=\.|$)                  # " - Copy", " copy 2", " 2"
     | [._] (?:sync-)? (?i:conflict) [-\w]*                                  # ".sync-conflict-20310501-101500-ABCDEFG"
     | _ [A-Z][-\w]* _Conflict                                               # "_LAPTOP_May-01-101500-2031_Conflict"
-    | - [A-Z][^.]*                                                          # the name of a computer: "-LAPTOP"
+    | - (?! [A-Z][a-z]+ (?:\.|$) ) [A-Z][^.]*                               # a computer: "-LAPTOP", but not "-Notes"
     """
 )
 

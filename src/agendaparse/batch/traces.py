@@ -23,11 +23,12 @@ from agendaparse.readers.mail import MEDIA_TYPE, is_mail, open_mail
 from agendaparse.readers.source import open_source
 
 _SHORT_HASH: Final = re.compile(rf"[0-9a-f]{{{HASH_CHARS}}}")
+_VERSION: Final = r"\d+(?:\.[a-z\d]*\d)*(?:\+[a-z]+(?:-[0-9a-f]+)?)*"  # "0.19.0.49+ocr+corrected-3f2a"
 
 # The paths that an archive gives these files. Any other is a sync tool's copy, or the user's.
 ANSWER_PATH: Final = re.compile(rf"{ANSWERS_FOLDER}/[0-9a-f]+-[-a-z0-9]+\.(?:request\.md|answer\.json|stored\.json)")
 MARKER_PATH: Final = re.compile(rf"{ENCLOSED_FOLDER}/[0-9a-f]+-[0-9a-f]+")
-RESULT_PATH: Final = re.compile(rf"packs/\w\w/[0-9a-f]{{64}}-[-+.\w]+\.json\.zst(?:{re.escape(LOST_SUFFIX)})?")
+RESULT_PATH: Final = re.compile(rf"packs/\w\w/[0-9a-f]{{64}}-{_VERSION}\.json\.zst(?:{re.escape(LOST_SUFFIX)})?")
 
 
 @dataclass(frozen=True, slots=True)

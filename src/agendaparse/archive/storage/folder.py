@@ -57,14 +57,17 @@ _PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
 CHUNK_STAMP: Final = r"\d{8}T\d{12}-[0-9a-f]{6}"  # the time and random digits of `new_chunk`
+INDEX_NAME: Final = r"search-\d\d?(?:-\d[.a-z\d]*)?\.sqlite(?:-\w+)?"
+"""Matches the name of any version's search index, and of the files that SQLite keeps beside it."""
+
 _OWN_NAMES: Final = {
     "tables": r"\w+/[^/]+\.parquet",
-    "manifests": r".+\.json",
+    "manifests": r"[^/]+\.json",
     "recovery": r"[-\w]+\.json\.zst",
     "linked": rf"{CHUNK_STAMP}\.json",
     "runs": rf"{CHUNK_STAMP}(?:\.ended)?",
     "staging": r"[0-9a-f]{32}\.json",
-    "cache": r"search[-.\w]*\.sqlite(?:-\w+)?",
+    "cache": INDEX_NAME,
 }
 """The names that an archive writes in each folder that it cleans up or reads whole. Other files are the user's."""
 
