@@ -102,3 +102,19 @@ def test_a_correction_that_was_saved_when_the_motion_had_no_text_applies(pack, f
     saved = FINAL | {"text": None}
     change = Change(action="correct", path=path, record=saved, where=[{"lines": [17, 17]}], read=read, value=value)
     assert getattr(final_motion(correct(pack, [change])), field) == value
+
+
+@pytest.mark.parametrize(
+    ("decision", "is_wording"),
+    [
+        ("that the meeting continue beyond ten o'clock.", False),
+        ("that the Clerk would circulate the survey.", False),
+        ("that dredging be given £30,000.", True),
+        ("that the amended proposal be adopted forthwith.", True),
+    ],
+)
+def test_a_passing_decision_beside_the_vote_is_no_wording(decision, is_wording):
+    text = MINUTES.replace("lost by 2 votes to 5.", f"carried.\n\nRESOLVED {decision}")
+    final = agendaparse.parse_text(text).minutes[0].item(12).motions[-1]
+    assert final.kind == "substantive"
+    assert final.text == (decision if is_wording else None)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
 from agendaparse.models.common import by_page
 
@@ -35,10 +36,7 @@ def source_of_wording(item: MinuteItem, index: int) -> Motion | Resolution | Non
     """The record that words a substantive motion: the original if that is unamended, or else the motion's decision."""
     if item.motions[index].kind != "substantive":
         return None
-    # A decision whose basis is the motion may say only "The motion was carried".
-    printed = (decision for decision in item.resolutions if decision.basis != "motion")
-    decisions = (decision for decision in printed if decision.motion_index == index)
-    return _unamended_original(item, index) or next(decisions, None)
+    return _unamended_original(item, index) or _own_decision(item, index)
 
 
 def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
@@ -47,6 +45,20 @@ def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
         has_failed = motion.kind == "amendment" and motion.outcome in ("lost", "withdrawn")
         if not has_failed and motion.kind != "procedural":
             return motion if motion.kind == "original" and motion.text and motion.outcome is None else None
+    return None
+
+
+def _own_decision(item: MinuteItem, index: int) -> Resolution | None:
+    """The printed decision that records a motion, unless it has no word of the debate.
+
+    A motion without a text is linked to the decision beside its vote, which may be a passing one: "It was agreed that
+    the meeting continue beyond 10 pm".
+    """
+    debated = " ".join(motion.text or "" for motion in item.motions[:index])
+    for decision in item.resolutions:
+        is_printed = decision.basis != "motion"  # otherwise it may say only "The motion was carried"
+        if is_printed and decision.motion_index == index and not are_unrelated(debated, decision.text):
+            return decision
     return None
 
 

@@ -78,7 +78,7 @@ def file_records(
     """File the rules' records of one field under the index of the model's minute that lists or prints each."""
     same = same_items([draft.heading for draft in drafts], [minute.heading.record for minute in rules])
     owners = {partner: index for index, partner in same.items()}
-    filed = group_pairs(
+    filed: dict[int, list[Placed[Any]]] = group_pairs(
         (owners.get(partner, minute_at(drafts, placed.start)), placed)
         for partner, minute in enumerate(rules)
         for placed in minute.placed(name)
