@@ -91,6 +91,8 @@ def attempt(stored, tmp_path, monkeypatch):
         ("pack.date", AttributeError, "pack.meeting.date"),
         ("pack.minutes.to_csv", AttributeError, "to_frame"),
         ("archive.query", AttributeError, "archive.sql"),
+        ("archive.meeting('Elmbury').item(1)", AttributeError, "meeting.tables.minutes"),
+        ("archive.meeting('Elmbury').decisions", AttributeError, "meeting.tables.decisions"),
     ],
 )
 def test_an_error_says_what_to_type(attempt, call, kind, message):

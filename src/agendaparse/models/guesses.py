@@ -29,7 +29,7 @@ CALLS_OF_PACK: Final = {
         name: f"pack.meeting.{name} for an agenda, or pack.minutes[0].{name} for minutes"
         for name in ("committee", "council", "date", "time", "venue")
     },
-    **dict.fromkeys(_FRAME_METHODS, 'pack.to_frame("decisions"), or the name of another table'),
+    **dict.fromkeys(_FRAME_METHODS, 'pack.to_frame("decisions", brief=True), or the name of another table'),
     **dict.fromkeys(_EXPORT_METHODS, 'pack.export("pack.xlsx"), with a folder for CSV files, or pack.to_json()'),
     **dict.fromkeys(("extract_text", "markdown", "text", "to_text"), "pack.to_markdown()"),
     **dict.fromkeys(("as_dict", "to_dict"), "pack.model_dump()"),
@@ -40,10 +40,16 @@ CALLS_OF_PACK: Final = {
     "tables": "pack.rag_tables, or pack.reports[0].tables",
 }
 CALLS_OF_ARCHIVE: Final = {
-    **dict.fromkeys(_FRAME_METHODS, "archive.tables.decisions.to_frame(), or the name of another table"),
+    **dict.fromkeys(_FRAME_METHODS, "archive.tables.decisions.to_frame(brief=True), or the name of another table"),
     **dict.fromkeys(_EXPORT_METHODS, 'archive.export("tables.xlsx"), with a folder for CSV files'),
     **dict.fromkeys(("execute", "query"), 'archive.sql("from decisions"), or archive.search(words)'),
     **{f"{name}s": f'archive.sql("select distinct {name} from meetings")' for name in ("committee", "council")},
+}
+CALLS_OF_MEETING: Final = {
+    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK | {"minutes", "reports"}},
+    **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(brief=True), or the name of another table"),
+    **dict.fromkeys(("item", "items"), "meeting.tables.minutes for its items, or meeting.packs() for the full results"),
+    "agenda": "meeting.tables.agenda_items",
 }
 
 
@@ -55,7 +61,7 @@ def no_attribute(owner: object, name: str, call: str | None) -> AttributeError:
 
 def call_for_table(name: str) -> str:
     """The call to use if a pack was asked for one of `TABLES_OF_PACK`."""
-    frame = f'pack.to_frame("{name}", tidy=True)'
+    frame = f'pack.to_frame("{name}", brief=True)'
     return f"{_RECORDS_OF_TABLE[name]}, or {frame} for a data frame" if name in _RECORDS_OF_TABLE else frame
 
 

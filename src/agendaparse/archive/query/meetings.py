@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
@@ -26,6 +26,7 @@ from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.archive.query.unknown_names import warn_of_unknown_body
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
+from agendaparse.models.guesses import CALLS_OF_MEETING, no_attribute
 from agendaparse.models.lists import Result
 from agendaparse.utils.advice import warn_caller
 
@@ -71,6 +72,14 @@ class ArchivedMeeting(ArchiveResult):
     def documents(self) -> tuple[MeetingDocument, ...]:
         """The agendas in order of publication, then supplements, minutes and separate reports."""
         return self.tellings
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            """For a name that users expect, raise an error that names the call to use."""
+            if name in CALLS_OF_MEETING:
+                raise no_attribute(self, name, CALLS_OF_MEETING[name])
+            return object.__getattribute__(self, name)
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load the full result for each of `documents`, in order."""
