@@ -14,20 +14,8 @@ from agendaparse.extractors.agenda.records import applications
 from agendaparse.grammar import denials, paper_lines, paper_marks, part_marks
 from agendaparse.grammar.applications import labels
 from agendaparse.grammar.attendance import labels as attendance_labels
-from agendaparse.grammar.debates import (
-    decision_kinds,
-    decisions,
-    deferrals,
-    main_verbs,
-    motion_lines,
-    move_cues,
-    questions,
-    refusals,
-    results,
-    roll_calls,
-    voters,
-    votes,
-)
+from agendaparse.grammar.debates import motion_lines, move_cues, questions, results, roll_calls, voters, votes
+from agendaparse.grammar.decisions import cues, deferrals, kinds, main_verbs, refusals
 from agendaparse.grammar.meetings import closing_words
 from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
@@ -50,9 +38,9 @@ GUARDS = {
     "regulatory bodies": (applications._TOPIC_STEMS, labels.REGULATORY_BODY),
     "chairs": (paper_lines._TITLE_BLOCK_WORDS, paper_lines._CHAIR_LISTED),
     "requests": (paper_marks._RECOMMENDATION_STEMS, verbose(part_marks._REQUEST.pattern)),
-    "votes before a cue": (decisions._VOTE_STEMS, decisions._AFTER_VOTE),
-    "noting": (decision_kinds._STEMS, main_verbs._NOTING_VERB),
-    "recommending": (decision_kinds._STEMS, decision_kinds._RECOMMENDS),
+    "votes before a cue": (cues._VOTE_STEMS, cues._AFTER_VOTE),
+    "noting": (kinds._STEMS, main_verbs._NOTING_VERB),
+    "recommending": (kinds._STEMS, kinds._RECOMMENDS),
     "deferrals": (deferrals._STEMS, deferrals._DEFERS_OR_SETTLES, "defers"),
     "motion lines": (
         motion_lines._LABEL_STEMS,
@@ -95,9 +83,9 @@ GUARDS = {
 }
 # The lists of stems that need no entry above.
 EXEMPT = {
-    "grammar.debates.decisions._STEMS",  # these three are derived from `VERBS`
-    "grammar.debates.decisions._LABEL_STEMS",
-    "grammar.debates.decisions._MARKED_STEMS",
+    "grammar.decisions.cues._STEMS",  # these three are derived from `VERBS`
+    "grammar.decisions.cues._LABEL_STEMS",
+    "grammar.decisions.cues._MARKED_STEMS",
     "grammar.debates.move_cues._STEMS",  # tried in `debates/test_quick_tests.py`
 }
 STEMS_CONSTANT = regex.compile(r"^([A-Z_]*STEMS)\b", regex.MULTILINE)

@@ -11,7 +11,7 @@ import pytest
 import agendaparse
 from agendaparse import Profile, SourceError, UsageError, profiles
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.debates.decisions import Verb
+from agendaparse.grammar.decisions.cues import Verb
 from agendaparse.grammar.reports.label_words import Field
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.status import Direction, Status

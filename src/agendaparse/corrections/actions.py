@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.corrections.find import Found, Json, Steps, is_nearby
-from agendaparse.grammar.debates.repeated_tasks import TaskWording
+from agendaparse.grammar.actions.repeated_tasks import TaskWording
 
 
 def is_action(steps: Steps) -> bool:

@@ -18,7 +18,7 @@ from agendaparse.grammar.debates.pairing import (
     is_conduct_of_debate,
     pair_resolutions,
 )
-from agendaparse.grammar.debates.paragraph_kinds import is_only_verb
+from agendaparse.grammar.decisions.paragraph_kinds import is_only_verb
 from agendaparse.grammar.numbers.labels import BULLET, parse_label
 from agendaparse.grammar.text import words_in
 

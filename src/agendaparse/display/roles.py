@@ -21,8 +21,8 @@ from agendaparse.errors import UsageError
 from agendaparse.extractors.rag_tables import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.debates.decision_sentences import Objection, Verdict, judge_verbs
-from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.decisions.cues import opening_cue
+from agendaparse.grammar.decisions.sentences import Objection, Verdict, judge_verbs
 from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in

@@ -423,7 +423,7 @@ def _is_minuted(line: str) -> bool:
 
 def is_note_of_tasks(lines: Sequence[str]) -> bool:
     """Whether a very short text gives a task to an officer or a councillor: "Clerk to write to the county"."""
-    from agendaparse.grammar.debates.task_sentences import gives_task  # slow to import
+    from agendaparse.grammar.actions.task_sentences import gives_task  # slow to import
 
     return sum(len(line.split()) for line in lines) <= MAX_NOTE_WORDS and any(map(gives_task, lines))
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.grammar.debates.decisions import verb_after_cue
-from agendaparse.grammar.debates.deferrals import (
+from agendaparse.grammar.decisions.cues import verb_after_cue
+from agendaparse.grammar.decisions.deferrals import (
     belongs_to_somebody,
     deferred_after_decision,
     defers_the_item,

@@ -3,8 +3,8 @@
 import pytest
 
 import agendaparse
-from agendaparse.grammar.debates.participants import Participants
-from agendaparse.grammar.debates.task_sentences import tasks_in
+from agendaparse.grammar.actions.participants import Participants
+from agendaparse.grammar.actions.task_sentences import tasks_in
 from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
 

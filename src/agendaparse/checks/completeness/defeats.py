@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import implausible, quoted
-from agendaparse.grammar.debates.clauses import labels_in
-from agendaparse.grammar.debates.defeats import Defeat, find_defeat, find_defeats
+from agendaparse.grammar.decisions.clauses import labels_in
+from agendaparse.grammar.decisions.defeats import Defeat, find_defeat, find_defeats
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Resolution

@@ -9,7 +9,6 @@ from itertools import pairwise
 from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.move_cues import MoveCue, find_seconder_cues
 from agendaparse.grammar.debates.other_votes import is_vote_of_others
@@ -17,6 +16,7 @@ from agendaparse.grammar.debates.outcome_words import CARRIED, PLAIN_OUTCOME, PL
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.voters import casts_no_vote
 from agendaparse.grammar.debates.votes import parse_number
+from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.attendees import is_formal, people_listed, surname
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import key_of, lines_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.paragraph_kinds import is_proceedings
+from agendaparse.grammar.decisions.paragraph_kinds import is_proceedings
 from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of
 from agendaparse.checks.minute_finder import MinuteFinder
-from agendaparse.grammar.debates.defeats import find_defeat, may_reject_clauses
-from agendaparse.grammar.debates.paragraph_kinds import is_afterword, is_narrative, is_worded_as_clause
+from agendaparse.grammar.decisions.defeats import find_defeat, may_reject_clauses
+from agendaparse.grammar.decisions.paragraph_kinds import is_afterword, is_narrative, is_worded_as_clause
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_list_label
 from agendaparse.grammar.reports.recommendations import heads_other_actions
 from agendaparse.grammar.sentences import first_sentence

@@ -23,7 +23,7 @@ from agendaparse.extractors.common.outlines.objections import MIN_PLAUSIBLE_SCOR
 from agendaparse.extractors.common.outlines.proposals import Proposal, propose_by_style
 from agendaparse.extractors.common.outlines.scoring import score_outline
 from agendaparse.extractors.common.outlines.series import cover_numbers
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.members import is_certain_member

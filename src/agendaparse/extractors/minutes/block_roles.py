@@ -12,9 +12,9 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.minutes.blocks import cues_in, is_standalone_cue
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.actions.labels import ACTION_NUMBER
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label, is_label
-from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
 from agendaparse.grammar.debates.motion_lines import LinePart, is_split_before_seconder, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results

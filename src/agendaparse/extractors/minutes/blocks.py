@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.document.position import HANGING
-from agendaparse.grammar.debates.decisions import Cue, find_cues, opening_cue
+from agendaparse.grammar.decisions.cues import Cue, find_cues, opening_cue
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.vocabulary import cached
 

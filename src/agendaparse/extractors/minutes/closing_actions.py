@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.minutes.body.action_tables import lists_actions
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
-from agendaparse.grammar.debates.action_tables import heads_summary_of_actions, is_about_actions
+from agendaparse.grammar.actions.tables import heads_summary_of_actions, is_about_actions
 
 MAX_BLOCKS_TO_TABLE = 2  # a subheading such as "New actions" may come between the heading and the table
 

@@ -9,7 +9,7 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.minutes.block_roles import SIGNING, is_closing
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.debates.paragraph_kinds import is_action
+from agendaparse.grammar.decisions.paragraph_kinds import is_action
 from agendaparse.grammar.meetings.closing_words import NEXT_LABEL, end_time, start_time
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING
 from agendaparse.grammar.meetings.signing import has_blank, labels_signature, may_be_in_signature, starts_signature

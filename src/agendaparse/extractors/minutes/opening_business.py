@@ -8,8 +8,8 @@ from itertools import groupby
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
-from agendaparse.grammar.debates.predicates import SPEECH_VERB
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.predicates import SPEECH_VERB
 from agendaparse.grammar.sentences import sentences
 
 MIN_PARAGRAPH_WORDS = 8

@@ -32,9 +32,9 @@ from agendaparse.extractors.minutes.headings.minute_numbers import number_items_
 from agendaparse.extractors.minutes.headings.titles import is_long_title, is_subtitle, may_be_all_title, split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
-from agendaparse.grammar.debates.decision_sentences import ItemContext
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
-from agendaparse.grammar.debates.task_sentences import gives_task
+from agendaparse.grammar.actions.task_sentences import gives_task
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.meetings.minutes_words import item_reference
 from agendaparse.grammar.numbers.heading_numbers import without_own_number
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times

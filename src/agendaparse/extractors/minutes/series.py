@@ -12,10 +12,11 @@ from agendaparse.extractors.common.outlines.styles import style_of
 from agendaparse.extractors.common.subheadings import may_be_subheading
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision
-from agendaparse.grammar.debates.clauses import labels_in
-from agendaparse.grammar.debates.defeats import may_reject_clauses
 from agendaparse.grammar.debates.motions import has_move
-from agendaparse.grammar.debates.paragraph_kinds import (
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.decisions.clauses import labels_in
+from agendaparse.grammar.decisions.defeats import may_reject_clauses
+from agendaparse.grammar.decisions.paragraph_kinds import (
     is_afterword,
     is_narrative,
     is_only_verb,
@@ -23,8 +24,7 @@ from agendaparse.grammar.debates.paragraph_kinds import (
     is_proceedings,
     is_worded_as_clause,
 )
-from agendaparse.grammar.debates.refusals import may_refuse
-from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.decisions.refusals import may_refuse
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_first_label, is_list_label
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.grammar.reports.recommendations import closing_verb

@@ -15,7 +15,7 @@ from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_decision
-from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.decisions.clauses import split_clauses
 from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.numbers.labels import BULLET, Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of

@@ -22,7 +22,7 @@ from agendaparse.extractors.reports.flow_blocks import (
 )
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_first_label, is_list_label
 from agendaparse.grammar.reports.headings import heads_alternatives, is_opening_heading
 from agendaparse.grammar.reports.recommendations import (

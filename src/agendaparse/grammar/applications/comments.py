@@ -15,7 +15,7 @@ from agendaparse.grammar.applications.outcomes import (
 )
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import names_street
-from agendaparse.grammar.debates.predicates import find_predicates
+from agendaparse.grammar.decisions.predicates import find_predicates
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.names.words import ORGANISATIONS
 

@@ -12,8 +12,8 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE
 from agendaparse.grammar.debates.outcome_words import CARRIED, DEFEATED, LOST
-from agendaparse.grammar.debates.predicates import Predicate, find_predicates
-from agendaparse.grammar.debates.refusals import may_refuse, refusal_as_approval
+from agendaparse.grammar.decisions.predicates import Predicate, find_predicates
+from agendaparse.grammar.decisions.refusals import may_refuse, refusal_as_approval
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import sentences

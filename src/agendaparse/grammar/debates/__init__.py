@@ -1,1 +1,1 @@
-"""The wording of decisions, motions and votes."""
+"""The wording of debates: motions and amendments, their movers, and votes."""

@@ -9,11 +9,11 @@ from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.debates.motion_lines import kind_of_caption
 from agendaparse.grammar.debates.motions import MotionKind, mentions_move, strip_quotes
 from agendaparse.grammar.debates.outcome_words import OUTCOME
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.predicates import SPEECH_VERB, is_dated
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.votes import outcome_of
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative
+from agendaparse.grammar.decisions.predicates import SPEECH_VERB, is_dated
 from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import has_finite_verb, is_finished, last_sentence, sentences

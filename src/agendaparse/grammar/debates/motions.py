@@ -22,9 +22,9 @@ from agendaparse.grammar.debates.move_cues import (
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.nominations import nominee_in
 from agendaparse.grammar.debates.outcome_words import OUTCOME
-from agendaparse.grammar.debates.predicates import is_dated
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
+from agendaparse.grammar.decisions.predicates import is_dated
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.titles import ANY_TITLE

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import ACCOUNT_CHARS, ItemContext, find_decision_sentences
-from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.debates.move_cues import find_move_cues
-from agendaparse.grammar.debates.predicates import SPEECH_VERB
 from agendaparse.grammar.debates.votes import parse_vote
+from agendaparse.grammar.decisions.cues import find_cues
+from agendaparse.grammar.decisions.predicates import SPEECH_VERB
+from agendaparse.grammar.decisions.sentences import ACCOUNT_CHARS, ItemContext, find_decision_sentences
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.meetings.parish_meetings import mentions_parish_meeting
 from agendaparse.grammar.names.titles import CLLRS

@@ -23,7 +23,6 @@ from agendaparse.grammar.debates.outcome_words import (
     REJECTED_WORDS,
 )
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
-from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, is_dated
 from agendaparse.grammar.debates.questions import (
     Aim,
     QuestionKind,
@@ -43,6 +42,7 @@ from agendaparse.grammar.debates.votes import (
     outcome_of,
     parse_vote,
 )
+from agendaparse.grammar.decisions.predicates import SPEECH_VERB, Predicate, find_predicates, is_dated
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.task_verbs import PAST_VERB
+from agendaparse.grammar.actions.task_verbs import PAST_VERB
 from agendaparse.grammar.sentences import has_finite_verb, without_brackets
 from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, is_progress, read_status
 from agendaparse.grammar.values import has_digits, parse_float

@@ -12,12 +12,12 @@ from agendaparse import models
 from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, attendance_label
 from agendaparse.grammar.capitals import name_case
-from agendaparse.grammar.debates.clauses import split_clauses
-from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
-from agendaparse.grammar.debates.decision_sentences import is_remark
-from agendaparse.grammar.debates.decisions import find_cues, opening_cue
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.decisions.clauses import split_clauses
+from agendaparse.grammar.decisions.cues import find_cues, opening_cue
+from agendaparse.grammar.decisions.kinds import decision_kind, recommended_to
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative
+from agendaparse.grammar.decisions.predicates import has_past_form
+from agendaparse.grammar.decisions.sentences import is_remark
 from agendaparse.grammar.names.parse import parse_role
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import sentences

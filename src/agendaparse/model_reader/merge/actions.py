@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.grammar.debates.repeated_tasks import TaskWording
+from agendaparse.grammar.actions.repeated_tasks import TaskWording
 from agendaparse.model_reader.ground.minutes import ItemDraft, minute_at
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.models import Action

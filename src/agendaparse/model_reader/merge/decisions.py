@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from agendaparse.grammar.debates.decision_sentences import names_business
 from agendaparse.grammar.debates.pairing import (
     PrintedMotion,
     PrintedResolution,
@@ -19,7 +18,8 @@ from agendaparse.grammar.debates.pairing import (
     pair_resolutions,
     repeats,
 )
-from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.decisions.predicates import has_past_form
+from agendaparse.grammar.decisions.sentences import names_business
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at, resolution_of

@@ -12,7 +12,7 @@ from itertools import groupby, pairwise, takewhile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import is_label as is_attendance_label
 from agendaparse.grammar.attendance.labels import starts_present_list
-from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.decisions.cues import opening_cue
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING

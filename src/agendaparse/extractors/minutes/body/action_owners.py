@@ -6,9 +6,9 @@ from collections.abc import Container, Sequence
 
 from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
-from agendaparse.grammar.debates.action_owners import is_certain_owner, is_remark, is_whole_entry, split_owners
-from agendaparse.grammar.debates.action_tables import column_kind
-from agendaparse.grammar.debates.actions import assigns_task, is_instruction
+from agendaparse.grammar.actions.cued_actions import assigns_task, is_instruction
+from agendaparse.grammar.actions.owners import is_certain_owner, is_remark, is_whole_entry, split_owners
+from agendaparse.grammar.actions.tables import column_kind
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.job_titles import names_organisation

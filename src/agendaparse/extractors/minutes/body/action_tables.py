@@ -9,8 +9,9 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.document.rows import visual_rows
 from agendaparse.extractors.minutes.body.action_owners import block_beside
 from agendaparse.extractors.minutes.body.actions import PrintedAction
-from agendaparse.grammar.debates.action_owners import is_certain_owner, is_whole_entry
-from agendaparse.grammar.debates.action_tables import (
+from agendaparse.grammar.actions.cued_actions import is_assignment, row_action
+from agendaparse.grammar.actions.owners import is_certain_owner, is_whole_entry
+from agendaparse.grammar.actions.tables import (
     ColumnKind,
     column_kind,
     is_closed,
@@ -18,7 +19,6 @@ from agendaparse.grammar.debates.action_tables import (
     names_actions,
     reviews_earlier_actions,
 )
-from agendaparse.grammar.debates.actions import is_assignment, row_action
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.values import has_digits
 from agendaparse.runtime.deadline import checkpoint

@@ -9,9 +9,8 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.minutes.block_roles import RIGHT_MARGIN_START
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import starts_list
-from agendaparse.grammar.debates.action_labels import LabelledText, labelled_texts
-from agendaparse.grammar.debates.action_owners import owners_in
-from agendaparse.grammar.debates.actions import (
+from agendaparse.grammar.actions.closing_owners import closing_owner
+from agendaparse.grammar.actions.cued_actions import (
     ActionText,
     column_actions,
     is_account,
@@ -22,7 +21,8 @@ from agendaparse.grammar.debates.actions import (
     starts_with_field,
     with_fields,
 )
-from agendaparse.grammar.debates.closing_owners import closing_owner
+from agendaparse.grammar.actions.labels import LabelledText, labelled_texts
+from agendaparse.grammar.actions.owners import owners_in
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.parse import PersonText

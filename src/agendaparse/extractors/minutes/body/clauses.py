@@ -11,8 +11,8 @@ from agendaparse.extractors.common.bullets import bullet_points
 from agendaparse.extractors.common.subheadings import may_be_subheading, without_subheadings
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.extractors.minutes.body.rows import with_rows_separated
-from agendaparse.grammar.debates.clauses import split_clauses
-from agendaparse.grammar.debates.decision_kinds import introduces_clauses, is_lead_in, without_next_lead_in
+from agendaparse.grammar.decisions.clauses import split_clauses
+from agendaparse.grammar.decisions.kinds import introduces_clauses, is_lead_in, without_next_lead_in
 from agendaparse.grammar.numbers.labels import BULLET, Label
 from agendaparse.grammar.sentences import is_finished
 

@@ -20,8 +20,11 @@ from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragr
 from agendaparse.extractors.minutes.body.quotations import inside_quotations
 from agendaparse.extractors.minutes.body.rows import with_rows_separated
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
-from agendaparse.grammar.debates.decisions import (
+from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
+from agendaparse.grammar.debates.motions import has_move, mentions_move
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.decisions.cues import (
     INTRODUCTION,
     VERBS,
     VOTE_NOTE,
@@ -32,9 +35,7 @@ from agendaparse.grammar.debates.decisions import (
     opening_cue,
     trailer_start,
 )
-from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
-from agendaparse.grammar.debates.motions import has_move, mentions_move
-from agendaparse.grammar.debates.paragraph_kinds import (
+from agendaparse.grammar.decisions.paragraph_kinds import (
     is_action,
     is_narrative,
     is_operative,
@@ -44,8 +45,7 @@ from agendaparse.grammar.debates.paragraph_kinds import (
     is_vote_line,
     starts_with_deciding_verb,
 )
-from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.decisions.sentences import ItemContext, find_decision_sentences
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, PARENT_BODY

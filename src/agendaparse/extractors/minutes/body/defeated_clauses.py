@@ -21,7 +21,7 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.block_roles import DECIDED, DEFEAT_NOTE
 from agendaparse.extractors.minutes.body.clauses import DecisionClause
-from agendaparse.grammar.debates.defeats import Defeat, find_defeat, find_defeats
+from agendaparse.grammar.decisions.defeats import Defeat, find_defeat, find_defeats
 from agendaparse.grammar.sentences import ends_clause, first_sentence
 
 

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.advice import (
+from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
+from agendaparse.grammar.decisions.advice import (
     adopts_advice,
     advises_outcome,
     is_advice_cue,
@@ -16,9 +17,8 @@ from agendaparse.grammar.debates.advice import (
     recommends_formally,
     repeats_advice,
 )
-from agendaparse.grammar.debates.decision_sentences import ItemContext, is_opinion, is_speculation
-from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
-from agendaparse.grammar.debates.predicates import find_predicates, is_dated
+from agendaparse.grammar.decisions.predicates import find_predicates, is_dated
+from agendaparse.grammar.decisions.sentences import ItemContext, is_opinion, is_speculation
 from agendaparse.grammar.sentences import is_unfinished, last_sentence
 
 if TYPE_CHECKING:

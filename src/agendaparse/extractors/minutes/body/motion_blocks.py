@@ -16,7 +16,6 @@ from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.defeats import find_defeat
 from agendaparse.grammar.debates.motion_lines import (
     LinePart,
     Token,
@@ -32,17 +31,18 @@ from agendaparse.grammar.debates.motion_lines import (
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME_WORDS
-from agendaparse.grammar.debates.paragraph_kinds import (
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
+from agendaparse.grammar.debates.voters import is_known
+from agendaparse.grammar.debates.votes import Outcome, outcome_of
+from agendaparse.grammar.decisions.defeats import find_defeat
+from agendaparse.grammar.decisions.paragraph_kinds import (
     is_afterword,
     is_narrative,
     is_operative,
     is_recital,
     is_vote_line,
 )
-from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
-from agendaparse.grammar.debates.voters import is_known
-from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.grammar.sentences import is_finished

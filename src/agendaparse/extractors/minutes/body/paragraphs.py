@@ -11,7 +11,7 @@ from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.minutes.block_roles import SIGNING
 from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decisions import announces_decision
+from agendaparse.grammar.decisions.cues import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.layout.page_breaks import is_footnote
 

@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.repeated_tasks import TaskWording
-from agendaparse.grammar.debates.task_forms import FormKind
-from agendaparse.grammar.debates.task_sentences import SentenceTask
-from agendaparse.grammar.debates.task_subjects import Origin
-from agendaparse.grammar.debates.task_verbs import SAID, refers_back
+from agendaparse.grammar.actions.repeated_tasks import TaskWording
+from agendaparse.grammar.actions.task_forms import FormKind
+from agendaparse.grammar.actions.task_sentences import SentenceTask
+from agendaparse.grammar.actions.task_subjects import Origin
+from agendaparse.grammar.actions.task_verbs import SAID, refers_back
 from agendaparse.grammar.names.person import post_kind
 from agendaparse.runtime.deadline import checkpoint
 

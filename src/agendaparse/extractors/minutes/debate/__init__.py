@@ -20,8 +20,8 @@ from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.machine import Debate
 from agendaparse.extractors.minutes.debate.reader import EventReader
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
-from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.votes import names_special_majority
+from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.parse import PersonText
 
 __all__ = ["Question", "Tally", "TallySide", "label_debate"]

@@ -57,14 +57,12 @@ from agendaparse.grammar.debates.announcements import (
     names_member,
     sets_aside,
 )
-from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
 from agendaparse.grammar.debates.results import (
     VoteResult,
@@ -78,6 +76,8 @@ from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.unmoved import UnmovedMotion, has_term_of_voting, motion_in_result
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative, is_operative
+from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.sentences import last_sentence, sentences

@@ -19,12 +19,12 @@ from agendaparse.grammar.applications.works import is_public_works
 from agendaparse.grammar.debates.announcements import Announcement, is_caption_with_owner, is_edit
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import find_moves, has_move
-from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
-from agendaparse.grammar.debates.predicates import find_predicates, is_dated
 from agendaparse.grammar.debates.questions import mentions_members_motion
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_division, parse_side
 from agendaparse.grammar.debates.voters import is_name_list
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative, is_proceedings
+from agendaparse.grammar.decisions.predicates import find_predicates, is_dated
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.label_ends import LABEL_END
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, OWN_BODY

@@ -10,7 +10,7 @@ from agendaparse.extractors.common.rated_tables import is_rated
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.payments import is_table_of_amounts
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
+from agendaparse.grammar.decisions.cues import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label

@@ -11,7 +11,7 @@ from agendaparse.document.position import HANGING
 from agendaparse.extractors.minutes.block_roles import DECIDED, MAX_HEADING_CHARS, SUBJECT
 from agendaparse.extractors.minutes.blocks import table_block, working_copy
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_tables import heads_actions
+from agendaparse.grammar.actions.tables import heads_actions
 from agendaparse.grammar.debates.motion_lines import LinePart, is_outcome_line, parts_of
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.votes import outcome_of

@@ -8,7 +8,7 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.extractors.common.wrapped_lines import wrapped_lines_of
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS
-from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.decisions.cues import opening_cue
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.text import in_capitals, join_lines
 from agendaparse.layout.tolerances import SHORT_LINE_SHARE

@@ -51,9 +51,9 @@ from agendaparse.extractors.minutes.headings.minute_numbers import (
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import mark_payment_lines
-from agendaparse.grammar.debates.action_owners import is_owner
-from agendaparse.grammar.debates.actions import starts_task
-from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.actions.cued_actions import starts_task
+from agendaparse.grammar.actions.owners import is_owner
+from agendaparse.grammar.decisions.predicates import has_past_form
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.numbers.pages import is_page_count
 from agendaparse.grammar.sentences import is_finished

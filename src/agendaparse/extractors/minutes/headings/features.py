@@ -28,8 +28,8 @@ from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.extractors.minutes.headings.business import Business, names_movers, starts_wording
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
-from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.cues import opening_cue
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between

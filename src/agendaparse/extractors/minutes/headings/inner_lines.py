@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import mentions_permission
 from agendaparse.grammar.applications.outcomes import ADVISORY, is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.text import folded_words
 

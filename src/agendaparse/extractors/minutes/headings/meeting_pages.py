@@ -7,7 +7,7 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.sentences import is_finished

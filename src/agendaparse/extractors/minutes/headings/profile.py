@@ -17,7 +17,7 @@ from agendaparse.extractors.minutes.headings.subheadings import is_label_within_
 from agendaparse.extractors.minutes.headings.titles import split_heading
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.listed import (
     EXAMPLE_TITLES,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.decisions.cues import opening_cue
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.vocabulary import cached
 

@@ -6,8 +6,8 @@ from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decisions import find_cues
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.decisions.cues import find_cues
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.listed import EXAMPLE_TITLES, HEADINGS, spaced_as_listed
 from agendaparse.grammar.meetings.minutes_words import (

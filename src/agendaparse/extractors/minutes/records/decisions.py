@@ -9,7 +9,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
-from agendaparse.grammar.debates.decision_kinds import (
+from agendaparse.grammar.decisions.kinds import (
     DecisionKind,
     clause_kind,
     decides,
@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.decision_kinds import (
     without_advice_of_others,
     without_report_wording,
 )
-from agendaparse.grammar.debates.decision_sentences import ItemContext
+from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Evidence, Resolution, ResolutionClause
 

@@ -16,10 +16,10 @@ from agendaparse.extractors.minutes.uncued.extent import position, with_subject,
 from agendaparse.extractors.minutes.uncued.motions import carried_motions, printed_motions, set_out_after_votes
 from agendaparse.extractors.minutes.uncued.narrative import narrated_decisions
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import names_business
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, is_related, pair_resolutions, repeats
 from agendaparse.grammar.debates.results import elected_after, find_results
+from agendaparse.grammar.decisions.sentences import names_business
 from agendaparse.grammar.sentences import first_sentence
 
 _ON_THE_REPORT = regex.compile(  # what this meeting does itself, when it hears of another

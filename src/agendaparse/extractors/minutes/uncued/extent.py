@@ -15,11 +15,11 @@ from agendaparse.extractors.minutes.body.rows import with_semicolon
 from agendaparse.extractors.minutes.debate.wording import approved_before
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import names_business, proposes, statements
-from agendaparse.grammar.debates.decisions import Cue
-from agendaparse.grammar.debates.paragraph_kinds import is_only_verb, is_operative
-from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.decisions.cues import Cue
+from agendaparse.grammar.decisions.paragraph_kinds import is_only_verb, is_operative
+from agendaparse.grammar.decisions.predicates import has_past_form
+from agendaparse.grammar.decisions.sentences import names_business, proposes, statements
 from agendaparse.grammar.sentences import ends_clause, has_subject_heading, last_sentence
 from agendaparse.grammar.tables.payments import has_money
 

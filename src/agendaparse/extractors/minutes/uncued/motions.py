@@ -15,8 +15,6 @@ from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import near, position, with_antecedent
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.announcements import find_announcement
-from agendaparse.grammar.debates.decision_sentences import names_business, statements
-from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import CARRIED
 from agendaparse.grammar.debates.pairing import (
@@ -27,8 +25,10 @@ from agendaparse.grammar.debates.pairing import (
     repeats,
     rephrases,
 )
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
 from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.decisions.cues import Cue
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative, is_operative
+from agendaparse.grammar.decisions.sentences import names_business, statements
 from agendaparse.grammar.vocabulary import cached
 from agendaparse.models import ResolutionBasis
 

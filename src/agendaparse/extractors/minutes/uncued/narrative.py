@@ -20,7 +20,12 @@ from agendaparse.extractors.minutes.uncued.settled import (
     reason_blocks,
 )
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import (
+from agendaparse.grammar.debates.motions import find_moves
+from agendaparse.grammar.debates.pairing import PrintedMotion, is_conduct_of_debate, repeats
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.decisions.cues import Cue
+from agendaparse.grammar.decisions.predicates import has_past_form
+from agendaparse.grammar.decisions.sentences import (
     Evidence,
     ItemContext,
     find_decision_sentences,
@@ -28,11 +33,6 @@ from agendaparse.grammar.debates.decision_sentences import (
     names_business,
     proposes,
 )
-from agendaparse.grammar.debates.decisions import Cue
-from agendaparse.grammar.debates.motions import find_moves
-from agendaparse.grammar.debates.pairing import PrintedMotion, is_conduct_of_debate, repeats
-from agendaparse.grammar.debates.predicates import has_past_form
-from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.sentences import is_finished, is_unfinished, refers_below
 
 _FIGURES = regex.compile(r"\d+")

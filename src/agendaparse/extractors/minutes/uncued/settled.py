@@ -8,10 +8,10 @@ from agendaparse.extractors.minutes.body.false_cues import is_prominent
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import near
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import approves_minutes, names_business, without_procedure
 from agendaparse.grammar.debates.pairing import is_related
-from agendaparse.grammar.debates.paragraph_kinds import is_action, is_afterword, is_only_verb
-from agendaparse.grammar.debates.predicates import find_predicates
+from agendaparse.grammar.decisions.paragraph_kinds import is_action, is_afterword, is_only_verb
+from agendaparse.grammar.decisions.predicates import find_predicates
+from agendaparse.grammar.decisions.sentences import approves_minutes, names_business, without_procedure
 from agendaparse.grammar.sentences import has_subject_heading, sentences
 from agendaparse.grammar.tables.payments import money_in
 from agendaparse.grammar.text import contains_any, initials_of

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import OWN_POST, is_organisation, split_owners
-from agendaparse.grammar.debates.own_posts import OPENING_WORD, is_own_post
+from agendaparse.grammar.actions.own_posts import OPENING_WORD, is_own_post
+from agendaparse.grammar.actions.owners import OWN_POST, is_organisation, split_owners
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.parse import PersonText

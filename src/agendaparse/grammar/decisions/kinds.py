@@ -14,8 +14,8 @@ from itertools import dropwhile
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decisions import Verb
-from agendaparse.grammar.debates.main_verbs import (
+from agendaparse.grammar.decisions.cues import Verb
+from agendaparse.grammar.decisions.main_verbs import (
     FORMULA,
     MAX_SUBJECT_CHARS,
     NAMED_DECIDER,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import OPEN_STATUS
+from agendaparse.grammar.actions.owners import OPEN_STATUS
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import lower_case_words

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.debates.decision_kinds import decision_kind, is_lead_in, recommended_to
+from agendaparse.grammar.decisions.kinds import decision_kind, is_lead_in, recommended_to
 
 
 @pytest.mark.parametrize(

@@ -7,10 +7,9 @@ from itertools import pairwise
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import FULL_MONTHS
-from agendaparse.grammar.debates.action_deadlines import deadline_in, split_deadline
-from agendaparse.grammar.debates.action_labels import LabelledText
-from agendaparse.grammar.debates.action_owners import (
+from agendaparse.grammar.actions.deadlines import deadline_in, split_deadline
+from agendaparse.grammar.actions.labels import LabelledText
+from agendaparse.grammar.actions.owners import (
     can_be_subject,
     is_certain_owner,
     is_named_like_body,
@@ -22,8 +21,9 @@ from agendaparse.grammar.debates.action_owners import (
     is_whole_entry,
     owners_in,
 )
-from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.dates import FULL_MONTHS
 from agendaparse.grammar.debates.voters import is_known
+from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
 from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.titles import CHAIR, CLLRS

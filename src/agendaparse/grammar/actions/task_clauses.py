@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import is_organisation
-from agendaparse.grammar.debates.task_forms import POST, Form
-from agendaparse.grammar.debates.task_suppositions import EARLIER_OR_QUOTED, SUPPOSED
-from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID
+from agendaparse.grammar.actions.owners import is_organisation
+from agendaparse.grammar.actions.task_forms import POST, Form
+from agendaparse.grammar.actions.task_suppositions import EARLIER_OR_QUOTED, SUPPOSED
+from agendaparse.grammar.actions.task_verbs import ADVERB, PAST_VERB, SAID
 from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.streets import STREET_WORDS

@@ -11,8 +11,8 @@ from enum import Enum, auto
 from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.own_posts import LOWER_CASE_POST
-from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID, is_subjunctive_at
+from agendaparse.grammar.actions.own_posts import LOWER_CASE_POST
+from agendaparse.grammar.actions.task_verbs import ADVERB, PAST_VERB, SAID, is_subjunctive_at
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD
 from agendaparse.grammar.names.words import HONORARY
 

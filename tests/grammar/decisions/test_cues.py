@@ -4,14 +4,14 @@
 import pytest
 
 import agendaparse
-from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
-from agendaparse.grammar.debates.decisions import (
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.votes import parse_vote
+from agendaparse.grammar.decisions.cues import (
     decision_end,
     find_cues,
     opening_cue,
 )
-from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.debates.votes import parse_vote
+from agendaparse.grammar.decisions.kinds import decision_kind, recommended_to
 from agendaparse.grammar.sentences import sentence_end
 
 OPENINGS = [

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.debates.predicates import find_predicates
+from agendaparse.grammar.decisions.predicates import find_predicates
 
 
 @pytest.mark.parametrize(

@@ -12,12 +12,12 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_deadlines import deadline_in
-from agendaparse.grammar.debates.actions import ActionText
-from agendaparse.grammar.debates.participants import Participants
-from agendaparse.grammar.debates.task_forms import Form, FormKind, forms_in
-from agendaparse.grammar.debates.task_subjects import Origin, Owner, is_plea, owner_of
-from agendaparse.grammar.debates.task_verbs import MAX_TASK_CHARS, is_accepted, is_request_over, is_task_after
+from agendaparse.grammar.actions.cued_actions import ActionText
+from agendaparse.grammar.actions.deadlines import deadline_in
+from agendaparse.grammar.actions.participants import Participants
+from agendaparse.grammar.actions.task_forms import Form, FormKind, forms_in
+from agendaparse.grammar.actions.task_subjects import Origin, Owner, is_plea, owner_of
+from agendaparse.grammar.actions.task_verbs import MAX_TASK_CHARS, is_accepted, is_request_over, is_task_after
 from agendaparse.grammar.sentences import sentences
 
 _NEXT_POINT = regex.compile(

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.decisions.clauses import split_clauses
 
 
 def test_clauses_in_one_paragraph():

@@ -14,8 +14,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.paragraph_kinds import OPERATIVE_VERB
-from agendaparse.grammar.debates.predicates import (
+from agendaparse.grammar.decisions.paragraph_kinds import OPERATIVE_VERB
+from agendaparse.grammar.decisions.predicates import (
     WINDOW_CHARS,
     Predicate,
     find_predicates,

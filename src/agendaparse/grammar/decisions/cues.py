@@ -12,10 +12,10 @@ from itertools import islice
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
+from agendaparse.grammar.actions.labels import ACTION_NUMBER
 from agendaparse.grammar.debates.motions import find_moves, has_move
-from agendaparse.grammar.debates.paragraph_kinds import is_only_verb, is_operative, is_proceedings
-from agendaparse.grammar.debates.predicates import Predicate, find_predicates
+from agendaparse.grammar.decisions.paragraph_kinds import is_only_verb, is_operative, is_proceedings
+from agendaparse.grammar.decisions.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.task_forms import Form, FormKind
+from agendaparse.grammar.actions.task_forms import Form, FormKind
 
 _HYPOTHESIS = regex.compile(  # before "would": "If the wall fell, | officers would prosecute"
     r"""(?: ^ | \bthat,?\s )

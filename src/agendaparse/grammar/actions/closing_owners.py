@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import OWN_POST, is_certain_owner, is_owner, split_owners
-from agendaparse.grammar.debates.actions import ActionText, assigns_task, attends
+from agendaparse.grammar.actions.cued_actions import ActionText, assigns_task, attends
+from agendaparse.grammar.actions.owners import OWN_POST, is_certain_owner, is_owner, split_owners
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS, SHORT_TITLE

@@ -6,13 +6,13 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_owners import is_owner, split_owners
-from agendaparse.grammar.debates.own_posts import LOWER_CASE_POST
-from agendaparse.grammar.debates.participants import Participants
-from agendaparse.grammar.debates.task_clauses import shares_subject
-from agendaparse.grammar.debates.task_forms import MAX_CONTEXT_CHARS, POST, Form, FormKind, first_verbs
-from agendaparse.grammar.debates.task_suppositions import is_stated
-from agendaparse.grammar.debates.task_verbs import ADVERB, PAST_VERB, SAID
+from agendaparse.grammar.actions.own_posts import LOWER_CASE_POST
+from agendaparse.grammar.actions.owners import is_owner, split_owners
+from agendaparse.grammar.actions.participants import Participants
+from agendaparse.grammar.actions.task_clauses import shares_subject
+from agendaparse.grammar.actions.task_forms import MAX_CONTEXT_CHARS, POST, Form, FormKind, first_verbs
+from agendaparse.grammar.actions.task_suppositions import is_stated
+from agendaparse.grammar.actions.task_verbs import ADVERB, PAST_VERB, SAID
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.titles import (
     ANY_CLLR,

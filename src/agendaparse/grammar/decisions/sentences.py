@@ -13,10 +13,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import DEFEATED
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
-from agendaparse.grammar.debates.refusals import may_refuse, mentions_request, refusal_as_approval
-from agendaparse.grammar.debates.sole_decider import SoleDecider
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative
+from agendaparse.grammar.decisions.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
+from agendaparse.grammar.decisions.refusals import may_refuse, mentions_request, refusal_as_approval
+from agendaparse.grammar.decisions.sole_decider import SoleDecider
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER

@@ -2,25 +2,25 @@
 
 import pytest
 
-from agendaparse.grammar.debates import decisions
+from agendaparse.grammar.decisions import cues
 from tests.extractors.minutes.decision_samples import parsed
 
 WORDING = "That the fees stay the same."
 
 
 def wordings(text):
-    return [text[cue.end :] for cue in decisions.find_cues(text)]
+    return [text[cue.end :] for cue in cues.find_cues(text)]
 
 
-@pytest.mark.parametrize("word", sorted(decisions.VERBS.built_in.keys() - decisions._PRESENT_TENSE))
+@pytest.mark.parametrize("word", sorted(cues.VERBS.built_in.keys() - cues._PRESENT_TENSE))
 def test_each_cue_labels_a_paragraph_and_each_verb_any_sentence(word):
-    openings = [""] if word in decisions._NOUNS else ["", "Fees are low. "]
+    openings = [""] if word in cues._NOUNS else ["", "Fees are low. "]
     for before in openings:
         for cue in (word.upper(), word.capitalize()):
             assert wordings(f"{before}{cue}: {WORDING}") == [WORDING]
 
 
-@pytest.mark.parametrize("word", decisions._CAPITAL_CUES)
+@pytest.mark.parametrize("word", cues._CAPITAL_CUES)
 def test_each_verb_in_capitals_gives_a_decision(word):
     for form in ("IT WAS {}:", "{}: |", "Fees are low. IT WAS {}:", "Fees are low and the Committee {}"):
         minutes = parsed(f"{form.format(word)} {WORDING}").minutes[0]

@@ -10,7 +10,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import STAFF_POST
 
 if TYPE_CHECKING:
-    from agendaparse.grammar.debates.task_forms import Form
+    from agendaparse.grammar.actions.task_forms import Form
 
 MAX_TASK_CHARS = 120  # that are read on each side of a verb
 MAX_REPLY_CHARS = 1000  # that are read of the sentence after a request, so that many requests take linear time

@@ -9,8 +9,8 @@ from __future__ import annotations
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
-from agendaparse.grammar.debates.predicates import starts_with_past_form
+from agendaparse.grammar.actions.labels import ACTION_NUMBER
+from agendaparse.grammar.decisions.predicates import starts_with_past_form
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.titles import ANY_TITLE, PRESIDER
 from agendaparse.grammar.names.words import STAFF_POST
