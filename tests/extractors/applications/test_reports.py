@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.extractors.applications.advice import join_advice
+from agendaparse.extractors.applications.reports import join_advice
 from tests.extractors.reports.build import report
 
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports import DataTable
 from agendaparse.extractors.reports.grids import grid_kind, is_data_table
-from agendaparse.extractors.reports.records.tables import build_data_table
+from agendaparse.extractors.reports.records.build import build_data_table
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"

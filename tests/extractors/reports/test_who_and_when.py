@@ -9,7 +9,7 @@ import agendaparse
 from agendaparse.checks.completeness.values import check_bodies
 from agendaparse.document import Style
 from agendaparse.extractors.reports import label_report
-from agendaparse.extractors.reports.records.extract import report_title
+from agendaparse.extractors.reports.records.build import report_title
 from agendaparse.split import Paper
 from tests.extractors.reports import build
 

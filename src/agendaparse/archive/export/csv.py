@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import os
+import shutil
 from collections.abc import Iterable, Iterator
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.archive.export.drafts import draft_folder
 from agendaparse.archive.export.ownership import (
     CHECKSUMS,
     PRINTED_FOLDER,
@@ -20,10 +20,14 @@ from agendaparse.archive.export.ownership import (
 )
 from agendaparse.archive.export.printed import printed_tables
 from agendaparse.archive.export.rowsets import Rowset, rows
+from agendaparse.archive.storage.lock import lock_file
 from agendaparse.display.cells import write_rows
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.output_files.backups import backup_path
 from agendaparse.output_files.writing import keep_permissions
+from agendaparse.utils.atomic import is_temporary_name, temporary_name
+
+_DRAFT_LOCK_FILE: Final = "lock"
 
 
 def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
@@ -124,3 +128,31 @@ def _swap(folder: Path, drafts: Path, earlier: dict[str, Path], names: list[str]
                 raise SourceError.for_writing(folder / name, error) from error
             undo.callback(destination.replace, origin)
         undo.pop_all()
+
+
+@contextmanager
+def draft_folder(parent: Path) -> Iterator[Path]:
+    """Yield a temporary folder, after deleting those that killed exports left. A lock shows that it is in use."""
+    for path in parent.iterdir():
+        if is_temporary_name(path.name) and _is_abandoned(path):
+            shutil.rmtree(path, ignore_errors=True)
+    folder = parent / temporary_name()
+    try:
+        folder.mkdir()
+        with (folder / _DRAFT_LOCK_FILE).open("ab") as lock:
+            with suppress(OSError):  # on a filesystem without locks, no folder counts as abandoned
+                lock_file(lock.fileno())
+            yield folder
+    finally:
+        shutil.rmtree(folder, ignore_errors=True)
+
+
+def _is_abandoned(folder: Path) -> bool:
+    if not any(folder.glob("*.csv")):  # its export may not have taken the lock yet
+        return False
+    try:
+        with (folder / _DRAFT_LOCK_FILE).open("ab") as lock:
+            lock_file(lock.fileno())
+    except OSError:
+        return False
+    return True

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Final
 from urllib.parse import unquote
 
@@ -14,8 +15,8 @@ from agendaparse.archive.inputs.files import (
     DOWNLOAD_SECONDS,
     opened,
 )
-from agendaparse.archive.inputs.working_files import working_file_kind
 from agendaparse.errors import SourceError, failure_reason
+from agendaparse.readers import FORMS, identify
 from agendaparse.readers.source import HEAD_SIZE, readable_name
 
 ZIP: Final = ".zip"
@@ -26,6 +27,16 @@ _NEVER_HIDDEN: Final = (".pdf", ZIP, ".icloud")
 """Files with these extensions are read even if they are hidden. The last stands for a file that is not downloaded."""
 _SYSTEM_FILES: Final = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
 _DOWNLOAD_MARK: Final = "zone.identifier"  # a stream of each download on Windows, which is a file on other systems
+_README_NAMES: Final = frozenset({"readme", "readme.md", "readme.rst", "readme.txt"})
+_KIND_BY_EXTENSION: Final = {
+    **dict.fromkeys((".toml", ".yaml", ".yml", ".ini", ".cfg"), "settings file"),
+    **dict.fromkeys((".py", ".ipynb", ".r", ".sql", ".sh", ".bat", ".ps1"), "script"),
+    ".log": "log file",
+}
+_DOCUMENT_TYPES: Final = {*FORMS.values(), "application/zip"} - {FORMS["text"], FORMS["markdown"]}
+"""The formats that no working file has. The first bytes of a Word file are those of a zip file."""
+_MODEL_FILE: Final = re.compile(r"[0-9a-f]{20}-[\w-]+\.(?:request\.md|answer\.json|stored\.json)")
+_REVIEW_PAGE_TAG: Final = b'<meta name="generator" content="agendaparse">'
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +109,7 @@ def name_in(url: str) -> str:
 
 def unless_working_file(found: FoundFile, first_bytes: Callable[[], bytes] | None = None) -> FoundFile:
     """Give a README, a profile or the like a `reason`, so that it is recorded but not parsed."""
-    kind = None if found.reason else working_file_kind(found.name, first_bytes or partial(read_head, found.source))
+    kind = None if found.reason else _working_file_kind(found.name, first_bytes or partial(read_head, found.source))
     if kind is None:
         return found
     return replace(found, reason="not-a-pdf", message=f"{found.name!r} is a {kind}, not a paper.", kind=kind)
@@ -132,3 +143,21 @@ def is_hidden(path: str) -> bool:
         return False
     is_system_file = parts[-1] in _SYSTEM_FILES or parts[-1].endswith(_DOWNLOAD_MARK)
     return is_system_file or any(part.startswith((".", "~$", "__macosx")) for part in parts)
+
+
+def _working_file_kind(name: str, read_head: Callable[[], bytes]) -> str | None:
+    """Return the kind of a working file, such as "settings file", or None for a file that may be a paper.
+
+    The content decides: "Decision.log" can be a PDF, and "budget-review.html" a paper.
+
+    Args:
+        name: The file's name.
+        read_head: Returns its first bytes. It is called only if the name could be that of a working file.
+    """
+    extension = PurePosixPath(name.lower()).suffix
+    if _MODEL_FILE.fullmatch(name):
+        return "request or answer file"
+    if extension == ".html":
+        return "review page" if _REVIEW_PAGE_TAG in read_head() else None
+    kind = "README file" if name.lower() in _README_NAMES else _KIND_BY_EXTENSION.get(extension)
+    return kind if kind and identify(read_head()) not in _DOCUMENT_TYPES else None

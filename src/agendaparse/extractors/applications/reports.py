@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain, dropwhile, pairwise, takewhile
+from itertools import chain, dropwhile, pairwise, takewhile, zip_longest
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.applications.advice import advice_in, cued_advice, join_advice
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.headings import heading_references
 from agendaparse.extractors.applications.lines import FieldLine, schedule_columns, table_lines
@@ -46,6 +45,16 @@ _REPRESENTATIONS = regex.compile(  # the title of other people's letters, which 
     r"(?:representations?|objections?|comments?)\b",
     regex.IGNORECASE,
 )
+_ADVISES = regex.compile(
+    r"""^(?:the\ )?(?:(?:it|application)\ is\ recommended|officers\ recommend)\b
+      | \bis\ recommended\ for\ (?:approval|refusal)""",
+    regex.IX,
+)
+_NUMBER = regex.compile(r"^\d{1,2}\. ")
+_CUE = regex.compile(  # "Recommendation Approve", "RECOMMENDATION A", but not "Recommendation of the Parish Council"
+    r"(?:Recommendation|RECOMMENDATION|Recommended(?= (?!Cond)\p{Lu}))\b"
+    r"(?i:(?! (?:of|at|from|was)\b|.{0,30}\b(?:parish|town)\b))[\s:–-]*"
+)
 
 
 def label_report_applications(
@@ -75,7 +84,7 @@ def label_report_applications(
 def _of_officers(recommendations: Sequence[str], opening: Opening) -> Sequence[str]:
     """Leave out a consultee's "Recommendation: Refuse", between the opening and the advice on the application."""
     later = list(dropwhile(lambda text: " " not in text, recommendations))
-    if any(map(_decides_application, later)) and not advice_in(opening.lines):
+    if any(map(_decides_application, later)) and not _advice_in(opening.lines):
         return later
     return recommendations
 
@@ -169,8 +178,8 @@ def _recommended(advice: str) -> StatedOutcome | None:
 def _with_advice(details: Details, opening: Opening, advice: str, body: Iterable[FieldLine]) -> Details:
     """Add the recommendation. If the report's own states no outcome, its opening or another of its lines may."""
     if not read_decision(advice, recommending=True):
-        advice = join_advice((advice_in(opening.lines), advice))
-        if not read_decision(advice, recommending=True) and (cued := cued_advice(body)):
+        advice = join_advice((_advice_in(opening.lines), advice))
+        if not read_decision(advice, recommending=True) and (cued := _cued_advice(body)):
             return {**details, "recommendation": cued}
     if not advice:
         return details
@@ -260,3 +269,28 @@ def _scheduled(table: Table) -> Iterator[ApplicationText]:
     for draft in drafts:
         advice = " ".join(line.text for line in draft.lines if line.field == "recommendation")
         yield from draft.applications(read_decision(advice, recommending=True), advice)
+
+
+def join_advice(texts: Iterable[str]) -> str:
+    """Join recommendations so that each is a sentence."""
+    return ". ".join(_NUMBER.sub("", text).rstrip(".") for text in texts if text)
+
+
+def _advice_in(lines: Sequence[FieldLine]) -> str:
+    """The recommendation among some opening details or, failing that, in a sentence of the summary."""
+    labelled = [line.text for line in lines if line.field == "recommendation"]
+    narrated = (sentence for line in lines for sentence in decision_sentences(line.text) if _ADVISES.search(sentence))
+    return join_advice(labelled) or next(narrated, "")
+
+
+def _cued_advice(lines: Iterable[FieldLine]) -> FieldLine | None:
+    """The outcome in or below any line that starts with "Recommendation". If several disagree, there is none."""
+    lines = list(lines)
+    found: dict[str | None, FieldLine] = {}  # by outcome
+    for line, below in zip_longest(lines, lines[1:]):
+        if cue := _CUE.match(line.text):
+            for advice in filter(None, (line._replace(text=line.text[cue.end() :]), below)):
+                if stated := read_decision(advice.text, recommending=True) or read_decision(advice.text):
+                    found.setdefault(stated.outcome, advice)
+                    break
+    return found.popitem()[1] if len(found) == 1 else None

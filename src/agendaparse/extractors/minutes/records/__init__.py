@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications.records import build_applications
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import note_date, note_sources
+from agendaparse.extractors.minutes.body.actions import PrintedAction
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
-from agendaparse.extractors.minutes.records.actions import read_actions
+from agendaparse.extractors.minutes.payments import find_tables
 from agendaparse.extractors.minutes.records.attendance import build_attendance, build_declarations
-from agendaparse.extractors.minutes.records.citations import cite
 from agendaparse.extractors.minutes.records.closing import Closing, read_closing
 from agendaparse.extractors.minutes.records.decisions import resolution_records
 from agendaparse.extractors.minutes.records.motions import build_motions
-from agendaparse.extractors.minutes.records.tables import read_tables
-from agendaparse.models import MinuteItem, MinuteParagraph, Minutes
+from agendaparse.grammar.actions.cued_actions import ActionText
+from agendaparse.models import Action, MinuteItem, MinuteParagraph, Minutes, Table, Where
 from agendaparse.models.minute_links import in_item
 from agendaparse.split.paper import Paper
 
@@ -98,7 +98,7 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         exempt=heading.exempt,
         level=heading.level,
         paragraphs=tuple(
-            MinuteParagraph(label=paragraph.label, text=paragraph.text, where=cite(paragraph.blocks, ctx))
+            MinuteParagraph(label=paragraph.label, text=paragraph.text, where=_cite(paragraph.blocks, ctx))
             for paragraph in paragraphs
             if paragraph.text or paragraph.label
         ),
@@ -106,7 +106,31 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         motions=build_motions(heading.motions, decisions, ctx),
         resolutions=resolution_records(decisions, heading.context, ctx),
         applications=build_applications(heading.applications, ctx),
-        actions=read_actions(heading.actions, ctx),
-        tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
-        where=cite([*heading.sources, *body], ctx),
+        actions=_read_actions(heading.actions, ctx),
+        tables=_read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
+        where=_cite([*heading.sources, *body], ctx),
     )
+
+
+def _read_actions(actions: Sequence[PrintedAction], ctx: Context) -> tuple[Action, ...]:
+    """Build the actions of a minute."""
+    return tuple(_action_record(action, blocks, ctx) for action, blocks in actions)
+
+
+def _action_record(action: ActionText, blocks: Sequence[Block], ctx: Context) -> Action:
+    printed = sources_of(blocks) or blocks  # the blocks in the cells of a table are not copies
+    where = ctx.where(printed, text=action.printed)
+    return Action(text=action.text, owner=action.owner, due=action.due, basis=action.basis, where=where)
+
+
+def _read_tables(item: OutlineItem, after: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
+    """Build the data tables of a minute. `after` are the closing words, among which payments may be appended."""
+    return tuple(
+        text.to_record(ctx.where(*(block.table or block.sources for block in blocks)))
+        for text, blocks in (*find_tables(item.title, item.sources, item.body), *find_tables(None, (), after))
+    )
+
+
+def _cite(blocks: Iterable[Block], ctx: Context) -> tuple[Where, ...]:
+    """Return the location of some blocks, with one entry for each page."""
+    return ctx.where(sources_of(blocks))

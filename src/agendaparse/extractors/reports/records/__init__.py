@@ -1,5 +1,5 @@
 """Build `Report` models from labelled reports."""
 
-from agendaparse.extractors.reports.records.extract import build_report, report_title
+from agendaparse.extractors.reports.records.build import build_report, report_title
 
 __all__ = ["build_report", "report_title"]

@@ -11,7 +11,6 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.reports.sections import LabelledValue, Segmentation
 from agendaparse.extractors.reports.structure import TextLine, TitleBlock
 from agendaparse.extractors.reports.title_block.authors import author_candidates
-from agendaparse.extractors.reports.title_block.council import find_council
 from agendaparse.extractors.reports.title_block.extent import FIRST_NUMBERS
 from agendaparse.extractors.reports.title_block.identity import (
     Identity,
@@ -21,8 +20,11 @@ from agendaparse.extractors.reports.title_block.identity import (
     with_fallbacks,
 )
 from agendaparse.extractors.reports.title_block.key_decision import find_key_decision
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import REPORT_LABELS
+from agendaparse.grammar.meetings.bodies import find_council_name
+from agendaparse.grammar.meetings.publishers import council_in_letterhead
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.answers import ticked_option
@@ -51,6 +53,7 @@ from agendaparse.grammar.text import fold
 _MAX_MEMBER_REPORT_LABELS = 2  # more make it an officer report, even if a member presents it
 _MAX_REFERENCE_LINE_WORDS = 4
 _MAX_CHARS_BESIDE_COMMITTEE = 60  # in a line that only names the meeting
+_COUNCIL_LABEL = regex.compile(r"^(?:council|(?:local )?authority): ", regex.IGNORECASE)
 
 
 def read_fields(
@@ -78,7 +81,7 @@ def read_fields(
         title=(item_title if item and not (prefix or has_listed_title) else title) or None,
         site=site_of(labels),
         reference=chooser.choose("reference", references),
-        council=find_council(segments, identity, running_heads),
+        council=_find_council(segments, identity, running_heads),
         committee=identity.committee,
         date=identity.date,
         agenda_item=chooser.choose("agenda_item", numbers),
@@ -233,3 +236,22 @@ def _portfolio_holders(segments: Segmentation) -> Iterator[TextLine]:
     lines += [ContactLine(line.text, line.sources) for line in segments.unlabelled if names_portfolio_holder(line.text)]
     authors = (entry for entry in segments.head_labels if entry.kind in ("author", "report_author"))
     yield from lines or (ContactLine(e.value, sources_of(e.blocks)) for e in authors if names_portfolio_holder(e.value))
+
+
+def _find_council(segments: Segmentation, identity: Identity, running_heads: Sequence[str]) -> str | None:
+    """The council in the letterhead, the meeting's name or a running head. One in the title may be another body."""
+    return next(filter(None, _council_candidates(segments, identity, running_heads)), None)
+
+
+def _council_candidates(
+    segments: Segmentation, identity: Identity, running_heads: Sequence[str]
+) -> Iterator[str | None]:
+    lines = [line.text for line in segments.unlabelled if line not in identity.title_blocks]
+    yield from (council_in_letterhead(_COUNCIL_LABEL.sub("", text)) for text in lines)
+    yield from (find_council_name(text) for text in lines if line_kind(text) in ("council", "meeting", "form"))
+    for entry in segments.head_labels:
+        yield council_in_letterhead(entry.label_block.text.partition(entry.label)[0])  # "Ambry Council Item: 4"
+        if _COUNCIL_LABEL.match(f"{entry.label}: "):
+            yield council_in_letterhead(entry.value)
+    yield find_council_name(identity.committee or "")
+    yield from map(council_in_letterhead, running_heads)

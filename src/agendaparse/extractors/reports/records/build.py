@@ -8,24 +8,28 @@ from difflib import SequenceMatcher
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications.records import build_applications
 from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.extractors.reports.records.contacts import report_contacts
-from agendaparse.extractors.reports.records.portfolio_holders import portfolio_holders
-from agendaparse.extractors.reports.records.tables import build_data_table
 from agendaparse.extractors.reports.structure import (
     BodyPart,
+    Caption,
     DataTable,
     RecommendationText,
     ReportStructure,
+    TextLine,
     TitleBlock,
 )
 from agendaparse.grammar.field_types import is_plausible_title
+from agendaparse.grammar.names.parse import PersonText, find_people, parse_people
+from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, only_heads_section
 from agendaparse.grammar.reports.labels import is_generic_title, starts_with_report_of
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
+from agendaparse.grammar.tables.captions import choose_title
 from agendaparse.grammar.text import fold
-from agendaparse.models.common import Clause, Signatory
+from agendaparse.models.common import Clause, Person, Signatory
 from agendaparse.models.report import (
     BackgroundPaper,
     Consideration,
@@ -36,6 +40,7 @@ from agendaparse.models.report import (
     Report,
     ReportParagraph,
 )
+from agendaparse.models.table import Table
 from agendaparse.split.paper import Paper
 
 _SAME_TEXT = 0.9  # similarity from which two recommendations are one, printed twice
@@ -69,7 +74,7 @@ def build_report(
         key_decision=block.key_decision,
         wards=block.wards,
         also_considered_by=tuple(_considerations(block, ctx)),
-        portfolio_holders=portfolio_holders(block.portfolio_holders, ctx),
+        portfolio_holders=_portfolio_holders(block.portfolio_holders, ctx),
         contact_officers=report_contacts(structure, ctx),
         executive_summary=structure.summary,
         supports=structure.supports,
@@ -187,3 +192,41 @@ def _is_repeat(first: Recommendation, passage: int, again: RecommendationText) -
         return a == b
     matcher = SequenceMatcher(None, a, b, autojunk=False)
     return matcher.quick_ratio() >= _SAME_TEXT and matcher.ratio() >= _SAME_TEXT
+
+
+def _portfolio_holders(lines: Sequence[TextLine], ctx: Context) -> tuple[Person, ...]:
+    """Build the members whose portfolios cover a report."""
+    people: dict[str, Person] = {}
+    for text, sources in ((line.text, line.sources) for line in lines):
+        for found in _members_in(text):
+            where = ctx.where(sources, text=found.raw)
+            person = Person(
+                name=found.name, office=found.office, post_nominals=found.post_nominals, raw=found.raw, where=where
+            )
+            people.setdefault(fold(person.name), person)
+    return tuple(people.values())
+
+
+def _members_in(text: str) -> list[PersonText]:
+    """The people in a line. After a councillor, untitled words are a portfolio: "Cllr Ash, Parks and Clean Air"."""
+    people = parse_people(text, listed=split_name_and_post(text)[0] is not None) or find_people(text)
+    if people and people[0].office:
+        return [person for person in people if person.office or person.honorific or person.position]
+    return people
+
+
+def build_data_table(data: DataTable, ctx: Context) -> Table | None:
+    """Build a table with its title and notes; None if it has no text."""
+    grid = data.table
+    caption = data.caption or Caption(None)
+    printed = read_printed(grid)
+    if printed is None:
+        return None
+    beside = caption.title.full_text if caption.title else None
+    title, unit = choose_title(printed.title, beside, is_explicit=caption.explicit)
+    notes = " ".join(filter(None, (unit, *printed.notes, *(block.full_text for block in caption.notes))))
+    around = list(caption.notes)
+    if caption.title and beside in (title, unit):
+        around.append(caption.title)
+    where = sorted(ctx.where(data.table, sources_of(around)), key=lambda place: place.page or 0)
+    return printed._replace(title=title, notes=(notes,)).to_record(tuple(where))
