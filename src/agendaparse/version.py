@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 VERSION = "0.20.0"
-PARSER_REVISION = 50
+PARSER_REVISION = 51
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
