@@ -339,3 +339,16 @@ def test_the_record_of_a_members_decision_keeps_its_paragraphs(tmp_path):
     section = {"kind": "report", "blocks": [{"kind": "paragraph", "text": text} for text in paragraphs]}
     pack = m.AgendaPack(source={"sha256": "0" * 64}, reports=[report], sections=[section])
     assert set(paragraphs[1:]) < set(lines(archive_of_packs(tmp_path, pack).timeline("pier")))
+
+
+@pytest.mark.parametrize(
+    ("labels", "pages", "second"),
+    [((None, None), "PDF pages 6, 9", "PDF p. 9"), (("4", "7"), "printed pages 4, 7 (PDF pages 6, 9)", "· p. 7")],
+)
+def test_the_page_of_each_vote_is_cited(tmp_path, labels, pages, second):
+    places = [{"page": page, "label": label} for page, label in zip((6, 9), labels, strict=True)]
+    votes = [{"ayes": {"people": [{"name": "Ash"}]}, "where": [place]} for place in places]
+    item = {"title": "Pier", "motions": [{"text": "Let it.", "outcome": "lost", "vote": vote} for vote in votes]}
+    archive = archive_of_packs(tmp_path, paper(1, item))
+    assert has_in_order(words(archive.person("Ash")), "Let it.", second, "Let it.", f"0.md, {pages}")
+    assert f"0.md, {pages}" in words(archive.timeline("pier"))

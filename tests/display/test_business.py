@@ -261,3 +261,19 @@ def test_a_report_shows_its_purpose_once(summary):
 def test_an_action_says_which_of_several_decisions_it_repeats():
     item = in_pack(resolutions=[{"text": "Let the pier."}, {"text": "Mend it."}], actions=[{"text": "Mend it."}])
     assert "Action · as in decision 2 above" in in_sight(Minutes(items=[item]))
+
+
+@pytest.mark.parametrize(
+    ("kind", "moved", "voted", "expected"),
+    [
+        ("amendment", {"page": 5}, {"page": 6}, "PDF pp. 5–6"),
+        ("amendment", {"page": 5, "label": "3"}, {"page": 7, "label": "5"}, "pp. 3–5"),
+        ("amendment", {"page": 5, "label": "3"}, {"page": 6}, "PDF pp. 5–6"),
+        ("amendment", {"page": 5}, {"page": 5}, "PDF p. 5"),
+        ("amendment", {"lines": (5, 6)}, {"lines": (8, 9)}, "line 5"),
+        ("substantive", {"page": 2}, {"page": 9}, "PDF p. 9"),
+    ],
+)
+def test_a_motion_is_cited_as_far_as_its_vote(kind, moved, voted, expected):
+    motion = Motion(kind=kind, text="Let it.", where=[moved], vote={"ayes": side(3), "where": [voted]})
+    assert f" · {expected}\n" in str(motion).replace("\xa0", " ")

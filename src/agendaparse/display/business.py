@@ -14,7 +14,7 @@ from agendaparse.display.printed_lines import (
     split_lines,
 )
 from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
-from agendaparse.display.wording import cited, counted, decision_label, joined
+from agendaparse.display.wording import cited_range, counted, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
 from agendaparse.models.parents import Debate, Origin, ParentMotion, origin_of
 
@@ -116,9 +116,15 @@ def motion_entry(motion: Motion, shown: int | None = None, *, with_wording: bool
     wording = list(_wording(motion, shown)) if with_wording else []
     body = [*wording, _result(motion)] if shown else [_result(motion), *wording]
     detail = joined((moved, with_wording and _source_of_wording(motion)))
-    # The evidence of a substantive motion may start at the original, which has its wording.
-    vote_place = cited(motion.vote.where) if motion.vote and motion.kind == "substantive" else ""
-    return _entry(motion)._replace(body=body, detail=detail, note=vote_place or cited(motion.where))
+    return _entry(motion)._replace(body=body, detail=detail, note=_pages(motion))
+
+
+def _pages(motion: Motion) -> str:
+    """The pages from a motion to its vote."""
+    of_vote = motion.vote.where if motion.vote else ()
+    if of_vote and motion.kind == "substantive":  # its own evidence may start at the original, which has its wording
+        return cited_range(of_vote)
+    return cited_range((*motion.where, *of_vote))
 
 
 def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
@@ -128,7 +134,7 @@ def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
     debate = origin.debate or Debate(vote.where)
     lines = split_lines(motion.text or debate.decision or "", blocks=blocks_at(vote, debate.where))
     body: list[Content] = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
-    return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited(vote.where))
+    return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited_range(vote.where))
 
 
 def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:

@@ -149,6 +149,18 @@ def cited(where: Iterable[Where]) -> str:
     return "" if place is None else page_name(place.page, place.label, place.lines[0] if place.lines else None)
 
 
+def cited_range(where: Iterable[Where]) -> str:
+    """All the pages of some evidence, as "pp. 5–6" or "PDF pp. 7–8". A single page or a text file is as in `cited`."""
+    places = list(where)
+    paged = [place for place in places if place.page and not place.lines and place.file == places[0].file]
+    if len({place.page for place in paged}) < 2:
+        return cited(places)
+    first, *_, last = sorted(paged, key=lambda place: place.page or 0)
+    if first.label and last.label:
+        return f"pp.\u00a0{first.label}–{last.label}"
+    return f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
+
+
 def page_name(page: int | None, label: str | None, line: int | None = None) -> str:
     """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none. A text file gives "line 212"."""
     if line:

@@ -12,7 +12,7 @@ from typing import Final
 from agendaparse.archive.definitions.schema import PART_ID
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.citations import citation_line, pages_line
 from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
@@ -31,7 +31,16 @@ from agendaparse.display.view import (
     section,
     shortened,
 )
-from agendaparse.display.wording import ATTENDED, WITHDREW, body_name, date_range, joined, review_line, short_date
+from agendaparse.display.wording import (
+    ATTENDED,
+    WITHDREW,
+    body_name,
+    date_range,
+    joined,
+    page_name,
+    review_line,
+    short_date,
+)
 from agendaparse.errors import SourceError
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
@@ -199,24 +208,27 @@ def _by_item(
         minute = minutes[key]
         sides = {(mention.record, mention.part) for mention in own if mention.part in _VOTED}
         is_unclear = len(sides) > len({vote for vote, _ in sides})
+        has_one_page = len({mention.citation.page for mention in own}) == 1
         body = [
             review_line(minute["warning_codes"]),
             Line("They are named on more than one side of a vote here.", "flagged") if is_unclear else None,
-            *(_part_in_motion(mention, motions[mention.record.removesuffix("/vote")]) for mention in own),
-            citation_line(own[0].citation),
+            *(_part_in_motion(mention, motions, with_page=not has_one_page) for mention in own),
+            pages_line([mention.citation for mention in own]),
         ]
         title = minute["title"] or f"Minute {minute['number'] or 'without a title'}"
         yield Entry(title, body, detail=_meeting_of(own[0], council), style="ruled")
 
 
-def _part_in_motion(mention: Mention, motion: MotionSummary) -> Entry:
+def _part_in_motion(mention: Mention, motions: Mapping[str, MotionSummary], *, with_page: bool) -> Entry:
     """Their side or their part, the question, and its result."""
+    motion = motions[mention.record.removesuffix("/vote")]
+    page = page_name(mention.citation.page, mention.citation.label) if with_page else ""
     margin = (_VOTED | _MOVED)[mention.part]
     result = motion.tally or motion.final_tally
     detail = "put later as the substantive motion" if result and not motion.tally else ""
     wording = Line(motion.gist) if motion.gist else Line(f"{NO_WORDING.capitalize()}.", "faint")
     title = Line(motion.kind, "faint")
-    return Entry(title, [wording], margin, detail, result or "no outcome recorded", style="member")
+    return Entry(title, [wording], margin, joined((detail, page)), result or "no outcome recorded", style="member")
 
 
 def _meetings(person: ArchivedPerson) -> DisplayPart | None:

@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import Final
 
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
-from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.citations import citation_line, pages_line
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
@@ -194,15 +194,15 @@ class _Entries:
             yield citation_line(cited)
 
     def _main_steps(self, item: _Item, *, is_decided: bool) -> Iterator[Content]:
-        """The reports in a fold, the other steps, and where these start in each file."""
+        """The reports in a fold, the other steps, and their pages in each file."""
         reports = self._reports(item, is_decided=is_decided)
         folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
         steps = [event for event in item if event.kind not in folded]
         yield reports
         yield from (self._step(event, item) for event in steps)
         business_first = sorted(steps, key=lambda event: event.kind == "interest")  # which are declared earlier
-        for first, *_ in grouped(business_first or item[:1], lambda event: event.citation.pack).values():
-            yield citation_line(first.citation)
+        for first, *others in grouped(business_first or item[:1], lambda event: event.citation.pack).values():
+            yield pages_line([first.citation, *(event.citation for event in others if event.kind != "interest")])
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
         """The reports and, if a decision follows, their recommendations."""
