@@ -352,3 +352,11 @@ def test_the_page_of_each_vote_is_cited(tmp_path, labels, pages, second):
     archive = archive_of_packs(tmp_path, paper(1, item))
     assert has_in_order(words(archive.person("Ash")), "Let it.", second, "Let it.", f"0.md, {pages}")
     assert f"0.md, {pages}" in words(archive.timeline("pier"))
+
+
+def test_a_meeting_says_how_to_get_an_item(archive):
+    meeting = archive.meeting(committee="Full council", date="2031-02-20")
+    with pytest.raises(AttributeError, match=r"no attribute 'item'\. Use ") as raised:
+        meeting.item(74)
+    call = str(raised.value)[str(raised.value).index("next(") :]
+    assert eval(call, {"meeting": meeting}).item(74).title == "Budget and council tax 2031/32"

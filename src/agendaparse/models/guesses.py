@@ -48,7 +48,9 @@ CALLS_OF_ARCHIVE: Final = {
 CALLS_OF_MEETING: Final = {
     **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK | {"minutes", "reports"}},
     **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(brief=True), or the name of another table"),
-    **dict.fromkeys(("item", "items"), "meeting.tables.minutes for its items, or meeting.packs() for the full results"),
+    "item": "minutes.item(number), after "
+    "minutes = next(minutes for pack in meeting.packs() for minutes in pack.minutes if minutes.date == meeting.date)",
+    "items": "meeting.tables.minutes for its items, or meeting.packs() for the full results",
     "agenda": "meeting.tables.agenda_items",
 }
 
