@@ -360,3 +360,9 @@ def test_a_meeting_says_how_to_get_an_item(archive):
         meeting.item(74)
     call = str(raised.value)[str(raised.value).index("next(") :]
     assert eval(call, {"meeting": meeting}).item(74).title == "Budget and council tax 2031/32"
+
+
+def test_a_motion_that_was_put_in_parts_has_no_single_result(tmp_path):
+    parts = [{"kind": "substantive", "outcome": outcome} for outcome in ("carried", "lost")]
+    item = {"title": "Pier", "motions": [{"text": "Let it and paint it.", "proposer": {"name": "Ash"}}, *parts]}
+    assert "Moved Motion · put later in 2 parts" in lines(archive_of_packs(tmp_path, paper(1, item)).person("Ash"))

@@ -277,3 +277,8 @@ def test_an_action_says_which_of_several_decisions_it_repeats():
 def test_a_motion_is_cited_as_far_as_its_vote(kind, moved, voted, expected):
     motion = Motion(kind=kind, text="Let it.", where=[moved], vote={"ayes": side(3), "where": [voted]})
     assert f" · {expected}\n" in str(motion).replace("\xa0", " ")
+
+
+def test_a_part_of_a_motion_without_an_outcome_says_so():
+    item = in_pack(motions=[{"text": "to let it"}, {"kind": "substantive"}, {"kind": "substantive", "outcome": "lost"}])
+    assert ["No outcome recorded" in str(motion) for motion in item.motions] == [False, True, False]

@@ -70,7 +70,7 @@ def vote_tally(vote: Vote, outcome: str | None) -> Tally:
 
 def motion_lines(motion: Motion) -> list[OutlineLine]:
     """The printed lines of a motion or, if it has no wording of its own, of the decision that records it."""
-    debate = _debate(motion)
+    debate = debate_of(motion)
     is_printed_elsewhere = motion.kind == "substantive" or not motion.text
     where = debate.where if is_printed_elsewhere else motion.where
     return split_lines(motion.text or debate.decision or "", blocks=blocks_at(motion, where))
@@ -90,7 +90,7 @@ def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
 
 def _text_to_amend(motion: Motion) -> str:
     """For an amendment, the motion as it was moved and as it then stood."""
-    debate = _debate(motion)
+    debate = debate_of(motion)
     return " ".join(filter(None, (debate.original, debate.amended))) if motion.kind == "amendment" else ""
 
 
@@ -150,12 +150,12 @@ def _entry(motion: Motion) -> Entry:
 
 def _result(motion: Motion) -> Tally | None:
     """The tally, which says so if there is no outcome. A motion that is put again later needs none."""
-    return tally_of(motion) or (None if _debate(motion).is_put_later else Tally(None))
+    return tally_of(motion) or (None if debate_of(motion).put_as else Tally(None))
 
 
 def _source_of_wording(motion: Motion) -> str | None:
     """Where the wording of a motion is from, if it is not printed with the motion."""
-    debate = _debate(motion)
+    debate = debate_of(motion)
     if not motion.text:
         return "worded as in the decision" if debate.decision else NO_WORDING
     if motion.kind != "substantive":
@@ -165,6 +165,7 @@ def _source_of_wording(motion: Motion) -> str | None:
     return "worded as in the decision" if is_same_wording(motion.text, debate.decision) else None
 
 
-def _debate(motion: Motion) -> Debate:
+def debate_of(motion: Motion) -> Debate:
+    """What a motion knows of its debate, which is nothing if it is in no pack."""
     origin = origin_of(motion)
     return (origin and origin.debate) or Debate(motion.where)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
@@ -165,15 +164,26 @@ def _debates(item: MinuteItem) -> Iterator[Debate]:
     decisions: Sequence[Resolution] = _records(item, "resolutions")
     # A decision whose basis is the motion may say only "The motion was carried".
     recorded = {decision.motion_index: decision.text for decision in reversed(decisions) if decision.basis != "motion"}
-    main = [index for index, motion in enumerate(motions) if motion.kind in ("original", "substantive")]
-    put_later = {index for index, following in pairwise(main) if motions[following].kind == "substantive"}
+    put_as = _substantive_motions(motions)
     original = amended = None
     for index, motion in enumerate(motions):
-        yield Debate(item.where, original, amended, recorded.get(index), index in put_later)
+        yield Debate(item.where, original, amended, recorded.get(index), tuple(put_as.get(index, ())))
         if motion.kind == "original":
             original, amended = motion.text, None
         elif motion.kind == "amendment" and motion.outcome == "carried":
             amended = motion.text
+
+
+def _substantive_motions(motions: Sequence[Motion]) -> dict[int, list[int]]:
+    """The indexes of the substantive motions that follow each original motion, by the index of that."""
+    by_original: dict[int, list[int]] = {}
+    following: list[int] = []
+    for index, motion in enumerate(motions):
+        if motion.kind == "original":
+            following = by_original[index] = []
+        elif motion.kind == "substantive":
+            following.append(index)
+    return by_original
 
 
 def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:

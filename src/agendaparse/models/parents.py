@@ -54,14 +54,14 @@ class Debate(NamedTuple):
         original: The wording of the last original motion before it.
         amended: The wording of the last amendment to that motion that was carried before it.
         decision: The wording of the decision that records it.
-        is_put_later: Whether it is an original motion whose outcome is that of a substantive motion.
+        put_as: For an original motion, the index of the substantive motion that it became, or of each of its parts.
     """
 
     where: tuple[Where, ...] = ()
     original: str | None = None
     amended: str | None = None
     decision: str | None = None
-    is_put_later: bool = False
+    put_as: tuple[int, ...] = ()
 
 
 class Origin(NamedTuple):

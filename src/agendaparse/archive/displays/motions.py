@@ -9,7 +9,7 @@ from typing import NamedTuple
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
-from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
+from agendaparse.display.business import MOTION_KINDS, debate_of, motion_gist, motion_lines, tally_of
 from agendaparse.display.view import OutlineLine, Tally
 from agendaparse.matching.substantive import with_substantive_wordings
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Person, Resolution, Source, Vote, VoteSide
@@ -33,14 +33,14 @@ class MotionSummary(NamedTuple):
         wording: Its text, or else that of its decision; empty if neither is printed.
         gist: That in one short line.
         tally: Its result, if it has one.
-        final_tally: For a motion that was put later as the substantive motion, the result of that.
+        later_tallies: The result of the substantive motion that it became, or of each of its parts.
     """
 
     kind: str
     wording: str
     gist: str
     tally: Tally | None
-    final_tally: Tally | None
+    later_tallies: Sequence[Tally | None]
 
 
 def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bool) -> dict[str, MotionSummary]:
@@ -94,13 +94,12 @@ def _vote(row: Row | None) -> Vote | None:
 def _summary(item: MinuteItem, index: int, *, with_names: bool) -> MotionSummary:
     motion = item.motions[index]
     wording = " ".join(line.full_text for line in motion_lines(motion))
-    final = _put_later(item, index)
     return MotionSummary(
         kind=MOTION_KINDS[motion.kind],
         wording=wording,
         gist=motion_gist(motion, _likely_lines(wording)),
         tally=tally_of(motion, with_names=with_names),
-        final_tally=tally_of(final, with_names=with_names) if final else None,
+        later_tallies=[tally_of(item.motions[later], with_names=with_names) for later in debate_of(motion).put_as],
     )
 
 
@@ -108,16 +107,3 @@ def _likely_lines(text: str) -> list[OutlineLine]:
     """Cut a text at labels and sentences, because the tables do not keep a motion's printed lines."""
     parts = [None, *_LINE_START.split(text)]
     return [OutlineLine(words, label or "") for label, words in zip(parts[::2], parts[1::2], strict=True) if words]
-
-
-def _put_later(item: MinuteItem, index: int) -> Motion | None:
-    """The substantive motion that an undecided original became, unless it was put in parts."""
-    if item.motions[index].kind != "original" or item.motions[index].outcome:
-        return None
-    later = []
-    for motion in item.motions[index + 1 :]:
-        if motion.kind == "original":
-            break
-        if motion.kind == "substantive":
-            later.append(motion)
-    return later[0] if len(later) == 1 else None

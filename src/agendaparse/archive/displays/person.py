@@ -26,6 +26,7 @@ from agendaparse.display.view import (
     Entry,
     Heading,
     Line,
+    Tally,
     fold,
     not_shown,
     section,
@@ -46,6 +47,7 @@ from agendaparse.errors import SourceError
 MAX_MARKS: Final = 30  # of the latest meetings of one body
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body
 
+_NO_OUTCOME: Final = "no outcome recorded"
 _VOTED: Final = {"aye": "For", "no": "Against", "abstention": "Abstained"}
 _HOW_VOTED: Final = {"aye": "voted for", "no": "voted against", "abstention": "abstained"}
 _MOVED: Final = {"proposer": "Moved", "seconder": "Seconded"}
@@ -224,11 +226,19 @@ def _part_in_motion(mention: Mention, motions: Mapping[str, MotionSummary], *, w
     motion = motions[mention.record.removesuffix("/vote")]
     page = page_name(mention.citation.page, mention.citation.label) if with_page else ""
     margin = (_VOTED | _MOVED)[mention.part]
-    result = motion.tally or motion.final_tally
-    detail = "put later as the substantive motion" if result and not motion.tally else ""
+    result, detail = _result_of_motion(motion)
     wording = Line(motion.gist) if motion.gist else Line(f"{NO_WORDING.capitalize()}.", "faint")
     title = Line(motion.kind, "faint")
-    return Entry(title, [wording], margin, joined((detail, page)), result or "no outcome recorded", style="member")
+    return Entry(title, [wording], margin, joined((detail, page)), result, style="member")
+
+
+def _result_of_motion(motion: MotionSummary) -> tuple[Tally | str, str]:
+    """Its own result or else that of the substantive motion, and the words that say so."""
+    if motion.tally or not motion.later_tallies:
+        return motion.tally or _NO_OUTCOME, ""
+    if len(motion.later_tallies) > 1:
+        return f"put later in {len(motion.later_tallies)} parts", ""
+    return motion.later_tallies[0] or _NO_OUTCOME, "put later as the substantive motion"
 
 
 def _meetings(person: ArchivedPerson) -> DisplayPart | None:
