@@ -282,3 +282,37 @@ def test_a_motion_is_cited_as_far_as_its_vote(kind, moved, voted, expected):
 def test_a_part_of_a_motion_without_an_outcome_says_so():
     item = in_pack(motions=[{"text": "to let it"}, {"kind": "substantive"}, {"kind": "substantive", "outcome": "lost"}])
     assert ["No outcome recorded" in str(motion) for motion in item.motions] == [False, True, False]
+
+
+FORM = (
+    "This amendment would take the money that is set aside for the new offices in the capital programme and give it to "
+)
+REASON = ", so that the work can start in the spring and be finished before the summer season."
+
+
+@pytest.mark.parametrize(
+    ("opening", "outcome", "starts"),
+    [
+        (FORM, "lost", ["… give it to the pier, so", "… give it to the park, so"]),
+        (FORM, "carried", ["This amendment would", "… give it to the park, so"]),
+        ("That we mend ", "lost", ["That we mend the pier", "That we mend the park"]),
+    ],
+)
+def test_amendments_with_the_same_long_opening_start_where_they_differ(opening, outcome, starts):
+    texts = (f"{opening}the {place}{REASON * 2}" for place in ("pier", "park"))
+    amendments = [{"kind": "amendment", "text": text, "outcome": outcome} for text in texts]
+    original, *amendments = in_pack(motions=[{"text": f"That the budget be agreed{REASON * 2}"}, *amendments]).motions
+    assert motion_gist(original).startswith("That the budget")
+    assert [motion_gist(motion)[: len(start)] for motion, start in zip(amendments, starts, strict=True)] == starts
+
+
+def test_a_short_amendment_is_shown_whole():
+    texts = [f"{FORM}the {place}." for place in ("pier", "park")]
+    item = in_pack(motions=[{"kind": "amendment", "text": text} for text in texts])
+    assert list(map(motion_gist, item.motions)) == texts
+
+
+def test_the_voters_unfold_below_the_wording_of_their_motion():
+    text = page(debate.pack().minutes[0]).text_content()
+    assert text.index("Lost 12–24") < text.index("evening buses") < text.index("For (12)")
+    assert text.count("evening buses") == 1

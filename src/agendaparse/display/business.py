@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from os.path import commonprefix
 
 from agendaparse.display.printed_lines import (
     MAX_GIST_CHARS,
@@ -25,6 +26,8 @@ MOTION_KINDS = {
     "procedural": "Procedural motion",
 }
 NO_WORDING = "its wording is not printed here"
+MIN_SHARED_CHARS = MAX_GIST_CHARS // 2  # a shorter common opening leaves room in one line for what differs
+CONTEXT_WORDS = 4  # shown before the first word that differs
 
 
 def decision_outline(decision: Resolution, shown: int | None = None) -> Outline:
@@ -85,7 +88,28 @@ def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
     reprinted = _text_to_amend(motion)
     if motion.struck and first_new_line(lines, reprinted) is None:
         return shortened(f"Strikes out: {' … '.join(motion.struck)}", MAX_GIST_CHARS)
+    new_text = " ".join(line.full_text for line in lines[first_new_line(lines, reprinted) :])
+    if difference := _from_difference(new_text, _rivals(motion)):
+        return f"… {shortened(difference, MAX_GIST_CHARS)}"
     return gist(lines, reprinted)
+
+
+def _rivals(motion: Motion) -> Sequence[str]:
+    """The wordings to tell an amendment from. If it was carried, later ones may reprint it, and do not count."""
+    if motion.kind != "amendment":
+        return ()
+    return [_text_to_amend(motion)] if motion.outcome == "carried" else debate_of(motion).questions
+
+
+def _from_difference(text: str, others: Iterable[str]) -> str:
+    """A text from just before it departs from others that have its long opening; nothing if none has that."""
+    if len(text) <= MAX_GIST_CHARS:
+        return ""
+    opening = text[:MIN_SHARED_CHARS]
+    alike = (other[other.index(opening) :] for other in others if opening in other and text not in other)
+    shared = max((commonprefix([text, other]) for other in alike), key=len, default="")
+    skipped_words = shared.count(" ") - CONTEXT_WORDS
+    return text.split(" ", skipped_words)[-1] if skipped_words > 0 else ""
 
 
 def _text_to_amend(motion: Motion) -> str:

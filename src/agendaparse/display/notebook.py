@@ -202,21 +202,30 @@ def _with_voters(tally: Tally, kind: str, *title: HtmlElement) -> HtmlElement:
 
 
 def _entry(entry: Entry, gutter: int) -> HtmlElement:
-    content = [*_entry_title(entry), *_body(entry.body)]
+    wording = _wording_above_voters(entry)
+    content = [*_entry_title(entry, wording), *_body(entry.body[1:] if wording else entry.body)]
     if not gutter:
         return E("blockquote" if entry.style == "nested" else "div", _classes("entry", entry.style), *content)
     attributes = _classes("entry", "gutter", entry.style) | {"style": f"--gutter:{gutter}ch"}
     return E.dl(attributes, E.dt(entry.margin or "\u00a0"), E.dd(*content))
 
 
-def _entry_title(entry: Entry) -> Iterator[HtmlElement]:
+def _wording_above_voters(entry: Entry) -> Line | None:
+    """The first line of an entry whose title unfolds to voters. It joins the title, so that they come below both."""
+    has_voters = isinstance(entry.note, Tally) and any(entry.note.names)
+    first = entry.body[0] if entry.body else None
+    return first if has_voters and isinstance(first, Line) and first.text else None
+
+
+def _entry_title(entry: Entry, wording: Line | None) -> Iterator[HtmlElement]:
     line = entry.title_line
     title = E.span(_line("b" if line.style == "strong" else "span", line))
     if entry.detail:
         title.append(_faint(f" · {entry.detail}" if line.text else entry.detail))
     separator = _unstyled(" · " if line.text or entry.detail else "")
     if isinstance(entry.note, Tally):
-        yield _with_voters(entry.note, "entry-title", title, separator, _result(entry.note))
+        below = [E.br({"class": "unstyled"}), E.span({"class": "wording"}, _line("span", wording))] if wording else []
+        yield _with_voters(entry.note, "entry-title", title, separator, _result(entry.note), *below)
     elif entry.note:
         yield E.div({"class": "entry-title"}, title, separator, E.span({"class": "faint aside"}, entry.note))
     elif line.text or entry.detail:

@@ -65,8 +65,9 @@ _ENTRIES = """
 & .entry p { margin: .15em 0; }
 & .entry-title { display: flex; justify-content: space-between; align-items: baseline; gap: 0 1em; margin: 0; }
 & .entry-title > :first-child { min-width: 0; }
-& .entry-title:has(.result) { flex-wrap: wrap; }
+& .entry-title:has(.result) { flex-wrap: wrap; column-gap: .5em; }
 & .entry-title > .result { margin-left: auto; }
+& .entry-title > .wording { flex-basis: 100%; margin-top: .15em; }
 & .gutter { display: grid; width: auto; grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); }
 & .gutter > dt { padding-right: .5em; }
 & .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }
@@ -88,13 +89,13 @@ _ENTRIES = """
 # A bar is solid for, hatched against and hollow for abstentions, so that it needs no colour.
 _TALLIES = """
 & .vote { margin: .25em 0; }
-& .result { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 0 .6em; }
-& .chip { font-size: .9em; padding: 0 .5em; border-radius: .3em; background: rgba(128,128,128,.16); }
+& .result { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 0 .45em; }
+& .chip { font-size: .88em; padding: 0 .4em; border-radius: .3em; background: rgba(128,128,128,.16); }
 & .chip.carried { background: rgba(42,148,133,.22); }
 & .chip.carried::before { content: "✓ "; }
 & .chip.lost { background: rgba(207,106,50,.22); }
 & .chip.lost::before { content: "✕ "; }
-& .bar { display: inline-flex; gap: 1px; width: 5em; height: .6em; flex: none; }
+& .bar { display: inline-flex; gap: 1px; width: 3.5em; height: .6em; flex: none; }
 & .bar .ayes { background: #2a9485; }
 & .bar .noes { background: repeating-linear-gradient(135deg, #cf6a32 0 2px, transparent 2px 3.5px); }
 & .bar .abstentions { box-shadow: inset 0 0 0 1px #888; }

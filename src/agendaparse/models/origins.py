@@ -165,9 +165,10 @@ def _debates(item: MinuteItem) -> Iterator[Debate]:
     # A decision whose basis is the motion may say only "The motion was carried".
     recorded = {decision.motion_index: decision.text for decision in reversed(decisions) if decision.basis != "motion"}
     put_as = _substantive_motions(motions)
+    questions = tuple(motion.text for motion in motions if motion.text and motion.kind in ("original", "amendment"))
     original = amended = None
     for index, motion in enumerate(motions):
-        yield Debate(item.where, original, amended, recorded.get(index), tuple(put_as.get(index, ())))
+        yield Debate(item.where, original, amended, recorded.get(index), tuple(put_as.get(index, ())), questions)
         if motion.kind == "original":
             original, amended = motion.text, None
         elif motion.kind == "amendment" and motion.outcome == "carried":

@@ -55,6 +55,7 @@ class Debate(NamedTuple):
         amended: The wording of the last amendment to that motion that was carried before it.
         decision: The wording of the decision that records it.
         put_as: For an original motion, the index of the substantive motion that it became, or of each of its parts.
+        questions: The wordings of the original motions and the amendments of its minute.
     """
 
     where: tuple[Where, ...] = ()
@@ -62,6 +63,7 @@ class Debate(NamedTuple):
     amended: str | None = None
     decision: str | None = None
     put_as: tuple[int, ...] = ()
+    questions: tuple[str, ...] = ()
 
 
 class Origin(NamedTuple):
