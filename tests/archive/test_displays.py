@@ -366,3 +366,15 @@ def test_a_motion_that_was_put_in_parts_has_no_single_result(tmp_path):
     parts = [{"kind": "substantive", "outcome": outcome} for outcome in ("carried", "lost")]
     item = {"title": "Pier", "motions": [{"text": "Let it and paint it.", "proposer": {"name": "Ash"}}, *parts]}
     assert "Moved Motion · put later in 2 parts" in lines(archive_of_packs(tmp_path, paper(1, item)).person("Ash"))
+
+
+def test_a_person_says_which_kinds_of_record_were_not_found(archive, tmp_path):
+    assert "Not found" not in str(archive.person("Quill"))
+    assert "These papers gave no declared interests." in lines(archive.person("Marwick"))
+    only_present = archive_of_packs(tmp_path, paper(1, present=["Ash"])).person("Ash")
+    assert "no declared interests, no motions moved or seconded, no named votes." in words(only_present, in_sight=True)
+
+
+def test_a_body_that_is_not_named_is_last_in_the_calendar(tmp_path):
+    archive = archive_of_packs(tmp_path, paper(1, committee=None, date="2030-05-08"), paper(2))
+    assert has_in_order(words(archive, in_sight=True), "Cabinet 7", "Body not named 8")

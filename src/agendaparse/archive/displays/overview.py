@@ -37,6 +37,7 @@ MAX_COUNCILS: Final = 3  # that the title names
 MAX_SUBJECT_WORDS: Final = 8  # of a title to suggest a timeline for
 
 _ALL_MEETINGS: Final = "archive.tables.meetings.to_frame(brief=True)"
+_NO_BODY: Final = "Body not named"
 _DAYS_KEY: Final = Line("Days of meetings. A day in brackets has no minutes here.", "faint")
 _YEARS_KEY: Final = Line("Numbers of meetings. Those in brackets are further ones that have no minutes here.", "faint")
 _HELD: Final = {"minutes": "minutes", "agenda": "agenda, no minutes", "report": "reports, no minutes"}
@@ -84,7 +85,7 @@ def _problems(tables: Tables) -> Line | None:
 
 
 def _body(meeting: Row) -> str:
-    return body_name(meeting["committee"], meeting["council"]) or "Body not named"
+    return body_name(meeting["committee"], meeting["council"]) or _NO_BODY
 
 
 def _has_minutes(meeting: Row) -> bool:
@@ -153,7 +154,8 @@ def _busiest_bodies(meetings: Sequence[Row], *, by_council: bool) -> tuple[list[
     """The meetings of the bodies that met most often, in order of name, and a line that counts the other bodies."""
     bodies = grouped(meetings, lambda row: ((row["council"] or "") if by_council else "", _body(row)))
     busiest = sorted(bodies, key=lambda name: -len(bodies[name]))[:MAX_BODIES]
-    return [bodies[name] for name in sorted(busiest)], not_shown(len(bodies) - MAX_BODIES, "body", _ALL_MEETINGS)
+    busiest.sort(key=lambda name: (name[0], name[1] == _NO_BODY, name[1]))
+    return [bodies[name] for name in busiest], not_shown(len(bodies) - MAX_BODIES, "body", _ALL_MEETINGS)
 
 
 def _table(periods: Sequence[str], rows: Sequence[Sequence[Cell]], bodies: Sequence[Sequence[Row]]) -> DisplayTable:

@@ -87,6 +87,7 @@ def person_view(person: ArchivedPerson) -> DisplayPart:
         section("Attendance", [DisplayTable((), [_attendance_row(own, person.council) for own in attendance])]),
         _interests(person),
         *_business(person, tables),
+        _not_found(person),
         _meetings(person),
         fold(f"Spellings ({len(person.spellings)})", spellings if len(person.spellings) > 1 else []),
     ]
@@ -102,6 +103,20 @@ def _heading(person: ArchivedPerson) -> Heading:
     dates = date_range(person.first, person.last)
     summary = joined((dates and f"In papers from {dates}", person.attendance))
     return Heading(person.council or "", person.name, [joined((party, held)), Line(summary, "faint")])
+
+
+def _not_found(person: ArchivedPerson) -> DisplayPart | None:
+    """The kinds of record that have no section, because the papers gave none."""
+    parts = {mention.part for mention in person.mentions}
+    found = {
+        "declared interests": person.interests,
+        "motions moved or seconded": parts & _MOVED.keys(),
+        "named votes": parts & _VOTED.keys(),
+    }
+    missing = [kind for kind, records in found.items() if not records]
+    if not missing:
+        return None
+    return section("Not found", [Line(f"These papers gave no {', no '.join(missing)}.", "faint")])
 
 
 def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[Cell, ...]:
