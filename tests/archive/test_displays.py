@@ -378,3 +378,45 @@ def test_a_person_says_which_kinds_of_record_were_not_found(archive, tmp_path):
 def test_a_body_that_is_not_named_is_last_in_the_calendar(tmp_path):
     archive = archive_of_packs(tmp_path, paper(1, committee=None, date="2030-05-08"), paper(2))
     assert has_in_order(words(archive, in_sight=True), "Cabinet 7", "Body not named 8")
+
+
+def test_a_timeline_says_if_a_meeting_has_no_minutes(archive):
+    assert has_in_order(str(archive.timeline("Allotment rents")), "11 Mar 2031", "has no minutes of this meeting")
+    assert "no minutes" not in str(archive.timeline("kiosk"))
+
+
+def test_a_timeline_explains_its_matter_numbers_and_names_an_untitled_item(archive, tmp_path):
+    decisions = [{"text": "that the pier be mended."}]
+    titled, untitled = {"title": "Pier lighting", "resolutions": decisions}, {"number": "4", "resolutions": decisions}
+    packs = paper(1, titled), paper(2, titled, date="2030-06-04"), paper(3, untitled, date="2030-07-02")
+    shown = words(archive_of_packs(tmp_path, *packs).timeline("pier"), in_sight=True)
+    assert has_in_order(shown, "same matter number", "matter 1", "matter 1", "Item 4 (untitled) · Cabinet")
+    assert "matter number" not in str(archive.timeline("Saltings Lido"))
+
+
+@pytest.mark.parametrize(
+    ("cover", "page", "expected"),
+    [
+        ({"title": "Pier survey 2030"}, 3, "1 report"),
+        ({"title": "Pier survey 2030"}, 9, "2 reports"),
+        ({"title": "Pier rents"}, 3, "2 reports"),
+        ({"title": "Pier survey 2030", "recommendations": [{"text": "Mend it."}]}, 3, "2 reports"),
+    ],
+)
+def test_a_timeline_does_not_count_a_cover_as_a_report(tmp_path, cover, page, expected):
+    meeting = {"council": "Elmbury District Council", "committee": "Cabinet", "date": "2030-05-07"}
+    shared = {"agenda_item": "1", "date": "2030-05-07"}
+    reports = [shared | cover | {"where": [{"page": 2}]}, shared | {"title": "Pier survey", "where": [{"page": page}]}]
+    agenda = [{"number": "1", "title": "Pier"}]
+    pack = m.AgendaPack(source={"sha256": "0" * 64}, meeting=meeting, agenda=agenda, reports=reports)
+    assert expected in lines(archive_of_packs(tmp_path, pack).timeline("pier"))
+
+
+def test_an_excerpt_of_a_table_has_no_pipes(tmp_path):
+    item = {"title": "Rents", "paragraphs": [{"text": "Tenant: | Quay Stores | kiosk | £900"}]}
+    archive = archive_of_packs(tmp_path, paper(1, item))
+    hits = archive.search("kiosk")
+    assert "kiosk | £900" in hits[0].snippet
+    for result in (hits, hits[0], archive.timeline("kiosk")):
+        assert "Tenant: Quay Stores · kiosk · £900" in words(result)
+        assert "Tenant: Quay Stores · kiosk · £900" in str(result)

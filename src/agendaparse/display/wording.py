@@ -161,6 +161,11 @@ def cited_range(where: Iterable[Where]) -> str:
     return f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
 
 
+def without_pipes(excerpt: str) -> str:
+    """An excerpt with dots between the cells of a table, and none between a label and its value."""
+    return excerpt.replace(": | ", ": ").replace(" | ", " · ")
+
+
 def page_name(page: int | None, label: str | None, line: int | None = None) -> str:
     """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none. A text file gives "line 212"."""
     if line:

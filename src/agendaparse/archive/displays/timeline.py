@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import Final
 
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation_line, pages_line
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
@@ -27,7 +28,16 @@ from agendaparse.display.view import (
     section,
     shortened,
 )
-from agendaparse.display.wording import body_name, counted, date_range, decision_label, joined, review_line, short_date
+from agendaparse.display.wording import (
+    body_name,
+    counted,
+    date_range,
+    decision_label,
+    joined,
+    review_line,
+    short_date,
+    without_pipes,
+)
 from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import AgendaPack, Recommendation, Report, Resolution
@@ -38,6 +48,8 @@ OPENING_CHARS: Final = 30  # of a decision, which show that a passage repeats it
 MAX_OPENED_PACKS: Final = 10  # the tables have the clauses of a decision, but only its pack has its subheadings
 
 _CALL: Final = "timeline.to_frame()"
+_MATTERS_KEY: Final = Line("Items with the same matter number are one piece of business, at several meetings.", "faint")
+_NO_MINUTES: Final = Line("The archive has no minutes of this meeting.", "faint")
 
 _Item = Sequence[TimelineEvent]
 """The events of one item at one meeting."""
@@ -55,12 +67,13 @@ def timeline_view(timeline: Timeline, *, is_whole: bool = False) -> DisplayPart:
         passing = entries.fold(f"Mentioned in passing ({counted(len(others), 'other item')})", mentions)
     else:
         passing = section("Mentioned in passing", mentions, counted(len(others), "item"))
+    matters = list(_matters(timeline, is_whole=is_whole))
     left_out = f"Matches left out because they belong to no item: {timeline.left_out:,}. A search lists them."
     body = [
-        _heading(timeline, about),
+        _heading(timeline, about, has_matters=bool(matters)),
         *entries.latest(about, limit),
         passing,
-        entries.fold("Follow one matter", list(_matters(timeline, is_whole=is_whole))),
+        entries.fold("Follow one matter", matters),
         Line(left_out, "faint") if timeline.left_out and not is_whole else None,
     ]
     return DisplayPart(joined((timeline.title, timeline.council)), body, call=_CALL)
@@ -78,13 +91,14 @@ def _items(events: Iterable[TimelineEvent]) -> list[_Item]:
     return [list(own) for _, own in groupby(events, key=lambda event: event.item_id)]
 
 
-def _heading(timeline: Timeline, about: Sequence[_Item]) -> Heading:
+def _heading(timeline: Timeline, about: Sequence[_Item], *, has_matters: bool) -> Heading:
     decisions = [event for item in about for event in item if event.kind == "decision"]
     summary = joined((counted(len(about), "item"), counted(len(decisions), "decision"), _last_decision(decisions)))
     if not about:
         summary = "No item is about this, but some mention it."
     context = joined(("Timeline", _council_of(timeline)))
-    return Heading(context, timeline.title or "Untitled", [Line(summary, "faint")])
+    facts = [Line(summary, "faint"), _MATTERS_KEY if has_matters else ""]
+    return Heading(context, timeline.title or "Untitled", facts)
 
 
 def _council_of(timeline: Timeline) -> str | None:
@@ -134,6 +148,7 @@ class _Entries:
         self._has_one_body = len({(item[0].council, item[0].committee) for item in items if item[0].is_about}) <= 1
         self._motions: dict[str, MotionSummary] = {}
         self._packs: dict[str, AgendaPack] = {}
+        self._unminuted: set[str] = set()
         sourced = [(event, source) for item in items for event in item if (source := event._source())]
         for _, (*same,) in groupby(sourced, key=lambda pair: id(pair[1].tables)):
             tables = same[0][1].tables
@@ -142,6 +157,7 @@ class _Entries:
             }
             with suppress(SourceError):  # the archive has been rewritten or damaged; the events have all the words
                 self._motions |= motion_summaries(tables, voted, with_names=True)
+                self._unminuted |= _unminuted_meetings(tables, [source.row for _, source in same])
                 self._open_packs(tables, [event for event, _ in reversed(same)])
 
     def _open_packs(self, tables: Tables, events: Sequence[TimelineEvent]) -> None:
@@ -162,10 +178,11 @@ class _Entries:
 
     def entry(self, item: _Item) -> Entry:
         """An item under its date and body: its reports, interests, votes and decisions."""
+        item = [event for event in item if not _is_cover(event, item)]
         first = item[0]
         is_decided = any(event.kind == "decision" for event in item)
         body = [
-            Line(f"The meeting was {first.outcome}.", "flagged") if first.kind == "item" and first.outcome else None,
+            self._why_no_minute(first, is_decided=is_decided),
             review_line(_row(first).get("warning_codes")),
             *(self._all_steps(item) if self._is_whole else self._main_steps(item, is_decided=is_decided)),
         ]
@@ -173,7 +190,7 @@ class _Entries:
         if first.council != self._council:
             council = first.council or "council not named"
         number = self._matter_numbers.get(first.matter_id or "")
-        names = [body_name(first.committee, first.council), first.text if first.kind == "item" else None]
+        names = [body_name(first.committee, first.council), _title(first) if first.kind == "item" else None]
         if self._has_one_body:  # the titles then tell the items apart
             names.reverse()
         title, *others = [name for name in names if name] or ["Untitled"]
@@ -185,6 +202,14 @@ class _Entries:
             note=f"matter {number}" if number else None,
             style="decided" if is_decided else "stop",
         )
+
+    def _why_no_minute(self, first: TimelineEvent, *, is_decided: bool) -> Line | None:
+        """That the meeting of an item was not held, or that its minutes are not here."""
+        if first.kind != "item":
+            return None
+        if first.outcome:
+            return Line(f"The meeting was {first.outcome}.", "flagged")
+        return _NO_MINUTES if _row(first).get("meeting_key") in self._unminuted and not is_decided else None
 
     def _all_steps(self, item: _Item) -> Iterator[Content]:
         """Every step, each with its citation where that changes."""
@@ -232,7 +257,7 @@ class _Entries:
                 return Entry("Report", detail=text)
             case "interest":
                 return Entry("Interest", [Line(text)], detail=event.outcome or "")
-        return Line(_before_decisions(text, item))
+        return Line(without_pipes(_before_decisions(text, item)))
 
     def _decision(self, event: TimelineEvent) -> Outline:
         record = self._record(event)
@@ -275,6 +300,31 @@ class _Entries:
             return motion.tally
         wording = [] if is_repeated else [Line(motion.gist)]
         return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
+
+
+def _unminuted_meetings(tables: Tables, rows: Iterable[Row]) -> set[str]:
+    """The keys of those meetings of some rows that the archive knows only from an agenda or a report."""
+    keys = {key for row in rows if (key := row.get("meeting_key"))}
+    meetings = tables["meetings"].filter(is_in("meeting_key", keys)).rows("meeting_key", "source")
+    return {row["meeting_key"] for row in meetings if row["source"] != "minutes"}
+
+
+def _title(item: TimelineEvent) -> str:
+    """The title of an item, or what to call one that has none."""
+    number = _row(item).get("number")
+    return item.text or (f"Item {number} (untitled)" if number else "Untitled item")
+
+
+def _is_cover(event: TimelineEvent, item: _Item) -> bool:
+    """Whether a report is only the cover of another, which starts on the next page and repeats its title."""
+    if event.kind != "report" or not event.text or not event.citation.page:
+        return False
+    if any(_row(other).get("report") == _row(event).get("id") for other in item if other.kind == "recommendation"):
+        return False
+    next_page = event.citation.pack, event.citation.page + 1
+    reports = (other for other in item if other.kind == "report" and other.text)
+    titles = (other.text for other in reports if (other.citation.pack, other.citation.page) == next_page)
+    return any(contains_wording(title, event.text) or contains_wording(event.text, title) for title in titles)
 
 
 def _before_decisions(passage: str, item: _Item) -> str:

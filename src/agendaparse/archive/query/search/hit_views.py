@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.archive.query.citations import citation_line
 from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
-from agendaparse.display.wording import body_name, joined, short_date
+from agendaparse.display.wording import body_name, joined, short_date, without_pipes
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
@@ -43,7 +43,8 @@ def items_view(items: Sequence[ItemHits]) -> DisplayPart:
 def hit_view(hit: Hit) -> DisplayPart:
     """A hit, with its full text folded below it."""
     is_cut = " ".join(hit.text.split()) not in hit.snippet
-    return DisplayPart("", [*_lines(hit), DisplayPart("Full text", [Line(hit.text)]).folded() if is_cut else None])
+    full_text = DisplayPart("Full text", [Line(without_pipes(hit.text))]).folded()
+    return DisplayPart("", [*_lines(hit), full_text if is_cut else None])
 
 
 def _by_item(found: SearchResults) -> DisplayTable:
@@ -71,10 +72,11 @@ def _kind_and_number(hit: Hit) -> tuple[str, str | None]:
 def _lines(hit: Hit, *, with_meeting: bool = True) -> list[Line]:
     item = f"item {hit.agenda_item}" if hit.agenda_item else None
     meeting = joined((short_date(hit.date), body_name(hit.committee, hit.council), hit.council, item))
+    pieces = [(without_pipes(text), is_highlighted) for text, is_highlighted in hit.snippet_parts()]
     return [
         Line(meeting if with_meeting else "", "strong"),
         Line(joined((*_kind_and_number(hit), hit.heading)), "faint"),
-        Line(hit.snippet, pieces=list(hit.snippet_parts())),
+        Line("".join(text for text, _ in pieces), pieces=pieces),
         Line(hit.difference or "", "flagged"),
         citation_line(hit.citation),
     ]
