@@ -420,3 +420,14 @@ def test_an_excerpt_of_a_table_has_no_pipes(tmp_path):
     for result in (hits, hits[0], archive.timeline("kiosk")):
         assert "Tenant: Quay Stores · kiosk · £900" in words(result)
         assert "Tenant: Quay Stores · kiosk · £900" in str(result)
+
+
+def test_a_warning_has_its_message_before_its_code(tmp_path):
+    motion = {"text": "Let it.", "proposer": {"name": "Ash"}, "outcome": "carried"}
+    warning = {"code": "vote-count-mismatch", "message": "Two names are missing.", "minutes_index": 0, "item_index": 0}
+    pack = paper(1, {"title": "Pier", "motions": [motion]}).model_copy(
+        update={"diagnostics": (m.Diagnostic(**warning),)}
+    )
+    archive = archive_of_packs(tmp_path, pack)
+    for result in (archive.meeting(), archive.person("Ash"), archive.timeline("pier")):
+        assert "Needs review: Two names are missing (vote-count-mismatch)" in lines(result)

@@ -95,7 +95,8 @@ def test_displays_mark_the_minute(pack):
     console = Console(file=io.StringIO(), width=250)
     print_summary(pack, console)
     minutes = pack.minutes[0]
-    note = f"Needs review: {CODE}"
+    message = next(found.message for found in pack.diagnostics if found.code == CODE)
+    note = f"Needs review: {message.removesuffix('.')} ({CODE})"
     assert console.file.getvalue().count(note) == pack._repr_html_().count(note) == 2  # the pack, and the minute
     assert [note in str(item) for item in minutes.items] == [False, True, False]
     assert [note in str(minutes.items[index : index + 1]) for index in range(3)] == [False, True, False]

@@ -36,9 +36,11 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import (
     body_name,
     cited,
+    first_messages,
     joined,
     long_date,
     meeting_status,
+    needs_review,
     short_date,
     titled,
 )
@@ -97,7 +99,7 @@ def pack_view(pack: AgendaPack, max_papers: int | None = MAX_PARTS) -> DisplayPa
     is_flagged = pack.quality is not None and pack.quality.needs_review
     notes = (
         Line(describe_contents(pack), "faint"),
-        Line(describe_quality(pack.quality), "flagged" if is_flagged else "faint"),
+        Line(describe_quality(pack.quality, pack.diagnostics), "flagged" if is_flagged else "faint"),
         Line(describe_model(pack), "faint"),
     )
     papers: list[Minutes | Report] = [*pack.minutes, *pack.reports]
@@ -203,11 +205,11 @@ def coloured_blocks(pack: AgendaPack) -> Iterator[list[SectionBlock]]:
         yield [block for block in found if rated.isdisjoint((place.file, place.page) for place in block.where)]
 
 
-def describe_quality(quality: Quality | None) -> str:
-    """Whether a result needs review and why, and its coverage, in one line."""
+def describe_quality(quality: Quality | None, diagnostics: Sequence[Diagnostic] = ()) -> str:
+    """Whether a result needs review and why, and its coverage, in one line. `diagnostics` give the messages."""
     if quality is None:
         return "Quality not assessed"
-    verdict = f"Needs review: {', '.join(quality.reasons)}" if quality.needs_review else "No warnings"
+    verdict = needs_review(quality.reasons, first_messages(diagnostics)) if quality.needs_review else "No warnings"
     return joined((verdict, quality.coverage is not None and f"coverage {quality.coverage:.0%}"))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 
 from agendaparse.display.view import Line
 from agendaparse.models import (
@@ -11,6 +11,7 @@ from agendaparse.models import (
     AttendanceStatus,
     Contact,
     Declaration,
+    Diagnostic,
     Meeting,
     Where,
 )
@@ -48,13 +49,25 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
 
 
 def warning_line(record: object) -> Line | None:
-    """The mark of a record whose minute has a warning: "Needs review: vote-count-mismatch"."""
-    return review_line(warning_codes(record))
+    """The mark of a record whose minute has a warning."""
+    origin = origin_of(record) or Origin()
+    return review_line(warning_codes(record), first_messages(origin.diagnostics))
 
 
-def review_line(codes: str | None) -> Line | None:
-    """The same mark for some `warning_codes`."""
-    return Line(f"Needs review: {codes}", "flagged") if codes else None
+def review_line(codes: str | None, messages: Mapping[str, str]) -> Line | None:
+    """The same mark for some `warning_codes`, given their messages."""
+    return Line(needs_review(codes.split("; "), messages), "flagged") if codes else None
+
+
+def needs_review(codes: Iterable[str], messages: Mapping[str, str]) -> str:
+    """Each code after its message, if that is known: "Needs review: No date was found (field-missing)"."""
+    reasons = (f"{messages[code].removesuffix('.')} ({code})" if code in messages else code for code in codes)
+    return f"Needs review: {'; '.join(reasons)}"
+
+
+def first_messages(diagnostics: Sequence[Diagnostic]) -> dict[str, str]:
+    """The message of the first warning or error of each code."""
+    return {found.code: found.message for found in reversed(diagnostics) if found.severity != "info"}
 
 
 def meeting_of(record: object) -> str:

@@ -10,6 +10,7 @@ from itertools import groupby
 from typing import Final
 
 from agendaparse.archive.definitions.schema import PART_ID
+from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation_line, pages_line
@@ -190,7 +191,8 @@ def _motions_and_votes(person: ArchivedPerson, tables: Tables) -> list[Content]:
     ids = set(map(_minute_id, shown))
     motions = motion_summaries(tables, ids, with_names=False)
     rows = tables["all_minutes"].filter(is_in("id", ids)).rows("id", "number", "title", "warning_codes") if ids else []
-    minutes = {row["id"]: row for row in rows}
+    messages = warning_messages(tables, (row["id"] for row in rows if row["warning_codes"]))
+    minutes = {row["id"]: row | {"messages": messages.get(row["id"], {})} for row in rows}
 
     moved = [mention for mention in shown if mention.part in _MOVED]
     moved_count = sum(len(by_kind[part]) for part in _MOVED)
@@ -227,7 +229,7 @@ def _by_item(
         is_unclear = len(sides) > len({vote for vote, _ in sides})
         has_one_page = len({mention.citation.page for mention in own}) == 1
         body = [
-            review_line(minute["warning_codes"]),
+            review_line(minute["warning_codes"], minute["messages"]),
             Line("They are named on more than one side of a vote here.", "flagged") if is_unclear else None,
             *(_part_in_motion(mention, motions, with_page=not has_one_page) for mention in own),
             pages_line([mention.citation for mention in own]),

@@ -7,6 +7,7 @@ from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
+from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation_line, pages_line
@@ -149,15 +150,19 @@ class _Entries:
         self._motions: dict[str, MotionSummary] = {}
         self._packs: dict[str, AgendaPack] = {}
         self._unminuted: set[str] = set()
+        self._messages: dict[str, dict[str, str]] = {}
         sourced = [(event, source) for item in items for event in item if (source := event._source())]
         for _, (*same,) in groupby(sourced, key=lambda pair: id(pair[1].tables)):
             tables = same[0][1].tables
             voted = {
                 _motion_id(source.row).rpartition("/motions/")[0] for event, source in same if event.kind == "vote"
             }
+            rows = [source.row for event, source in same if event.kind == "item"]
+            flagged = (row["minute"] for row in rows if row.get("warning_codes") and row["minute"])
             with suppress(SourceError):  # the archive has been rewritten or damaged; the events have all the words
                 self._motions |= motion_summaries(tables, voted, with_names=True)
-                self._unminuted |= _unminuted_meetings(tables, [source.row for _, source in same])
+                self._unminuted |= _unminuted_meetings(tables, rows)
+                self._messages |= warning_messages(tables, flagged)
                 self._open_packs(tables, [event for event, _ in reversed(same)])
 
     def _open_packs(self, tables: Tables, events: Sequence[TimelineEvent]) -> None:
@@ -183,7 +188,7 @@ class _Entries:
         is_decided = any(event.kind == "decision" for event in item)
         body = [
             self._why_no_minute(first, is_decided=is_decided),
-            review_line(_row(first).get("warning_codes")),
+            review_line(_row(first).get("warning_codes"), self._messages.get(_row(first).get("minute", ""), {})),
             *(self._all_steps(item) if self._is_whole else self._main_steps(item, is_decided=is_decided)),
         ]
         council = None
