@@ -387,10 +387,10 @@ def test_a_timeline_says_if_a_meeting_has_no_minutes(archive):
 
 def test_a_timeline_explains_its_matter_numbers_and_names_an_untitled_item(archive, tmp_path):
     decisions = [{"text": "that the pier be mended."}]
-    titled, untitled = {"title": "Pier lighting", "resolutions": decisions}, {"number": "4", "resolutions": decisions}
+    titled, untitled = {"title": "Pier lighting", "resolutions": decisions}, {"resolutions": decisions}
     packs = paper(1, titled), paper(2, titled, date="2030-06-04"), paper(3, untitled, date="2030-07-02")
     shown = words(archive_of_packs(tmp_path, *packs).timeline("pier"), in_sight=True)
-    assert has_in_order(shown, "same matter number", "matter 1", "matter 1", "Item 4 (untitled) · Cabinet")
+    assert has_in_order(shown, "same matter number", "matter 1", "matter 1", "Untitled item · Cabinet")
     assert "matter number" not in str(archive.timeline("Saltings Lido"))
 
 

@@ -110,7 +110,8 @@ def test_every_section_of_a_pack_is_assessed():
 
 
 def test_the_summary_and_the_notebook_view_show_the_flag():
-    for text, line in ((MINUTES, "No warnings"), (UNDATED, "Needs review: field-missing")):
+    flag = "Needs review: Not found in the minutes: date (field-missing)"
+    for text, line in ((MINUTES, "No warnings"), (UNDATED, flag)):
         pack = agendaparse.parse(text.encode(), form="markdown")
         assert f"{line} · coverage " in pack._repr_html_()
         assert f"{line} · coverage " in render_text(partial(print_summary, pack), terminal=False)

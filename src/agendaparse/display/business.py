@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from os.path import commonprefix
 
 from agendaparse.display.printed_lines import (
     MAX_GIST_CHARS,
@@ -107,9 +106,15 @@ def _from_difference(text: str, others: Iterable[str]) -> str:
         return ""
     opening = text[:MIN_SHARED_CHARS]
     alike = (other[other.index(opening) :] for other in others if opening in other and text not in other)
-    shared = max((commonprefix([text, other]) for other in alike), key=len, default="")
-    skipped_words = shared.count(" ") - CONTEXT_WORDS
-    return text.split(" ", skipped_words)[-1] if skipped_words > 0 else ""
+    words = text.split()
+    shared = max((_shared_words(words, other.split()) for other in alike), default=0)
+    return " ".join(words[shared - CONTEXT_WORDS :]) if shared > CONTEXT_WORDS else ""
+
+
+def _shared_words(first: Sequence[str], second: Sequence[str]) -> int:
+    """How many words two texts have in common at their start."""
+    differences = (index for index, (word, other) in enumerate(zip(first, second, strict=False)) if word != other)
+    return next(differences, min(len(first), len(second)))
 
 
 def _text_to_amend(motion: Motion) -> str:

@@ -195,7 +195,8 @@ class _Entries:
         if first.council != self._council:
             council = first.council or "council not named"
         number = self._matter_numbers.get(first.matter_id or "")
-        names = [body_name(first.committee, first.council), _title(first) if first.kind == "item" else None]
+        subject = (first.text or "Untitled item") if first.kind == "item" else None
+        names = [body_name(first.committee, first.council), subject]
         if self._has_one_body:  # the titles then tell the items apart
             names.reverse()
         title, *others = [name for name in names if name] or ["Untitled"]
@@ -312,12 +313,6 @@ def _unminuted_meetings(tables: Tables, rows: Iterable[Row]) -> set[str]:
     keys = {key for row in rows if (key := row.get("meeting_key"))}
     meetings = tables["meetings"].filter(is_in("meeting_key", keys)).rows("meeting_key", "source")
     return {row["meeting_key"] for row in meetings if row["source"] != "minutes"}
-
-
-def _title(item: TimelineEvent) -> str:
-    """The title of an item, or what to call one that has none."""
-    number = _row(item).get("number")
-    return item.text or (f"Item {number} (untitled)" if number else "Untitled item")
 
 
 def _is_cover(event: TimelineEvent, item: _Item) -> bool:
