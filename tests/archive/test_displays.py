@@ -370,9 +370,9 @@ def test_a_motion_that_was_put_in_parts_has_no_single_result(tmp_path):
 
 def test_a_person_says_which_kinds_of_record_were_not_found(archive, tmp_path):
     assert "Not found" not in str(archive.person("Quill"))
-    assert "These papers gave no declared interests." in lines(archive.person("Marwick"))
+    assert "No declared interests were found in these papers." in lines(archive.person("Marwick"))
     only_present = archive_of_packs(tmp_path, paper(1, present=["Ash"])).person("Ash")
-    assert "no declared interests, no motions moved or seconded, no named votes." in words(only_present, in_sight=True)
+    assert "No declared interests, motions or named votes were found" in words(only_present, in_sight=True)
 
 
 def test_a_body_that_is_not_named_is_last_in_the_calendar(tmp_path):

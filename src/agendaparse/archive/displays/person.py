@@ -111,13 +111,15 @@ def _not_found(person: ArchivedPerson) -> DisplayPart | None:
     parts = {mention.part for mention in person.mentions}
     found = {
         "declared interests": person.interests,
-        "motions moved or seconded": parts & _MOVED.keys(),
+        "motions": parts & _MOVED.keys(),
         "named votes": parts & _VOTED.keys(),
     }
     missing = [kind for kind, records in found.items() if not records]
     if not missing:
         return None
-    return section("Not found", [Line(f"These papers gave no {', no '.join(missing)}.", "faint")])
+    *others, last = missing
+    kinds = f"{', '.join(others)} or {last}" if others else last
+    return section("Not found", [Line(f"No {kinds} were found in these papers.", "faint")])
 
 
 def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[Cell, ...]:
