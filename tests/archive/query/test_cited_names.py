@@ -66,9 +66,9 @@ NAMES = {"May/Minutes.md", "July/Minutes.md", "Other.md"}
 
 
 @pytest.mark.parametrize("table", ["decisions", "resolutions", "attendance"])
-def test_frames_to_read_name_one_file(archive, table):
+def test_a_frames_citation_names_one_file_and_its_column_of_files_has_plain_names(archive, table):
     pytest.importorskip("pandas")
-    assert set(archive.tables[table].to_frame(tidy=True).file) == NAMES
+    assert set(archive.tables[table].to_frame(tidy=True).file) == {"Minutes.md", "Other.md"}
     assert {cited.partition(",")[0] for cited in archive.tables[table].to_frame(brief=True).citation} == NAMES
 
 

@@ -37,7 +37,7 @@ def brief_table(reader: TableReader, *, by_date: bool = False) -> pd.DataFrame:
     available = {*reader.columns, *lookups_of(reader.about)}
     others = [name for name in (*CONTEXT, *_PLACE, "resolution_kind") if name in available]
     last = AFTER_CONTEXT.get(reader.name, ())
-    table = read_columns(reader, [*content.values(), *others, *last])
+    table = read_columns(reader, [*content.values(), *others, *last], as_cited=True)
 
     columns = {name: table[tidy_name] for name, tidy_name in content.items()}
     if reader.name == "decisions":  # the view's own kind is "carried" where a list of decisions has "resolved"

@@ -94,14 +94,14 @@ def lookups_of(table: ArchiveTable) -> dict[str, Lookup]:
 class RowNames:
     """Looks up names for any number of batches of a table's rows. Each other table is read once."""
 
-    def __init__(self, reader: TableReader, lookups: dict[str, Lookup]) -> None:
-        """Read the tables that have the names."""
+    def __init__(self, reader: TableReader, lookups: dict[str, Lookup], *, as_cited: bool = False) -> None:
+        """Read the tables that have the names. With `as_cited`, `file` is the name that a citation gives."""
         self._lookups = lookups
         self._tables = {
             table: _read(reader, table, {lookup.column for lookup in lookups.values() if lookup.table == table})
             for table in {lookup.table for lookup in lookups.values()}
         }
-        self._cited_names = _cited_names(reader)
+        self._cited_names = _cited_names(reader) if as_cited else {}
 
     @property
     def source_columns(self) -> set[str | None]:

@@ -60,9 +60,9 @@ def in_date_order(table: pa.Table, reader: TableReader) -> pa.Table:
     return table.take(pc.sort_indices(dates))
 
 
-def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
-    """Read some columns of a table's tidy frame."""
-    return _readable_table(reader, names, lambda stored: reader.to_arrow(*stored))
+def read_columns(reader: TableReader, names: Sequence[str], *, as_cited: bool = False) -> pa.Table:
+    """Read some columns of a table's tidy frame. With `as_cited`, `file` is the name that a citation gives."""
+    return _readable_table(reader, names, lambda stored: reader.to_arrow(*stored), as_cited=as_cited)
 
 
 def with_pandas_types(table: pa.Table) -> pd.DataFrame:
@@ -96,13 +96,15 @@ def first_rows(reader: TableReader, count: int) -> pa.Table:
     names = _tidy_columns(reader.about)
     if "file" in _lookups(reader.about):
         names.append("file")
-    return _readable_table(reader, names, read)
+    return _readable_table(reader, names, read, as_cited=True)
 
 
-def _readable_table(reader: TableReader, names: Sequence[str], read: Callable[[list[str]], pa.Table]) -> pa.Table:
+def _readable_table(
+    reader: TableReader, names: Sequence[str], read: Callable[[list[str]], pa.Table], *, as_cited: bool
+) -> pa.Table:
     """Build some columns of a tidy frame from the stored columns that `read` returns."""
     lookups = {name: lookup for name, lookup in _lookups(reader.about).items() if name in names}
-    row_names = RowNames(reader, lookups)
+    row_names = RowNames(reader, lookups, as_cited=as_cited)
     stored = {"id" if name == "sequence" else name for name in names if name not in lookups}
     stored |= {name for name in reader.columns if name in row_names.source_columns}
     table = row_names.added_to(read(sorted(stored)))
