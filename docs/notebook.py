@@ -21,13 +21,19 @@ MONITORING = Path(__file__).parents[1] / "fixtures/monitoring"
 PACK = "fixtures/packs/brackenshire-scrutiny"
 
 
-def run(folder: Path, *papers: Path) -> NotebookNode:
-    """Run the notebook below a folder, on a copy of some folders of papers. A failing cell raises an error."""
+def run(folder: Path, *papers: Path, names: dict[str, str] | None = None) -> NotebookNode:
+    """Run the notebook below a folder, on a copy of some folders of papers. A failing cell raises an error.
+
+    `names` gives what to look up in those papers, in place of each name of the samples.
+    """
     shutil.copytree(NOTEBOOK.parents[1] / PACK, folder / PACK)
     folder /= "docs"
     for source in papers:
         shutil.copytree(source, folder / "packs", dirs_exist_ok=True)
     notebook = nbformat.read(NOTEBOOK, as_version=4)
+    for cell in notebook.cells:
+        for sample, name in (names or {}).items():
+            cell.source = cell.source.replace(sample, name)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
         if cell.cell_type == "code":

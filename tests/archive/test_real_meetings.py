@@ -38,11 +38,13 @@ def folder(tmp_path_factory):
 def test_the_notebook_runs_on_separately_published_papers(folder):
     pytest.importorskip("nbclient")
     pytest.importorskip("typst")
-    notebook = runpy.run_path(str(ROOT / "docs/notebook.py"))["run"](folder, COLLECTION / "papers")
+    names = {"Wexmere": "Kent", "2031-02-20": "2025-02-13", "item(74)": "item(291)", "Saltings Lido": "Family Hubs"}
+    notebook = runpy.run_path(str(ROOT / "docs/notebook.py"))["run"](folder, COLLECTION / "papers", names=names)
     outputs = [output.data for cell in notebook.cells for output in cell.get("outputs", ())]
-    assert [list(data) for data in outputs].count(["text/html"]) == 17
+    assert [list(data) for data in outputs].count(["text/html"]) == 19
     assert sum("image/png" in data for data in outputs) == 2  # the sample pack's plot, and a hit in these papers
     assert "Kent County Council" in outputs[9]["text/html"]
+    assert "Substantive motion" in outputs[13]["text/html"]
 
 
 @pytest.fixture(scope="module")
