@@ -96,8 +96,9 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         follow_motions(item, parsed, written)
         put_cued_actions_first(item)
     reworded = {id(record) for verdict, record in applied if verdict.change.path.endswith(".text")}
-    if applied:
-        _follow_wordings(result, unworded - reworded)
+    to_word_again = unworded - reworded
+    if applied and to_word_again:
+        _follow_wordings(result, to_word_again)
     _follow_decisions(result, deferrals)
     corrected = _validated(result)
     moved = {positions[key]: position for key, position in _minute_positions(result).items() if key in positions}
