@@ -85,9 +85,10 @@ def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
     """
     lines = lines or motion_lines(motion)
     reprinted = _text_to_amend(motion)
-    if motion.struck and first_new_line(lines, reprinted) is None:
+    first_new = first_new_line(lines, reprinted)
+    if motion.struck and first_new is None:
         return shortened(f"Strikes out: {' … '.join(motion.struck)}", MAX_GIST_CHARS)
-    new_text = " ".join(line.full_text for line in lines[first_new_line(lines, reprinted) :])
+    new_text = " ".join(line.full_text for line in lines[first_new:])
     if difference := _from_difference(new_text, _rivals(motion)):
         return f"… {shortened(difference, MAX_GIST_CHARS)}"
     return gist(lines, reprinted)
