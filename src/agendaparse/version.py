@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-VERSION = "0.20.0"
-PARSER_REVISION = 51
+VERSION = "0.21.0"
+PARSER_REVISION = 52
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
