@@ -81,7 +81,7 @@ def inspect(
         number = _page_number(document, page)
         layout = lay_out_pack(document)
         if block is not None:
-            from agendaparse.display.roles import Roles
+            from agendaparse.display.inspection.roles import Roles
 
             typer.echo(escape_controls(Roles(layout).explain(page if number else None, block)))
         elif as_text:
@@ -113,8 +113,8 @@ def _page_number(document: Document, requested: int | None) -> int | None:
 
 def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
     """The blocks of a page as text, or of the whole document if `number` is None."""
+    from agendaparse.display.inspection.roles import Roles
     from agendaparse.display.picture import page_text
-    from agendaparse.display.roles import Roles
     from agendaparse.document.reprint import as_printed
 
     if roles:
@@ -126,8 +126,8 @@ def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
 
 def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Mark], dict[str, str]]:
     """The boxes to draw on a page, and their colours."""
+    from agendaparse.display.inspection.roles import Roles, role_marks
     from agendaparse.display.picture import COLOURS, page_marks
-    from agendaparse.display.roles import Roles, role_marks
     from agendaparse.document.reprint import as_printed
 
     return role_marks(Roles(layout).on(number)) if roles else (page_marks(as_printed(layout), number), COLOURS)

@@ -7,7 +7,7 @@ from typing import Any
 
 from agendaparse.display.columns import Column, fields_of, is_internal, minute_columns, one_line
 from agendaparse.display.minutes_views import business_list_view, items_view
-from agendaparse.display.parts import part_of
+from agendaparse.display.pack_views import part_of
 from agendaparse.display.record_tables import table_of
 from agendaparse.display.report_views import recommendations_view
 from agendaparse.display.view import (

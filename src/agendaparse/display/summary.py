@@ -8,7 +8,7 @@ from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
 
-from agendaparse.display.parts import pack_view
+from agendaparse.display.pack_views import pack_view
 from agendaparse.display.status import COLOURS, DARK
 from agendaparse.display.text_layout import lay_out
 from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line, StatusCell, text_of

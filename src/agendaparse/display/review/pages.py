@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any
 import pypdfium2
 
 from agendaparse.checks.coverage import RecordIndex
-from agendaparse.display.fields import Fields
-from agendaparse.display.tracing import has_boxes
+from agendaparse.display.inspection.fields import Fields
+from agendaparse.display.inspection.tracing import has_boxes
 from agendaparse.document import Block, Box, DocumentLayout, Item, Page, SourceLine, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in

@@ -18,12 +18,12 @@ from agendaparse import __version__
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.display.parts import coloured_blocks, describe_model, describe_quality
+from agendaparse.display.inspection.tracing import blocks_by_path, number_blocks
+from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.display.review.result import ReviewPage
 from agendaparse.display.status import CELL_FILLS
-from agendaparse.display.tracing import blocks_by_path, number_blocks
 from agendaparse.document.reprint import as_printed
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from pydantic import BaseModel
 
-from agendaparse.display.tracing import number_of
+from agendaparse.display.inspection.tracing import number_of
 from agendaparse.document import Block, Box
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.text import words_in

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.display.features import describe_feature
+from agendaparse.display.inspection.features import describe_feature
 from agendaparse.models import SectionKind
 from agendaparse.split import Paper
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of

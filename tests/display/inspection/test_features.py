@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.display.features import describe_feature
+from agendaparse.display.inspection.features import describe_feature
 
 pytestmark = pytest.mark.extended
 

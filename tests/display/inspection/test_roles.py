@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from typer.testing import Result
 
-from agendaparse.display.readings import describe_choice
-from agendaparse.display.roles import Roles
+from agendaparse.display.inspection.readings import describe_choice
+from agendaparse.display.inspection.roles import Roles
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read

@@ -8,7 +8,7 @@ import io
 import pytest
 from rich.console import Console
 
-from agendaparse.display.parts import part_of
+from agendaparse.display.pack_views import part_of
 from agendaparse.display.summary import print_part
 from agendaparse.display.view import DisplayPart, StatusCell
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, RagTable, Report, WorkPlan, WorkPlanEntry

@@ -8,12 +8,12 @@ from itertools import count, cycle, starmap
 from textwrap import fill, shorten
 from typing import NamedTuple
 
-from agendaparse.display.features import describe_cue
-from agendaparse.display.fields import Fields
-from agendaparse.display.paper_kinds import describe_paper
+from agendaparse.display.inspection.features import describe_cue
+from agendaparse.display.inspection.fields import Fields
+from agendaparse.display.inspection.paper_kinds import describe_paper
+from agendaparse.display.inspection.readings import describe_choice, describe_scores
+from agendaparse.display.inspection.tracing import number_blocks, number_of
 from agendaparse.display.picture import Mark
-from agendaparse.display.readings import describe_choice, describe_scores
-from agendaparse.display.tracing import number_blocks, number_of
 from agendaparse.document import Block, DocumentLayout, Role
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
