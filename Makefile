@@ -64,7 +64,7 @@ types: $(VENV)/installed-check ## run mypy
 test-cases: $(VENV)/installed-test ## every case of every test that is not slow
 	$(PYTEST) -p no:hypothesispytest --all-cases $(ARGS)
 
-# The slow tests. tests/markers.py explains which they are.
+# The slow tests. tests/support/markers.py explains which they are.
 # `ARGS=--explore` gives the property tests new random examples.
 test-more: $(VENV)/installed-dev ## the slow tests
 	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from tests import crashes, extras, run_cache
-from tests.folders import REAL_PAPERS
-from tests.markers import (
+from tests.support import crashes, extras, run_cache
+from tests.support.folders import REAL_PAPERS
+from tests.support.markers import (
     NO_REAL_PAPERS,
     add_markers,
     is_short_run,

@@ -16,8 +16,8 @@ from agendaparse.document import Document, Page
 from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.models import AgendaPack
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.layout.build import BODY, document, page, run, wrapped
+from tests.support.corpus import parsed
 
 PACK = FIXTURES / "packs" / "northmoor-supplement" / "pack.pdf"
 

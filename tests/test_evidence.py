@@ -17,7 +17,7 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.models import Where
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from tests.corpus import all_pdfs, name_of, parsed
+from tests.support.corpus import all_pdfs, name_of, parsed
 
 pytestmark = pytest.mark.extended
 

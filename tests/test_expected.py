@@ -9,8 +9,8 @@ import pytest
 
 from fixtures.render.manifest import Pack, load, names
 from fixtures.render.stored import stored
-from tests.corpus import parsed
-from tests.expected import DERIVED, expected_of
+from tests.support.corpus import parsed
+from tests.support.expected import DERIVED, expected_of
 
 
 def cases() -> list[tuple[Pack, str]]:

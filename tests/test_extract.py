@@ -17,9 +17,9 @@ from agendaparse.models import Diagnostic
 from agendaparse.pipeline.parts import FIRST_PAGES, GROWTH, MAX_SHORT_PAGES
 from agendaparse.pipeline.single_part import warnings_about
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.readers.pdf.build import pdf_of
 from tests.split.joining import front, pdf
+from tests.support.corpus import parsed
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 

@@ -7,14 +7,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests import corpus, extras, markers
 from tests.conftest import ROOT
+from tests.support import corpus, extras, markers
 
 TESTS = """
 import types
 import pytest
 from hypothesis import given, strategies
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 
 @pytest.fixture
 def browser(): ...

@@ -14,7 +14,7 @@ from agendaparse.batch import engines
 from tests.batch.samples import shared_engine
 from tests.cli.commands import run
 from tests.conftest import FIXTURES
-from tests.systems import not_on_windows
+from tests.support.systems import not_on_windows
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 

@@ -12,7 +12,7 @@ import agendaparse
 from agendaparse.cli import app
 from agendaparse.pipeline.parts import ALL_PARTS, FIRST_PAGES, FRONT_PARTS, GROWTH
 from tests.conftest import FIXTURES
-from tests.corpus import parsed, shared_pdfs
+from tests.support.corpus import parsed, shared_pdfs
 
 PACK = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
 

@@ -14,7 +14,7 @@ from datetime import date, time
 import pytest
 
 import agendaparse
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 
 pytestmark = pytest.mark.extended
 

@@ -9,7 +9,7 @@ import agendaparse
 from agendaparse.archive.inputs.sources import decode_list, find, listed_sources
 from agendaparse.corrections import load_corrections
 from tests.corrections.changes import PAPER
-from tests.systems import needs_any_file_name, symlink
+from tests.support.systems import needs_any_file_name, symlink
 
 ENCODINGS = ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"]
 

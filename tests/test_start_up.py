@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from tests.conftest import FIXTURES
-from tests.source_files import existing_modules
+from tests.support.source_files import existing_modules
 
 PDF_ENGINES = {"pypdfium2", "pypdfium2_raw", "pikepdf", "pdfminer", "pdfplumber"}
 RUN_COMMAND = """

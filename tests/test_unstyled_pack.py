@@ -7,7 +7,7 @@ import pytest
 
 from tests.invariance.fields import without_fields
 from tests.invariance.formats import NOT_COMPARED
-from tests.same_words import FORMATS, parse_as
+from tests.support.same_words import FORMATS, parse_as
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "unstyled"
 

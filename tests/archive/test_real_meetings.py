@@ -17,7 +17,7 @@ import pytest
 import agendaparse
 from agendaparse.batch import run_batch
 from tests.conftest import ROOT
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 
 COLLECTION = REAL_PAPERS / "meetings" / "kent"
 COUNTY, BOROUGH, PARISH = "Kent County Council", "Southwark Council", "Steep Parish Council"

@@ -16,7 +16,7 @@ from tests.conftest import FIXTURES, ROOT
 from tests.docs.archive_pages import NEED_AN_ARCHIVE
 from tests.docs.examples import without_mistakes
 from tests.full_text.papers import MINUTES
-from tests.systems import symlink
+from tests.support.systems import symlink
 
 pytestmark = pytest.mark.extended
 

@@ -22,8 +22,8 @@ from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same, files, press_ctrl_c, start_script, wait_for_packs
 from tests.batch.parsers import workers_waiting, write_gated_papers
 from tests.batch.samples import LIMITS, archive_of, few_samples
-from tests.systems import needs_signals
-from tests.waiting import wait_for
+from tests.support.systems import needs_signals
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 

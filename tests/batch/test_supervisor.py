@@ -27,8 +27,8 @@ from tests.batch.calls import (
     print_noise,
     start_subprocess,
 )
-from tests.systems import not_on_windows
-from tests.waiting import wait_for
+from tests.support.systems import not_on_windows
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 

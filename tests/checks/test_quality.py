@@ -12,7 +12,7 @@ from agendaparse.display.summary import print_summary
 from agendaparse.models import AgendaPack, Diagnostic, Section, Source, Where
 from tests.checks.sample_minutes import MINUTES, UNDATED
 from tests.conftest import FIXTURES, ROOT
-from tests.corpus import parsed
+from tests.support.corpus import parsed
 
 SOURCE = Source(sha256="0" * 64)
 

@@ -22,7 +22,7 @@ from agendaparse.cli import app
 from agendaparse.display.console import escape_controls, render_text
 from tests.archive import small
 from tests.cli.commands import run
-from tests.systems import needs_any_file_name
+from tests.support.systems import needs_any_file_name
 
 MINUTES = """# {name} Parish Council
 

@@ -20,9 +20,9 @@ from fixtures.render.degrade import scanned
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.models import example
 from tests.split import joining
+from tests.support.corpus import parsed
 from tests.versions.saved_work import MINUTES, report
 
 pytestmark = pytest.mark.extended

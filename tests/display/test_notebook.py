@@ -10,8 +10,8 @@ from lxml.html import fromstring
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Table, WorkPlan
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
-from tests.corpus import parsed
 from tests.display.rag_tables import TABLES
+from tests.support.corpus import parsed
 
 pytestmark = pytest.mark.extended
 

@@ -25,9 +25,9 @@ from agendaparse.readers import open_source, read
 from tests.checks.sample_minutes import UNDATED
 from tests.cli.commands import run
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.display.browser import chromium
-from tests.waiting import wait_for
+from tests.support.corpus import parsed
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 

@@ -10,7 +10,7 @@ import pytest
 from fixtures import wexmere
 from tests.batch.samples import all_samples
 from tests.conftest import ROOT
-from tests.markers import NEEDS_DEV
+from tests.support.markers import NEEDS_DEV
 
 pytestmark = pytest.mark.extended
 nbformat = pytest.importorskip("nbformat", reason=NEEDS_DEV)

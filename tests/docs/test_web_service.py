@@ -9,10 +9,10 @@ import pytest
 import agendaparse
 from tests.conftest import FIXTURES
 from tests.docs.examples import EXAMPLES
-from tests.markers import NEEDS_DEV
 from tests.matching.papers import agenda, report
 from tests.runtime.papers import PDF, TEXT, needs_ocr, repeated, scan
-from tests.waiting import wait_for
+from tests.support.markers import NEEDS_DEV
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 

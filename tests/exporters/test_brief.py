@@ -22,8 +22,8 @@ from agendaparse.exporters.pack_lists import LISTS
 from agendaparse.models import Application, RagTable, Report, Section, Source, Where
 from agendaparse.models.lists import RecordTuple
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
-from tests.extras import MODULES_OF_EXTRA
+from tests.support.corpus import parsed
+from tests.support.extras import MODULES_OF_EXTRA
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 

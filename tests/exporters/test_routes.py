@@ -13,7 +13,7 @@ from agendaparse import AgendaParseWarning, UsageError, show_evidence
 from agendaparse.archive.export.rowsets import linked_tables
 from agendaparse.models.lists import RecordTuple
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
+from tests.support.corpus import parsed
 
 PAPER = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 COUNTED_BY = {

@@ -20,8 +20,8 @@ from agendaparse.archive.query.tidy import _tidy_columns
 from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.display.tidy import readable
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.matching import papers
+from tests.support.corpus import parsed
 
 
 @pytest.fixture(scope="module")

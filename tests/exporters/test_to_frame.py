@@ -7,7 +7,7 @@ from agendaparse import AgendaPack, UsageError, parse_text
 from agendaparse.archive.export.rowsets import PackRows, rows
 from agendaparse.display.cells import flat
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
+from tests.support.corpus import parsed
 
 
 @pytest.fixture(scope="module")

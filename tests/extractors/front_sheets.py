@@ -29,8 +29,8 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.split.paper import Paper
 from fixtures.render.stored import stored
-from tests.corpus import available_packs
 from tests.split.build import front_paper
+from tests.support.corpus import available_packs
 
 SHEETS = Path(__file__).with_name("sheets")
 SIZE = 11.0

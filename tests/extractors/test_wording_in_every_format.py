@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.same_words import FORMATS, parse_as
+from tests.support.same_words import FORMATS, parse_as
 
 pytestmark = pytest.mark.parametrize("file_format", FORMATS)
 

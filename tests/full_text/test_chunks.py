@@ -13,8 +13,8 @@ import agendaparse
 from agendaparse import models as m
 from tests.cli.commands import run as run_command
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.full_text.papers import MINUTES, block, pack_of, table_block
+from tests.support.corpus import parsed
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 

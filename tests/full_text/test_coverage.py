@@ -7,8 +7,8 @@ from collections import Counter
 
 import pytest
 
-from tests.corpus import all_pdfs, name_of
 from tests.gate.papers import papers
+from tests.support.corpus import all_pdfs, name_of
 from tools.benchmark.text_coverage import HIDDEN_TEXT, compare, measure, words
 
 

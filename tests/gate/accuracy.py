@@ -16,10 +16,10 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
 from tests.conftest import ROOT
-from tests.folders import REAL_PAPERS
 from tests.gate.papers import Paper, fixture_papers, missing_papers_notice, papers
 from tests.gate.review_flag import print_flag_rates
 from tests.gate.scoring import Evaluation, evaluate, needs_ocr
+from tests.support.folders import REAL_PAPERS
 from tools.scoring import facts, fields
 from tools.scoring.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 

@@ -20,7 +20,7 @@ from agendaparse.readers.scan.availability import ocr_missing
 from tests.gate import long_cases
 from tests.gate.papers import Paper, papers
 from tests.gate.scoring import Evaluation, evaluate, needs_ocr
-from tests.run_cache import shared
+from tests.support.run_cache import shared
 
 FLOORS = Path(__file__).with_name("floors.json")
 FACT_POINTS = {"right": 1, "missed": 0, "false": -1}

@@ -3,7 +3,7 @@
 import shutil
 from itertools import product
 
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.scoring.common import read_labels
 
 SUITE = "long-cases"

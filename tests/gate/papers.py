@@ -13,7 +13,7 @@ from pathlib import Path
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.conftest import FIXTURES
-from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
+from tests.support.folders import REAL_PAPERS, UNPACKED_ROUNDS
 from tools.scoring.common import cases_in
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")

@@ -19,9 +19,9 @@ from typing import Literal
 from agendaparse.api import parse_document
 from agendaparse.document import Document
 from agendaparse.readers import open_source, read
-from tests.corpus import has_text
 from tests.gate.papers import Paper, papers
 from tests.gate.scoring import Evaluation
+from tests.support.corpus import has_text
 from tools.scoring import facts
 
 BADLY_PARSED = 0.1  # share of a paper's facts that are false or missed

@@ -11,9 +11,9 @@ import pytest
 
 from agendaparse import AgendaParseError, parse
 from agendaparse.readers.scan.availability import ocr_missing
-from tests.corpus import has_text
 from tests.gate.papers import Paper
-from tests.run_cache import shared
+from tests.support.corpus import has_text
+from tests.support.run_cache import shared
 from tools.scoring import facts, fields
 from tools.scoring.figures import Fact, paper_f1
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.scoring import decisions, items
 
 pytestmark = [pytest.mark.extended, pytest.mark.real_papers]

@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.scoring import packs
 
 pytestmark = [pytest.mark.extended, pytest.mark.real_papers]

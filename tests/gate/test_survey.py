@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.folders import REAL_PAPERS
 from tests.gate.papers import papers_in
 from tests.gate.scoring import evaluate
+from tests.support.folders import REAL_PAPERS
 from tools.scoring import facts, fields
 
 pytestmark = pytest.mark.extended

@@ -22,7 +22,7 @@ from agendaparse.grammar.numbers import units
 from agendaparse.grammar.reports import appendices, headings
 from agendaparse.grammar.tables import payments, typed
 from tests.grammar.pattern_examples import examples, has_stem
-from tests.source_files import PACKAGE
+from tests.support.source_files import PACKAGE
 
 
 def verbose(source):

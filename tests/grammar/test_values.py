@@ -11,7 +11,7 @@ from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import look_up, make_date, make_time, parse_float, parse_int
-from tests.source_files import source_nodes
+from tests.support.source_files import source_nodes
 
 TEXT_PACKAGES = ("grammar", "layout", "split", "extractors", "checks")
 

@@ -18,8 +18,8 @@ from agendaparse.readers.scan import availability
 from fixtures.render.degrade import scanned
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
-from tests.corpus import parsed
-from tests.expected import DERIVED, expected_of
+from tests.support.corpus import parsed
+from tests.support.expected import DERIVED, expected_of
 
 pytestmark = pytest.mark.extended
 

@@ -11,8 +11,8 @@ import pytest
 
 import agendaparse
 from tests.conftest import FIXTURES
-from tests.corpus import all_pdfs
 from tests.invariance.shortcuts import CHEAP_FUNCTION, WithoutShortcuts, slow_code, switched_off
+from tests.support.corpus import all_pdfs
 from tools.scoring.plain_forms import as_text, read_pack
 
 pytestmark = pytest.mark.extended

@@ -14,8 +14,8 @@ import pytest
 
 import agendaparse
 from agendaparse.models import AgendaPack
-from tests.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
 from tests.invariance.fields import plain_values
+from tests.support.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
 
 pytestmark = pytest.mark.extended
 

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 import agendaparse
 from agendaparse.model_reader.answer import PaperAnswer, strict_schema
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.model_reader.printed import unprinted_values
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, Scripted, codes, parse, pointed, records
+from tests.support.corpus import parsed
 
 pytestmark = pytest.mark.extended
 

@@ -6,8 +6,8 @@ import pytest
 
 import agendaparse
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.gate.papers import fixture_papers
+from tests.support.corpus import parsed
 from tools.scoring import facts
 
 pytestmark = pytest.mark.extended

@@ -12,7 +12,7 @@ import pytest
 from agendaparse import AgendaParseWarning, SourceError, UsageError
 from agendaparse.output_files.paths import check_output
 from agendaparse.output_files.writing import save_output, writing_output
-from tests.systems import not_on_windows, symlink
+from tests.support.systems import not_on_windows, symlink
 
 OLD_OFFICE = b"\xd0\xcf\x11\xe0"
 SAVED_PAGE = (

@@ -12,8 +12,8 @@ import pytest
 
 import agendaparse
 from agendaparse import AgendaPack, AgendaParseError
-from tests.corpus import fixture_pdfs
 from tests.robustness.damage import damaged
+from tests.support.corpus import fixture_pdfs
 
 pytestmark = pytest.mark.extended
 

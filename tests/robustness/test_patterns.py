@@ -18,7 +18,7 @@ import regex
 
 import agendaparse
 from agendaparse.grammar.lazy_regex import LazyPattern
-from tests.source_files import PACKAGE, source_nodes
+from tests.support.source_files import PACKAGE, source_nodes
 
 pytestmark = pytest.mark.extended
 

@@ -12,8 +12,8 @@ from agendaparse import AgendaPack
 from agendaparse.api import parse_document
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
-from tests.corpus import fixture_pdfs, name_of, parsed
 from tests.robustness.unusual_characters import insert_unusual_characters, with_unusual_characters
+from tests.support.corpus import fixture_pdfs, name_of, parsed
 
 pytestmark = pytest.mark.extended
 

@@ -15,8 +15,8 @@ from agendaparse import ParseTimeoutError
 from agendaparse.layout.aligned_tables import rows
 from agendaparse.readers.scan.tesseract import Tesseract
 from tests.runtime.papers import PDF, TEXT, needs_ocr, repeated, scan
-from tests.systems import not_on_windows
-from tests.waiting import wait_for
+from tests.support.systems import not_on_windows
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 

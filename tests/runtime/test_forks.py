@@ -15,8 +15,8 @@ import pytest
 import agendaparse
 from agendaparse.runtime import forks
 from tests.runtime.papers import PDF, repeated
-from tests.systems import not_on_windows
-from tests.waiting import wait_for
+from tests.support.systems import not_on_windows
+from tests.support.waiting import wait_for
 
 pytestmark = [
     pytest.mark.extended,

@@ -12,8 +12,8 @@ import pytest
 import agendaparse
 from agendaparse.runtime.interruptions import LIBRARIES
 from tests.runtime.papers import PDF, TEXT
-from tests.source_files import source_nodes
-from tests.systems import needs_signals
+from tests.support.source_files import source_nodes
+from tests.support.systems import needs_signals
 
 pytestmark = pytest.mark.extended
 

@@ -9,7 +9,7 @@ from agendaparse.grammar.paper_lines import Feature, Labelled
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Veto
-from tests.source_files import PACKAGE
+from tests.support.source_files import PACKAGE
 
 
 @cache

@@ -7,8 +7,8 @@ import pytest
 
 import agendaparse
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
 from tests.split.joining import FORMATS, front
+from tests.support.corpus import parsed
 
 NAMES = (
     "coquetshire-cabinet-report", "fernhurst-forest-executive-report", "lorne-and-isles-council-report",

@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from tests import run_cache
-from tests.systems import not_on_windows
+from tests.support import run_cache
+from tests.support.systems import not_on_windows
 
 pytestmark = pytest.mark.extended
 

@@ -13,7 +13,7 @@ from agendaparse.cli import app
 from tests.checks.sample_minutes import MINUTES, UNDATED
 from tests.conftest import ROOT
 from tests.readers.word.build import packed
-from tests.systems import symlink
+from tests.support.systems import symlink
 
 pytestmark = pytest.mark.extended
 

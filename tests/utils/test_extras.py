@@ -12,7 +12,7 @@ import agendaparse
 from agendaparse.archive.open import archive_needed
 from agendaparse.utils.extras import how_to_install, import_pandas, install_command
 from tests.conftest import ROOT
-from tests.source_files import source_nodes
+from tests.support.source_files import source_nodes
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf8"))["project"]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from agendaparse.version import PARSER_VERSION
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
+from tests.support.corpus import parsed
 
 RECORD = Path(__file__).with_name("parser-output.json")
 NOT_HASHED = {"bbox", "source"}  # these depend on the version of PDFium or on the file's bytes

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.conftest import ROOT
-from tests.markers import NEEDS_DEV
+from tests.support.markers import NEEDS_DEV
 
 pytestmark = pytest.mark.extended
 

@@ -32,8 +32,8 @@ from statistics import median
 from typing import Any
 
 from tests.conftest import ROOT
-from tests.folders import REAL_PAPERS
 from tests.gate.papers import missing_papers_notice, missing_suites
+from tests.support.folders import REAL_PAPERS
 from tools.benchmark import measure
 from tools.benchmark.views import measure_views, view_table
 from tools.benchmark.workloads import (

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TypeVar
 
 import agendaparse
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.benchmark.workloads import WARM_UP
 
 T = TypeVar("T")

@@ -27,7 +27,7 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.run import FILES_PER_CHUNK
 from agendaparse.models import AgendaPack
 from tests.archive.small import store_pack
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.scoring.common import read_labels
 
 QUERIES = REAL_PAPERS / "search/queries.jsonl"

@@ -25,7 +25,7 @@ from typing import Any
 import pypdfium2
 
 from agendaparse.readers import read
-from tests.folders import REAL_PAPERS
+from tests.support.folders import REAL_PAPERS
 from tools.benchmark.icdar import report
 from tools.benchmark.icdar_relations import Score, compare, relations
 from tools.benchmark.table_finders import FINDERS, OTHER_FINDERS, Finding, find

@@ -15,7 +15,6 @@ from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.models import AgendaItem
 from agendaparse.models.agenda import full_numbers
-from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,
     fixture_cases,
@@ -28,6 +27,7 @@ from tests.extractors.front_sheets import (
     without_styles,
 )
 from tests.layout.build import run
+from tests.support.corpus import parsed
 
 FIXTURES = fixture_cases()
 

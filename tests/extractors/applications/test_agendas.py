@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from tests.same_words import FORMATS, parse_as, pipe_table
+from tests.support.same_words import FORMATS, parse_as, pipe_table
 
 PARISH = "Overton Parish Council"
 DISTRICT = "Harnwell District Council\n\n"

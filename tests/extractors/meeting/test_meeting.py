@@ -15,7 +15,6 @@ from agendaparse.extractors.meeting.lines import FrontMatter, by_columns
 from agendaparse.extractors.meeting.venue import venue_of
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.models import Meeting
-from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,
     fixture_cases,
@@ -25,6 +24,7 @@ from tests.extractors.front_sheets import (
     read_sheet,
     sheet_names,
 )
+from tests.support.corpus import parsed
 
 FIXTURES = fixture_cases()
 ITEMS = "# AGENDA\n1. Apologies\n2. Minutes\n3. Close"

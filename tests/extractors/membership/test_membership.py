@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from agendaparse import parse
-from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,
     fixture_cases,
@@ -19,6 +18,7 @@ from tests.extractors.front_sheets import (
     read_sheet,
     sheet_names,
 )
+from tests.support.corpus import parsed
 
 FIXTURES = fixture_cases()
 ITEMS = "# AGENDA\n1. Apologies\n2. Minutes\n3. Close"

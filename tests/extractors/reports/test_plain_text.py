@@ -10,7 +10,7 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.models.report import Report
 from tests.extractors.reports.build import report as report_without_geometry
 from tests.layout.build import run
-from tests.same_words import parse_as
+from tests.support.same_words import parse_as
 
 BODY = """
 1.    PURPOSE

@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.layout.tables.group_rows import with_group_rows
 from tests.extractors.rag_tables.builders import table
-from tests.same_words import FORMATS, parse_as
+from tests.support.same_words import FORMATS, parse_as
 
 HEADER = ["Ref", "Action", "Lead", "Status"]
 GROUP = ["Safe Moorings", "", "", ""]

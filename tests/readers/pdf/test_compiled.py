@@ -23,9 +23,9 @@ from agendaparse.readers.pdf.library import HERE, library, library_path
 from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.source import open_source
 from tests.conftest import ROOT
-from tests.corpus import fixture_pdfs
 from tests.gate.papers import papers
 from tests.readers.pdf.fuzz import tagged_pdf
+from tests.support.corpus import fixture_pdfs
 
 pytestmark = [pytest.mark.extended, pytest.mark.skipif(library() is None, reason="installed without a compiler")]
 

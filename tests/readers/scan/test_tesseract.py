@@ -9,7 +9,7 @@ import pytest
 from agendaparse.readers.scan import tesseract
 from agendaparse.readers.scan.engine import EngineError
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
-from tests.systems import not_on_windows
+from tests.support.systems import not_on_windows
 
 pytestmark = [pytest.mark.extended, not_on_windows("cannot run the shell scripts that replace Tesseract here")]
 PICTURE = np.full((20, 30), 255, np.uint8)

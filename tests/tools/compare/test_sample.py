@@ -8,7 +8,7 @@ import pytest
 
 import agendaparse
 from tests.conftest import FIXTURES
-from tests.corpus import parsed
+from tests.support.corpus import parsed
 from tools.compare.__main__ import main
 from tools.compare.audit import audit
 from tools.compare.sample import Population, council_of

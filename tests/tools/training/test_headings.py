@@ -13,7 +13,7 @@ from agendaparse.extractors.minutes.headings.choice import score
 from agendaparse.extractors.minutes.headings.features import context_features
 from agendaparse.extractors.minutes.headings.weights import Trees, weights
 from tests.extractors.minutes.build import paper_of
-from tests.markers import NEEDS_DEV
+from tests.support.markers import NEEDS_DEV
 
 pytest.importorskip("lightgbm", reason=NEEDS_DEV)
 

@@ -13,7 +13,7 @@ from agendaparse.models import AgendaPack
 from fixtures.render.manifest import Pack, load, names
 from fixtures.render.stored import stored
 from tests.conftest import SHARED
-from tests.run_cache import shared
+from tests.support.run_cache import shared
 
 
 def available_packs() -> list[Pack]:

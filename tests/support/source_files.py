@@ -8,7 +8,7 @@ from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
-PACKAGE = Path(__file__).parents[1] / "src/agendaparse"
+PACKAGE = Path(__file__).parents[2] / "src/agendaparse"
 
 
 @cache

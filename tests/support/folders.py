@@ -4,5 +4,5 @@ import os
 import tempfile
 from pathlib import Path
 
-REAL_PAPERS = Path(os.environ.get("AGENDAPARSE_PAPERS") or Path(__file__).resolve().parents[2] / "shared").resolve()
+REAL_PAPERS = Path(os.environ.get("AGENDAPARSE_PAPERS") or Path(__file__).resolve().parents[3] / "shared").resolve()
 UNPACKED_ROUNDS = Path(tempfile.gettempdir()) / "unseen"

@@ -4,7 +4,7 @@ A failed import is recognised by itself. If the product handles it, as a command
 
     @pytest.mark.needs("archive")
 
-`python -m tests.extras` fails if any extra is missing, so that CI cannot skip tests unnoticed.
+`python -m tests.support.extras` fails if any extra is missing, so that CI cannot skip tests unnoticed.
 """
 
 from __future__ import annotations

@@ -32,9 +32,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
+from tests.support.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
-TESTS = Path(__file__).resolve().parent
+TESTS = Path(__file__).resolve().parents[1]
 TESTS_PER_FILE = 5  # in the short run
 SLOW_MARKERS = ("extended", "timing", "real_papers", "cluster", "s3", "browser")
 EXTENDED_FILE = re.compile(r"^pytestmark = \[?\s*pytest\.mark\.extended\b", re.MULTILINE)
