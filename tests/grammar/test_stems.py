@@ -16,7 +16,7 @@ from agendaparse.grammar.applications import labels
 from agendaparse.grammar.attendance import labels as attendance_labels
 from agendaparse.grammar.debates import motion_lines, move_cues, questions, results, roll_calls, voters, votes
 from agendaparse.grammar.decisions import cues, deferrals, kinds, main_verbs, refusals
-from agendaparse.grammar.meetings import closing_words
+from agendaparse.grammar.meetings import closing_words, exclusions
 from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
 from agendaparse.grammar.reports import appendices, headings
@@ -68,6 +68,7 @@ GUARDS = {
     "roll calls": (roll_calls._SIDE_STEMS, roll_calls._MARKED_SIDE),
     "offices": (voters.OFFICE_STEMS, regex.compile(voters.OFFICE)),
     "unanimous": (votes._UNANIMOUS_STEMS, votes._UNANIMOUS),
+    "exclusions": (exclusions._STEMS, exclusions._EXCLUSION),
     "closing": (closing_words._CLOSING_STEMS, closing_words._MEETING_ENDS),
     "closing verbs": (closing_words._CLOSING_STEMS, closing_words._ENDED),
     "seconders": (move_cues._SECONDER_STEMS, move_cues._CUE, "seconder_verb", "seconder_label"),

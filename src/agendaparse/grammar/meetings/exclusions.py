@@ -21,7 +21,7 @@ from agendaparse.grammar.values import look_up, parse_int
 MAX_COVERED = 100  # entries under one heading or exclusion; the limit keeps the time linear
 
 _COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
-_CUES = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
+_STEMS = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
 
 _EXCLUSION = regex.compile(
     r"""
@@ -290,7 +290,7 @@ def _is_closed_heading(text: str) -> bool:
 
 def mentions_exclusion(text: str) -> bool:
     """Whether a text is about excluding the press and public."""
-    return contains_any(text.lower(), _CUES) and _EXCLUSION.search(text) is not None
+    return contains_any(text.lower(), _STEMS) and _EXCLUSION.search(text) is not None
 
 
 def considers_exclusion(text: str) -> bool:
