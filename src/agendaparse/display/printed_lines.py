@@ -17,6 +17,7 @@ from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import SectionBlock, Where
+from agendaparse.models.overlap import may_share_line
 from agendaparse.models.paper_text import PaperText
 from agendaparse.models.parents import origin_of
 
@@ -63,7 +64,7 @@ def _blocks_at(paper: PaperText, where: tuple[Where, ...]) -> tuple[PrintedBlock
     previous = None
     for block in paper.blocks:
         own_places = (own for own in block.where if own.page in pages)
-        if block.where and not any(_overlaps(own, place) for own in own_places for place in where):
+        if block.where and not any(may_share_line(own, place) for own in own_places for place in where):
             continue
         if previous and _is_beside(previous, block):
             printed[-1] = printed[-1]._replace(text=f"{printed[-1].text} {block.full_text}")
@@ -78,15 +79,7 @@ def _is_beside(left: SectionBlock, right: SectionBlock) -> bool:
     if left.table or right.table or not left.where or not right.where:
         return False
     first, second = left.where[-1], right.where[0]
-    return bool(first.bbox and second.bbox and first.bbox[2] <= second.bbox[0] and _overlaps(first, second))
-
-
-def _overlaps(first: Where, second: Where) -> bool:
-    if first.lines and second.lines:
-        return first.lines[0] <= second.lines[1] and second.lines[0] <= first.lines[1]
-    if first.page == second.page and first.bbox and second.bbox:
-        return first.bbox[1] < second.bbox[3] and second.bbox[1] < first.bbox[3]
-    return first.page == second.page
+    return bool(first.bbox and second.bbox and first.bbox[2] <= second.bbox[0] and may_share_line(first, second))
 
 
 def _printed(block: SectionBlock) -> Iterator[PrintedBlock]:

@@ -12,11 +12,11 @@ from typing import Any
 from agendaparse import models
 from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.model_reader.ground import Conflict, ItemDraft, Reading
-from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.motions import citing, decisions_on_motions, same_motions
 from agendaparse.model_reader.merge.reassigned import is_same_person
 from agendaparse.model_reader.merge.records import same_applications
+from agendaparse.models.overlap import may_overlap
 
 
 def with_conflicts_settled(reading: Reading, rules: models.AgendaPack) -> Reading:

@@ -23,10 +23,10 @@ from agendaparse.grammar.decisions.sentences import names_business
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at, resolution_of
-from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import NumberedText, words_of
 from agendaparse.models import Application, MinuteItem, Motion, Resolution, ResolutionBasis
+from agendaparse.models.overlap import may_overlap
 
 _DECIDING_FIELDS: tuple[ItemField, ...] = ("motions", "resolutions", "narrative_decisions")
 

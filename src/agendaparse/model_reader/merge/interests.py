@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.reassigned import is_same_person
 from agendaparse.model_reader.text import words_of
 from agendaparse.models import Declaration
 from agendaparse.models.common import by_page
+from agendaparse.models.overlap import may_overlap
 
 
 def has_same_declarer(declaration: Declaration, other: Declaration) -> bool:

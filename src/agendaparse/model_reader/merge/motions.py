@@ -12,11 +12,11 @@ from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.motions import is_blank
-from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 from agendaparse.models import MinuteItem, Motion, Resolution
 from agendaparse.models.common import by_page
+from agendaparse.models.overlap import may_overlap
 
 IDENTITY_WEIGHT = 3  # of a mover or a wording, against 1 for what many motions share, such as an outcome
 MIN_DETAILS = 2  # that must agree, beyond those that differ, if the mover or the wording differs

@@ -14,11 +14,11 @@ from agendaparse import models
 from agendaparse.grammar.debates.pairing import repeats, restates
 from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
-from agendaparse.model_reader.merge.evidence import may_overlap
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.motions import is_other_motion
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.merge.records import has_other_reference, letters_of
+from agendaparse.models.overlap import may_overlap
 from agendaparse.utils.grouping import group_pairs
 
 _LISTED_AGAIN = (models.Action, models.Application)  # in another minute, such as a closing list of actions

@@ -11,8 +11,8 @@ from typing import Any, Final, NamedTuple, TypeVar
 
 from agendaparse import models
 from agendaparse.grammar.names.person import same_person
-from agendaparse.model_reader.merge.evidence import last_line, may_overlap
 from agendaparse.model_reader.text import words_of
+from agendaparse.models.overlap import may_overlap
 
 R = TypeVar("R", bound=models.Record)
 
@@ -65,7 +65,7 @@ def new_facts(answered: models.Record, rules: models.Record | None) -> list[Fact
     known = list(_facts(rules)) if rules else []
     stated = (fact for fact in _facts(answered) if fact.path[0] in answered.model_fields_set)
     new = (fact for fact in stated if not _is_among(fact, known))
-    return [fact._replace(where=last_line(fact.where)) if fact.group == "outcome" else fact for fact in new]
+    return [fact._replace(where=_last_line(fact.where)) if fact.group == "outcome" else fact for fact in new]
 
 
 def without_reassigned(rules: R, answered: R, elsewhere: Sequence[Fact] = ()) -> R:
@@ -141,3 +141,13 @@ def _without(record: R, gone: Collection[Fact], path: tuple[str, ...] = ()) -> R
         elif values:
             changes[name] = type(record).model_fields[name].default
     return record.model_copy(update=changes)
+
+
+def _last_line(evidence: Sequence[models.Where]) -> tuple[models.Where, ...]:
+    """A citation of only the end of some evidence."""
+    if not evidence:
+        return ()
+    last = evidence[-1]
+    lines = last.lines and (last.lines[1], last.lines[1])
+    bbox = last.bbox and (last.bbox[0], last.bbox[3] - 1, last.bbox[2], last.bbox[3])
+    return (last.model_copy(update={"lines": lines, "bbox": bbox}),)

@@ -1,0 +1,23 @@
+"""Compare the places that records cite."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.models.common import Where
+
+
+def may_overlap(evidence: Sequence[Where], others: Sequence[Where]) -> bool:
+    """Whether two records may cite the same line. They may if the source has neither boxes nor lines."""
+    return not (evidence and others) or any(may_share_line(where, other) for where in evidence for other in others)
+
+
+def may_share_line(where: Where, other: Where) -> bool:
+    """Whether two places may have a line in common. Without boxes or lines, it is enough that they share a page."""
+    if where.lines and other.lines:
+        return where.lines[0] <= other.lines[1] and other.lines[0] <= where.lines[1]
+    if where.page != other.page:
+        return False
+    if where.bbox and other.bbox:
+        return where.bbox[1] < other.bbox[3] and other.bbox[1] < where.bbox[3]
+    return True
