@@ -115,6 +115,22 @@ def test_a_correction_that_was_saved_when_the_motion_had_no_text_applies(pack, f
 )
 def test_a_passing_decision_beside_the_vote_is_no_wording(decision, is_wording):
     text = MINUTES.replace("lost by 2 votes to 5.", f"carried.\n\nRESOLVED {decision}")
-    final = agendaparse.parse_text(text).minutes[0].item(12).motions[-1]
-    assert final.kind == "substantive"
-    assert final.text == (decision if is_wording else None)
+    item = agendaparse.parse_text(text).minutes[0].item(12)
+    assert item.motions[-1].kind == "substantive"
+    assert item.motions[-1].text == (decision if is_wording else None)
+    assert (item.resolutions[0].text, item.resolutions[0].motion_index) == (decision, 2 if is_wording else None)
+
+
+@pytest.mark.parametrize("called", ["The motion, as amended,", "The amended motion"])
+@pytest.mark.parametrize("has_lost_amendment", [True, False])
+@pytest.mark.parametrize("decision", ["that the dredging budget be set at £35,000.", None])
+def test_a_motion_that_is_put_as_amended_does_not_inherit_the_earlier_wording(called, has_lost_amendment, decision):
+    debate = MINUTES.partition("The substantive motion" if has_lost_amendment else "Cllr Yew")[0]
+    text = f"{debate}Cllr Elm was content with £35,000.\n\n{called} was put to the vote and carried by 5 votes to 2."
+    final = final_motion(agendaparse.parse_text(f"{text}\n\nRESOLVED {decision}" if decision else text))
+    assert (final.kind, final.text) == ("substantive", decision)
+
+
+def test_a_wording_may_cite_an_act_as_amended():
+    wording = "that the channel be dredged under the Harbours Act as amended."
+    assert final_motion(agendaparse.parse_text(MINUTES.replace(WORDING, wording))).text == wording

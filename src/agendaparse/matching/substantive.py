@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.grammar.debates.pairing import are_unrelated
+from agendaparse.grammar.debates.questions import says_amended
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
 from agendaparse.models.common import by_page
 
@@ -44,20 +44,24 @@ def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
     for motion in reversed(item.motions[:index]):
         has_failed = motion.kind == "amendment" and motion.outcome in ("lost", "withdrawn")
         if not has_failed and motion.kind != "procedural":
-            return motion if motion.kind == "original" and motion.text and motion.outcome is None else None
+            is_open = motion.kind == "original" and motion.text and motion.outcome is None
+            return motion if is_open and not _is_put_as_amended(item) else None
     return None
 
 
-def _own_decision(item: MinuteItem, index: int) -> Resolution | None:
-    """The printed decision that records a motion, unless it has no word of the debate.
+def _is_put_as_amended(item: MinuteItem) -> bool:
+    """Whether a minute speaks of the motion "as amended". A change that its mover accepts may not be listed."""
+    printed = " ".join(paragraph.text for paragraph in item.paragraphs)
+    for motion in item.motions:  # a wording may cite an Act "as amended"
+        printed = printed.replace(motion.text or "", "")
+    return says_amended(printed)
 
-    A motion without a text is linked to the decision beside its vote, which may be a passing one: "It was agreed that
-    the meeting continue beyond 10 pm".
-    """
-    debated = " ".join(motion.text or "" for motion in item.motions[:index])
+
+def _own_decision(item: MinuteItem, index: int) -> Resolution | None:
+    """The printed decision that records a motion."""
     for decision in item.resolutions:
         is_printed = decision.basis != "motion"  # otherwise it may say only "The motion was carried"
-        if is_printed and decision.motion_index == index and not are_unrelated(debated, decision.text):
+        if is_printed and decision.motion_index == index:
             return decision
     return None
 

@@ -14,6 +14,7 @@ from agendaparse.grammar.text import fold, words_in
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
 MIN_RELATED_SHARE = 0.25  # the same, if it is printed next to the motion and rephrases it
 MAX_GAP_PARAGRAPHS = 3  # from a motion to a resolution that does not repeat it
+MAX_DEBATE_MOTIONS = 30  # that are read above a substantive motion, so that many take linear time
 MAX_PROCEDURAL_CHARS = 300
 MIN_SUBJECT_WORDS = 2  # of a text that says what it is about, unlike "to approve"
 NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
@@ -85,7 +86,8 @@ def pair_resolutions(
     """Return the index of the motion that each resolution records, or None where that is not clear.
 
     The evidence is, from the strongest: the same words, the same paragraph, the next resolution after a mover, and
-    the only free resolution next to a vote. No motion is given to two resolutions.
+    the only free resolution next to a vote. No motion is given to two resolutions, and a substantive motion without
+    a text to none that has no word of its debate.
 
     The resolutions must be in printed order: a motion is compared with `nearby` of them on each side.
     """
@@ -118,14 +120,21 @@ def _rank_pairs(
     for index in deciding:
         motion = motions[index]
         words = _stems(motion.text or "")
+        debated = _debate_before(index, motions) if motion.kind == "substantive" and not motion.text else None
         nearest = min(bisect_left(starts, motion.last) + seen[motion.last], bisect_right(starts, motion.last))
         seen[motion.last] += 1
         for at in range(max(0, nearest - nearby), min(len(starts), nearest + nearby)):
             resolution = resolutions[at]
+            if debated and are_unrelated(debated, resolution.text):  # "that the meeting continue beyond 10 pm"
+                continue
             share = len(words & stems[at]) / (min(len(words), len(stems[at])) or 1)
             if (rank := _rank(motion, resolution, share, ends)) is not None:
                 ranks[_Pair(index, at)] = rank
     return ranks
+
+
+def _debate_before(index: int, motions: Sequence[PrintedMotion]) -> str:
+    return " ".join(motion.text for motion in motions[max(0, index - MAX_DEBATE_MOTIONS) : index] if motion.text)
 
 
 def _unambiguous(tied: Sequence[_Pair]) -> list[_Pair]:

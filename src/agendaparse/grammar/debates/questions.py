@@ -241,9 +241,14 @@ def declines(decision: str, motion: str) -> bool:
     return _INACTION.match(decision) is not None and _AGAINST_ACTION.search(motion) is None
 
 
+def says_amended(text: str) -> bool:
+    """Return whether a text is like "The motion, as amended, was put"."""
+    return _AS_AMENDED.search(text) is not None
+
+
 def _kind(text: str) -> QuestionKind | None:
     kind = question_named(text)
-    if _PUT_AS_SUBSTANTIVE.search(text) or (kind != "amendment" and _AS_AMENDED.search(text)):
+    if _PUT_AS_SUBSTANTIVE.search(text) or (kind != "amendment" and says_amended(text)):
         return "substantive"
     return kind
 
