@@ -116,6 +116,17 @@ def test_lists_and_their_pack_give_the_same_frames(pack):
         assert_routes_agree(agendaparse.parse_text(text))
 
 
+def test_a_record_without_a_place_is_cited_where_its_parent_is():
+    motions = [{"vote": {"unanimous": True}}, {"vote": {"unanimous": True}, "where": [{"page": 4}]}]
+    item = {"actions": [{"text": "Ask for prices."}], "motions": motions, "where": [{"page": 3}]}
+    minutes = {"items": [item, {"resolutions": [{"text": "Let it."}]}], "where": [{"page": 2}]}
+    pack = AgendaPack(source={"sha256": "0" * 64}, minutes=[minutes])
+    pages = {"actions": [3], "votes": [3, 4], "resolutions": [2]}
+    for name, numbers in pages.items():
+        assert pack.to_frame(name, brief=True).citation.tolist() == [f"PDF page {number}" for number in numbers]
+    assert_routes_agree(pack)
+
+
 def test_a_brief_frame_ends_with_the_result():
     pack = agendaparse.parse_text(DEBATE)
     votes = pack.to_frame("votes", brief=True)[["ayes", "motion_kind", "outcome"]]

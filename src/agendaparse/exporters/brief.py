@@ -178,10 +178,11 @@ def _meeting_of(record: Any, council: str | None) -> tuple[dt.date | None, str |
 
 def _citation_of(record: Any) -> Citation:
     if cited := getattr(record, "citation", None):
-        return Citation("", cited.page_file or cited.file, cited.page, cited.label, lines=cited.lines)
+        file = cited.page_file or cited.cited_name or cited.file
+        return Citation("", file, cited.page, cited.label, lines=cited.lines)
     if isinstance(record, models.TextChunk):
         place: Mapping[str, Any] = record.metadata
         page, label = place.get("first_page"), place.get("printed_page")
         return Citation("", place.get("file"), page, label, lines=lines_of_row(place))
-    where = getattr(record, "where", ()) or (models.Where(),)
+    where = getattr(record, "where", ()) or _origin(record).parent_where or (models.Where(),)
     return Citation("", where[0].file or _origin(record).file, where[0].page, where[0].label, lines=line_span(where))

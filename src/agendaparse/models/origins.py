@@ -137,6 +137,7 @@ def _with_origin(record: R, origin: Origin) -> R:
     for name in _INNER_LISTS.get(type(record), ()):
         if children := _records(record, name):
             inner = origin._replace(parent_type=type(record).__name__, parent_title=vars(record).get("title"))
+            inner = inner._replace(parent_where=vars(record).get("where") or origin.parent_where)
             origins = _for_children(inner, name, len(children))
             if isinstance(record, MinuteItem) and name == "motions":
                 origins = [inner._replace(debate=debate) for debate in _debates(record)]
@@ -144,7 +145,11 @@ def _with_origin(record: R, origin: Origin) -> R:
     if isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
         motion = ParentMotion(record.text, record.kind, record.outcome)
-        object.__setattr__(record, "vote", _with_origin(vote, origin._replace(motion=motion)))
+        object.__setattr__(
+            record,
+            "vote",
+            _with_origin(vote, origin._replace(motion=motion, parent_where=record.where or origin.parent_where)),
+        )
     return record
 
 

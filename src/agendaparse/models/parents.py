@@ -67,7 +67,7 @@ class Debate(NamedTuple):
 
 
 class Origin(NamedTuple):
-    """The file that a record is from, its meeting as printed, and the type and title of the record that it is in.
+    """The file that a record is from, its meeting as printed, and the type, title and place of its parent.
 
     `is_dated_by_file` means that no paper dates the meeting, so a date in the name of the file may.
     `diagnostics` are those of the record's minute or, for a set of minutes, of all its items. `has_unlinked_warnings`
@@ -86,6 +86,7 @@ class Origin(NamedTuple):
     motion: ParentMotion | None = None
     debate: Debate | None = None
     paper_text: PaperText | None = None
+    parent_where: tuple[Where, ...] = ()
 
 
 class WithParent(Model):

@@ -72,6 +72,13 @@ def test_a_frames_citation_names_one_file_and_its_column_of_files_has_plain_name
     assert {cited.partition(",")[0] for cited in archive.tables[table].to_frame(brief=True).citation} == NAMES
 
 
+@pytest.mark.parametrize("query", ["search", "timeline"])
+def test_the_brief_frame_of_a_query_names_one_file(archive, query):
+    pytest.importorskip("pandas")
+    citations = getattr(archive, query)("dredger").to_frame(brief=True).citation
+    assert {cited.partition(",")[0] for cited in citations} == NAMES
+
+
 def test_citations_name_one_file(archive):
     for citations in (
         [hit.citation for hit in archive.search("dredger")],
