@@ -113,7 +113,7 @@ def test_a_substantive_motion_says_where_its_wording_is_from(text, decision, not
 
 def test_only_a_motion_that_was_not_put_later_lacks_its_outcome():
     item = in_pack(motions=[{"text": "to let it"}, {"kind": "substantive", "outcome": "lost"}, {"text": "to sell it"}])
-    assert ["No outcome recorded" in str(motion) for motion in item.motions] == [False, False, True]
+    assert ["No outcome was read" in str(motion) for motion in item.motions] == [False, False, True]
 
 
 def test_an_amendment_that_reprints_the_motion_shows_what_it_changes():
@@ -281,7 +281,7 @@ def test_a_motion_is_cited_as_far_as_its_vote(kind, moved, voted, expected):
 
 def test_a_part_of_a_motion_without_an_outcome_says_so():
     item = in_pack(motions=[{"text": "to let it"}, {"kind": "substantive"}, {"kind": "substantive", "outcome": "lost"}])
-    assert ["No outcome recorded" in str(motion) for motion in item.motions] == [False, True, False]
+    assert ["No outcome was read" in str(motion) for motion in item.motions] == [False, True, False]
 
 
 FORM = (

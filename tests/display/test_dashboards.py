@@ -32,7 +32,7 @@ def pack():
 
 def test_the_summary_lists_what_is_red_or_amber_in_any_aspect(pack):
     shown = " ".join(str(pack).split())
-    assert "No overall status Cost 1 red 2 green Time 1 amber 2 green" in shown
+    assert "No overall status was read Cost 1 red 2 green Time 1 amber 2 green" in shown
     assert "Cost: red Time: green" in shown
     assert "Pool" in shown
     assert "Quay" not in shown

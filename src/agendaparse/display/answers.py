@@ -37,7 +37,7 @@ def print_rows(columns: Sequence[str], rows: Iterable[Sequence[object]], console
 def _table(columns: Sequence[str], cells: Iterable[Sequence[str]]) -> Table:
     table = Table()
     for column in columns:
-        table.add_column(Text(column))
+        table.add_column(Text(column), overflow="fold")
     for row in cells:
         table.add_row(*map(Text, row))
     return table

@@ -29,6 +29,7 @@ from agendaparse.display.view import (
     Outline,
     OutlineLine,
     StatusCell,
+    SymbolCell,
     Tally,
     is_empty,
     margin_width,
@@ -145,7 +146,7 @@ def _outline(outline: Outline) -> HtmlElement:
         for index, line in enumerate(outline.lines)
     ]
     shown = _lines_in_sight(outline)
-    element = E("blockquote" if outline.style in ("decided", "proposed") else "div", _classes("outline", outline.style))
+    element = E("blockquote" if outline.style in ("decided", "proposed") else "div", _classes("printed", outline.style))
     if cue and not outline.starts_after_cue:
         element.append(E.div(*cue))
     element.extend(lines[:shown])
@@ -244,7 +245,7 @@ def _table(table: DisplayTable) -> HtmlElement:
         cells = list(map(_cell, row))
         for column, cell in enumerate(cells):
             if is_prose[column]:
-                cell.set("class", "prose")
+                cell.set("class", "long-text")
             if is_wide and table.heading and table.heading[column] and not len(cell):
                 cell.set("data-name", _escaped(table.heading[column]))
         element.append(E.tr(*cells))
@@ -263,6 +264,8 @@ def _cell(value: Cell, tag: str = "td") -> HtmlElement:
     if isinstance(value, ColouredCell):
         fill = CELL_FILLS.get(value.colour)
         return E(tag, {"title": value.colour, "style": f"background: {fill}; color: black" if fill else ""}, value.text)
+    if isinstance(value, SymbolCell):
+        return E(tag, {"title": value.text}, value.symbol)
     if isinstance(value, Line):
         return E(tag, _line("div", value))
     if isinstance(value, list):

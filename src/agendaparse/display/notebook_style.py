@@ -7,10 +7,14 @@ from __future__ import annotations
 
 import re
 
+# A container takes no width from its content, so it states one for a parent that does, such as an item of a flex row.
+# The grid lets it shrink below that. Some class names, such as `outline` and `prose`, would get marimo's own styles.
 _TEXT = """
-& { container-type: inline-size; width: 100%; overflow-x: auto; overflow-wrap: break-word; line-height: 1.45;
-  --rule: rgba(128,128,128,.3); --faint: color-mix(in srgb, currentColor 70%, transparent); --indent: 2em; }
-& :is(p, h4, summary, .heading, .facts, .outline, .entry, .vote) { max-width: 52em; box-sizing: border-box; }
+& > * { container-type: inline-size; contain-intrinsic-inline-size: 52em; }
+& { display: grid; grid-template-columns: minmax(0, 1fr); width: 100%; overflow-x: auto; overflow-wrap: break-word;
+  line-height: 1.45; --rule: rgba(128,128,128,.3);
+  --faint: color-mix(in srgb, currentColor 70%, transparent); --indent: 2em; }
+& :is(p, h4, summary, .heading, .facts, .printed, .entry, .vote) { max-width: 52em; box-sizing: border-box; }
 & p { margin: .35em 0; white-space: pre-wrap; text-align: left; }
 & b, & .strong { font-weight: 600; }
 & .faint, & dt, & th, & .clause-label { color: var(--faint); font-weight: normal; }
@@ -41,20 +45,20 @@ _TEXT = """
 
 _OUTLINES = """
 & blockquote { margin: .45em 0; padding: 0; border: 0; color: inherit; background: none; font-size: inherit; }
-& .outline.decided, & .outline.proposed { border-left: 2px solid; padding: .05em 0 .05em .8em; }
-& .outline.proposed { border-left-style: dashed; margin-block: .7em; }
-& .outline div { margin-top: .2em; margin-bottom: .2em; }
-& .outline div:not(.clause) + div:not(.clause) { margin-top: .4em; }
+& .printed.decided, & .printed.proposed { border-left: 2px solid; padding: .05em 0 .05em .8em; }
+& .printed.proposed { border-left-style: dashed; margin-block: .7em; }
+& .printed div { margin-top: .2em; margin-bottom: .2em; }
+& .printed div:not(.clause) + div:not(.clause) { margin-top: .4em; }
 & .cue { font-size: .82em; letter-spacing: .05em; text-transform: uppercase; margin-right: .2em; }
 & .clause { padding-left: var(--indent); }
 & .clause-label { float: left; box-sizing: border-box; min-width: var(--indent); padding-right: .4em;
   margin-left: calc(-1 * var(--indent)); }
 & .paragraphs { --indent: 2.5em; }
 & .paragraphs p { white-space: normal; }
-& .outline .depth1 { margin-left: var(--indent); }
-& .outline .depth2 { margin-left: calc(2 * var(--indent)); }
-& .outline .depth3 { margin-left: calc(3 * var(--indent)); }
-& .outline .depth4 { margin-left: calc(4 * var(--indent)); }
+& .printed .depth1 { margin-left: var(--indent); }
+& .printed .depth2 { margin-left: calc(2 * var(--indent)); }
+& .printed .depth3 { margin-left: calc(3 * var(--indent)); }
+& .printed .depth4 { margin-left: calc(4 * var(--indent)); }
 & .rest > summary, & :is(div.entry:not(.ruled), .nested) > details:not(.voters) > summary {
   color: var(--faint); font-size: .92em; }
 """
@@ -113,7 +117,7 @@ _TABLES = """
   white-space: normal; max-width: 46em; }
 & .short { white-space: nowrap; }
 & .group th { font-weight: 600; color: inherit; }
-& .prose { min-width: min(14em, 16cqi); overflow-wrap: anywhere; }
+& .long-text { min-width: min(14em, 16cqi); overflow-wrap: anywhere; }
 & .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
 & .calendar :is(th, td):not(:first-child) { text-align: center !important; padding: .25em .5em; min-width: 0; }
 """
@@ -123,12 +127,12 @@ _NARROW = """
 @container (max-width: 640px) {
   & .wide tr { display: flex; flex-wrap: wrap; }
   & .wide .names, & .wide td:empty { display: none; }
-  & .wide .prose { order: 1; flex-basis: 100%; }
+  & .wide .long-text { order: 1; flex-basis: 100%; }
   & .wide td[data-name]::before { content: attr(data-name) ": "; opacity: .65; }
 }
 @container (max-width: 400px) {
   & .facts, & .gutter:not(.ruled) { display: block; }
-  & .outline { --indent: 1.5em; }
+  & .printed { --indent: 1.5em; }
 }
 """
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from agendaparse.display.status import ARROWS, status_word
-from agendaparse.display.view import ColouredCell, DisplayPart, DisplayTable, Line, shortened, status_cell
+from agendaparse.display.view import ColouredCell, DisplayPart, DisplayTable, Line, SymbolCell, shortened, status_cell
 from agendaparse.display.wording import (
     attendee,
     cited,
@@ -149,7 +149,8 @@ def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
         ratings = "" if aspects else _ratings_line(row)
         text = [Line(row.title or ""), Line(ratings), Line(shortened(row.commentary), "faint")]
         details = (row.actual, row.target, row.lead, row.due, cited(row.where))
-        cells.append((row.ref, *map(status_cell, statuses), ARROWS[row.direction], text, *details))
+        direction = row.direction and SymbolCell(ARROWS[row.direction], row.direction)
+        cells.append((row.ref, *map(status_cell, statuses), direction, text, *details))
     rated = list(short_headers(aspects).values()) or ["status"]
     subject = "project" if aspects else "action or measure"
     heading = ("", *rated, "", subject, "actual", "target", "lead", "due", "")

@@ -29,7 +29,7 @@ CELL_FILLS = {
 }  # fmt: skip
 """The fill for each name in `Table.colours`. They are pale, so that black text can be read on them."""
 
-ARROWS = {"improving": "▲", "stable": "►", "worsening": "▼", None: ""}
+ARROWS = {"improving": "▲", "stable": "►", "worsening": "▼"}
 """The symbol of each direction of travel."""
 
 

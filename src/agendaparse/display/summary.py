@@ -57,7 +57,8 @@ def _table(grid: DisplayTable) -> Table:
     widths = [max(len(line) for text in column for line in text.plain.split("\n")) for column in columns]
     for name, width in zip(grid.heading or [""] * len(widths), widths, strict=True):
         gives_way = max(widths) > max(width, MIN_PROSE_CHARS)
-        table.add_column(name, no_wrap=width <= MAX_UNWRAPPED_CHARS, max_width=MAX_SIDE_CHARS if gives_way else None)
+        max_width = MAX_SIDE_CHARS if gives_way else None
+        table.add_column(name, no_wrap=width <= MAX_UNWRAPPED_CHARS, max_width=max_width, overflow="fold")
     for row in zip(*columns, strict=True):
         table.add_row(*row)
     return table

@@ -30,6 +30,13 @@ class ColouredCell(NamedTuple):
     text: str
 
 
+class SymbolCell(NamedTuple):
+    """A symbol, and its meaning. Text prints the meaning, because Windows' code pages lack most symbols."""
+
+    symbol: str
+    text: str
+
+
 class Line(NamedTuple):
     """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted."""
 
@@ -39,7 +46,7 @@ class Line(NamedTuple):
     pieces: Sequence[tuple[str, bool]] = ()
 
 
-Cell = str | StatusCell | ColouredCell | Line | list[str] | list[Line] | None
+Cell = str | StatusCell | ColouredCell | SymbolCell | Line | list[str] | list[Line] | None
 """The content of a cell. A list is shown one text per line."""
 
 
@@ -165,7 +172,7 @@ class Tally(NamedTuple):
         elif result and self.has_both_counts:
             result = f"{result} {counts.pop('for')}–{counts.pop('against')}"
         phrases = [result, *(f"{count} {side}" for side, count in counts.items() if count is not None)]
-        return ", ".join(filter(None, phrases)) or "No outcome recorded"
+        return ", ".join(filter(None, phrases)) or "No outcome was read"
 
     @property
     def voters(self) -> DisplayTable:
