@@ -86,6 +86,11 @@ class TableReader(ArchiveResult):
         """Its name, size and columns."""
         return f"<{self.name}: {len(self):,} rows of {', '.join(self.columns)}>"
 
+    def __getstate__(self) -> dict[str, object]:
+        """Pickle a derived table as its rows, because the function that computes them may be local."""
+        compute = self.compute and partial(pa.concat_tables, [self.compute()])
+        return {"name": self.name, "catalogue": self.catalogue, "condition": self.condition, "compute": compute}
+
     def __setstate__(self, state: dict[str, object]) -> None:
         """Unpickle without the cached dataset, which has only the columns of the version that opened it."""
         vars(self).update(state)
@@ -319,6 +324,10 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
         self.catalogue = catalogue
         self._only = only
         self._known = known
+
+    def __reduce__(self) -> tuple[type[Tables], tuple[object, ...]]:
+        """Pickle the catalogue and the filters, and nothing that was read."""
+        return Tables, (self.catalogue, self._only, self._known)
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
