@@ -91,7 +91,7 @@ def attempt(stored, tmp_path, monkeypatch):
         ("pack.date", AttributeError, "pack.meeting.date"),
         ("pack.minutes.to_csv", AttributeError, "to_frame"),
         ("archive.query", AttributeError, "archive.sql"),
-        ("archive.meeting('Elmbury').item(1)", AttributeError, "meeting.tables.minutes"),
+        ("archive.meeting('Elmbury').items", AttributeError, "meeting.minutes.items"),
         ("archive.meeting('Elmbury').decisions", AttributeError, "meeting.tables.decisions"),
     ],
 )

@@ -129,7 +129,7 @@ def test_papers_without_a_council_a_body_or_a_date(tmp_path):
     motion = {"proposer": {"name": "Ash"}, "outcome": "carried"}
     item = {"paragraphs": [{"text": "The pier leaks."}], "motions": [motion]}
     archive = archive_of_packs(tmp_path, paper(1, item, date=None, committee=None, council=None, present=["Ash"]))
-    assert has_in_order(words(archive), "No council is named", "no date was read: 1 meeting")
+    assert has_in_order(words(archive), "Council not known", "no date was read: 1 meeting")
     assert has_in_order(words(archive.person("Ash")), "1 of 1", "Moved", "Carried", "wording is not printed")
     assert has_in_order(words(archive.timeline("pier"), in_sight=True), "Undated", "The pier leaks.")
 
@@ -145,7 +145,7 @@ def test_a_meeting_shows_its_business_and_opens_only_its_minutes(archive, opened
 
 def test_a_meeting_without_minutes_shows_its_agenda(archive):
     shown = words(archive.meeting(date="2031-03-11"), in_sight=True)
-    assert has_in_order(shown, "Cabinet", "11 March 2031 · 18:30", "no minutes", "Allotment rents", "Agenda.md")
+    assert has_in_order(shown, "Cabinet", "11 March 2031 · 18:30", "No minutes", "Allotment rents", "Agenda.md")
 
 
 def test_views_survive_a_missing_result(tmp_path):
@@ -354,12 +354,9 @@ def test_the_page_of_each_vote_is_cited(tmp_path, labels, pages, second):
     assert f"0.md, {pages}" in words(archive.timeline("pier"))
 
 
-def test_a_meeting_says_how_to_get_an_item(archive):
+def test_a_meeting_gives_an_item_of_its_view(archive):
     meeting = archive.meeting(committee="Full council", date="2031-02-20")
-    with pytest.raises(AttributeError, match=r"no attribute 'item'\. Use ") as raised:
-        meeting.item(74)
-    call = str(raised.value)[str(raised.value).index("next(") :]
-    assert eval(call, {"meeting": meeting}).item(74).title == "Budget and council tax 2031/32"
+    assert meeting.item(74).title == "Budget and council tax 2031/32"
 
 
 def test_a_motion_that_was_put_in_parts_has_no_single_result(tmp_path):
@@ -377,7 +374,7 @@ def test_a_person_says_which_kinds_of_record_were_not_found(archive, tmp_path):
 
 def test_a_body_that_is_not_named_is_last_in_the_calendar(tmp_path):
     archive = archive_of_packs(tmp_path, paper(1, committee=None, date="2030-05-08"), paper(2))
-    assert has_in_order(words(archive, in_sight=True), "Cabinet 7", "Body not named 8")
+    assert has_in_order(words(archive, in_sight=True), "Cabinet 7", "Body not read 8")
 
 
 def test_a_timeline_says_if_a_meeting_has_no_minutes(archive):

@@ -151,7 +151,12 @@ class Archive(ArchiveResult):
 
     @checks_types()
     def meeting(
-        self, council: str | None = None, committee: str | None = None, date: dt.date | str | None = None
+        self,
+        council: str | None = None,
+        committee: str | None = None,
+        date: dt.date | str | None = None,
+        *,
+        id: str | None = None,
     ) -> ArchivedMeeting | None:
         """Find one meeting and all its papers.
 
@@ -159,6 +164,7 @@ class Archive(ArchiveResult):
             council: Council, or enough words of its name.
             committee: Body that met, or enough words of its name.
             date: The date, or ISO text. It can be omitted if only one meeting matches the names.
+            id: Its `id` in the table `meetings`, for a meeting that the names and the date do not identify.
 
         Returns:
             The meeting, or None when the archive has none.
@@ -166,7 +172,7 @@ class Archive(ArchiveResult):
         Raises:
             UsageError: Several meetings match. The message lists them.
         """
-        return find_meeting(self.tables, council, committee, date)
+        return find_meeting(self.tables, council, committee, date, id)
 
     @checks_types()
     def person(self, name: str, *, council: str | None = None) -> RecordList[ArchivedPerson]:

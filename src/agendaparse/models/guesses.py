@@ -46,12 +46,9 @@ CALLS_OF_ARCHIVE: Final = {
     **{f"{name}s": f'archive.sql("select distinct {name} from meetings")' for name in ("committee", "council")},
 }
 CALLS_OF_MEETING: Final = {
-    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK | {"minutes", "reports"}},
+    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK},
     **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(brief=True), or the name of another table"),
-    "item": "meeting.tables.minutes for a table of its items, or minutes.item(number) after "
-    "minutes = next(minutes for pack in meeting.packs() for minutes in pack.minutes if minutes.date == meeting.date)",
-    "items": "meeting.tables.minutes for its items, or meeting.packs() for the full results",
-    "agenda": "meeting.tables.agenda_items",
+    "items": "meeting.minutes.items, meeting.agenda or meeting.item(number)",
 }
 
 

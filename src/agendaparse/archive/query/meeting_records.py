@@ -1,0 +1,72 @@
+"""Load the typed records of one meeting from the stored results, each from its current edition."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from functools import cache, partial
+from typing import Any, NamedTuple
+
+from agendaparse.archive.definitions.schema import RECORD_ID
+from agendaparse.archive.query.citations import Citation, citation
+from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.tables import Tables, cited_files
+from agendaparse.matching.substantive import with_substantive_wordings
+from agendaparse.models import AgendaPack, Minutes
+
+
+class CitedMinutes(NamedTuple):
+    """A set of minutes, and the file that it is in."""
+
+    minutes: Minutes
+    citation: Citation
+
+
+def load_pack(tables: Tables, pack: str) -> AgendaPack:
+    """Load the stored result of a pack."""
+    return tables.catalogue.store.read_pack(tables.json_names[pack])
+
+
+def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
+    """Yield each set of minutes in a meeting's tables, the longest first. Later ones have only what no other has."""
+    rows = [row for name in ("minutes", "attendance") for row in tables[name].rows("id", "pack")]
+    sets = Counter(sorted((row["pack"], re.sub(RECORD_ID, r"\1", row["id"])) for row in rows))
+    current = {row["id"] for row in rows}
+    files = cited_files(tables.catalogue, {pack for pack, _ in sets})
+    for (pack, key), _ in sets.most_common():
+        result = with_substantive_wordings(load_pack(tables, pack))  # it may be from before 0.20
+        stored = result.minutes[_index_in(key)]
+        own = {
+            name: tuple(record for at, record in enumerate(getattr(stored, name)) if f"{key}/{name}/{at}" in current)
+            for name in ("items", "attendance")
+        }
+        is_complete = all(len(records) == len(getattr(stored, name)) for name, records in own.items())
+        page_file = stored.where[0].file if stored.where else None
+        source = citation({"pack": pack, "page_file": page_file}, files)
+        yield CitedMinutes(stored if is_complete else stored.model_copy(update=own), source)
+
+
+def load_records(tables: Tables, table: str, field: str, order: Mapping[str, int]) -> Iterator[Any]:
+    """Yield the records that the rows of a table stand for, in the order of the meeting's items.
+
+    Args:
+        tables: The tables of one meeting.
+        table: The table to read.
+        field: The field of `AgendaPack` that holds its records.
+        order: The rank of some packs, for the records of one item. Other packs come last.
+    """
+    positions = {row["id"]: row["position"] for row in tables["items"].rows("id", "position")}
+    load = cache(partial(load_pack, tables))
+
+    def place(row: Row) -> tuple[bool, int, int, str, int]:
+        position, pack = positions.get(row["item_id"]), row["pack"]
+        return position is None, position or 0, order.get(pack, len(order)), pack, _index_in(row["id"])
+
+    for row in sorted(tables[table].rows("id", "pack", "item_id"), key=place):
+        yield getattr(load(row["pack"]), field)[_index_in(row["id"])]
+
+
+def _index_in(record_id: str) -> int:
+    """The position of a top-level record in its pack: 2 for "HASH/reports/2"."""
+    return int(record_id.rpartition("/")[2])
