@@ -130,7 +130,7 @@ def test_papers_without_a_council_a_body_or_a_date(tmp_path):
     item = {"paragraphs": [{"text": "The pier leaks."}], "motions": [motion]}
     archive = archive_of_packs(tmp_path, paper(1, item, date=None, committee=None, council=None, present=["Ash"]))
     assert has_in_order(words(archive), "Council not known", "no date was read: 1 meeting")
-    assert has_in_order(words(archive.person("Ash")), "1 of 1", "Moved", "Carried", "wording is not printed")
+    assert has_in_order(words(archive.person("Ash")), "1 of 1", "Moved", "Carried", "wording was not read")
     assert has_in_order(words(archive.timeline("pier"), in_sight=True), "Undated", "The pier leaks.")
 
 
@@ -428,3 +428,17 @@ def test_a_warning_has_its_message_before_its_code(tmp_path):
     archive = archive_of_packs(tmp_path, pack)
     for result in (archive.meeting(), archive.person("Ash"), archive.timeline("pier")):
         assert "Needs review: Two names are missing (vote-count-mismatch)" in lines(result)
+
+
+def test_a_stored_vote_gets_no_wording_that_the_parser_refused(tmp_path):
+    first = "That the pier be let for ten years."
+    put = {"kind": "substantive", "outcome": "carried", "vote": {"ayes": {"people": [{"name": "Ash"}]}}}
+    item = {
+        "title": "Pier",
+        "paragraphs": [{"text": "Members spoke."}, {"text": "The motion, as amended, was put."}],
+        "motions": [{"text": first}, put],
+        "resolutions": [{"text": "That the meeting continue beyond 10 pm.", "motion_index": 1}],
+    }
+    page = words(archive_of_packs(tmp_path, paper(1, item)).person("Ash"))
+    assert "wording was not read" in page
+    assert first not in page

@@ -98,8 +98,8 @@ def test_a_minute_prints_its_debate_in_order():
         ("to let it", None, "as first moved"),
         ("to sell it", {"text": "to sell it"}, "worded as in the decision"),
         (None, {"text": "to sell it"}, "worded as in the decision"),
-        (None, {"text": "The motion was carried.", "basis": "motion"}, "its wording is not printed here"),
-        (None, None, "its wording is not printed here"),
+        (None, {"text": "The motion was carried.", "basis": "motion"}, "its wording was not read"),
+        (None, None, "its wording was not read"),
         ("to paint it", {"text": "to sell it"}, None),
     ],
 )
@@ -301,7 +301,8 @@ REASON = ", so that the work can start in the spring and be finished before the 
 def test_amendments_with_the_same_long_opening_start_where_they_differ(opening, outcome, starts):
     texts = (f"{opening}the {place}{REASON * 2}" for place in ("pier", "park"))
     amendments = [{"kind": "amendment", "text": text, "outcome": outcome} for text in texts]
-    original, *amendments = in_pack(motions=[{"text": f"That the budget be agreed{REASON * 2}"}, *amendments]).motions
+    item = in_pack(motions=[{"text": f"That the budget be agreed{REASON * 2}"}, *amendments])
+    original, *amendments = item.motions
     assert motion_gist(original).startswith("That the budget")
     assert [motion_gist(motion)[: len(start)] for motion, start in zip(amendments, starts, strict=True)] == starts
 

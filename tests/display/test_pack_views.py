@@ -70,7 +70,7 @@ def test_minutes_show_attendance_and_decisions() -> None:
         "    Interest · Cllr. Yew",
         "      he was a member of the boat club",
         "16  The boat",
-        "    Motion · Cllr. Ash · Carried 3–1",
+        "    Motion · Cllr. Ash, seconded by Cllr. Elm · Carried 3–1",
         "      that a boat be bought.",
         "    RECOMMENDED to Cabinet: That it be recommended to Cabinet that",
         "      a) a boat be bought; and",

@@ -7,8 +7,9 @@ import pytest
 
 from agendaparse import AgendaPack, Recommendation, Report, Resolution
 from agendaparse.display.business import decision_outline, recommendation_outline
-from agendaparse.display.printed_lines import PrintedBlock, gist, split_lines
+from agendaparse.display.printed_lines import gist, printed_lines, split_lines
 from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.models import SectionBlock
 from tests.display import debate
 
 HARBOUR_PLAN = [
@@ -32,7 +33,19 @@ def drawn(lines):
 
 def block(line):
     label = parse_label(line)
-    return PrintedBlock(label.raw.strip(), line[label.end :].strip()) if label else PrintedBlock(None, line)
+    if label is None:
+        return SectionBlock(kind="paragraph", text=line)
+    return SectionBlock(kind="list_item", label=label.raw.strip(), text=line[label.end :].strip())
+
+
+def lines_of(text, blocks, clauses=(), tables=()):
+    """The lines of a decision in a paper that has some blocks."""
+    pack = AgendaPack(
+        source={"sha256": "0" * 64},
+        minutes=[{"items": [{"resolutions": [{"text": text}], "tables": tables}]}],
+        sections=[{"kind": "minutes", "blocks": blocks}],
+    )
+    return printed_lines(pack.minutes[0].decisions()[0], text, clauses)
 
 
 @pytest.mark.parametrize(
@@ -52,7 +65,7 @@ def block(line):
 )
 def test_a_text_is_cut_where_its_blocks_start(expected):
     printed = [line.lstrip("# ") for line in expected]
-    lines = split_lines(" ".join(printed), blocks=list(map(block, printed)))
+    lines = lines_of(" ".join(printed), list(map(block, printed)))
     assert drawn(lines) == expected
 
 
@@ -66,12 +79,12 @@ def test_a_text_is_cut_where_its_blocks_start(expected):
     ],
 )
 def test_a_sentence_is_not_cut(text, blocks):
-    assert drawn(split_lines(text, blocks=list(map(block, blocks)))) == [text]
+    assert drawn(lines_of(text, list(map(block, blocks)))) == [text]
 
 
 def test_a_paragraph_starts_a_line_after_a_cue_that_the_text_lacks():
     blocks = ["Mend the pier.", "FURTHER RESOLVED", "That the quay be let for a year."]
-    assert drawn(split_lines(f"{blocks[0]} {blocks[2]}", blocks=list(map(block, blocks)))) == blocks[::2]
+    assert drawn(lines_of(f"{blocks[0]} {blocks[2]}", list(map(block, blocks)))) == blocks[::2]
 
 
 @pytest.mark.parametrize(
@@ -143,13 +156,53 @@ def test_one_line_of_an_amendment_starts_at_its_first_change():
 def test_a_sum_in_the_middle_of_a_row_is_no_label():
     rows = ["To pay:", "101 317.00 Mower", "102 6.80 Stamps"]
     clauses = [("317.00", "Mower 102"), ("6.80", "Stamps")]
-    assert drawn(split_lines(" ".join(rows), clauses, [PrintedBlock(None, row) for row in rows])) == rows
+    assert drawn(lines_of(" ".join(rows), [{"kind": "paragraph", "text": row} for row in rows], clauses)) == rows
 
 
 def test_a_clause_with_two_decimals_starts_a_line_where_its_block_does():
-    blocks = [PrintedBlock("2.10", "Mend the pier."), PrintedBlock("2.11", "Let it.")]
-    lines = split_lines("2.10 Mend the pier. 2.11 Let it.", [block[:2] for block in blocks], blocks)
+    clauses = [("2.10", "Mend the pier."), ("2.11", "Let it.")]
+    blocks = [{"kind": "list_item", "label": label, "text": text} for label, text in clauses]
+    lines = lines_of("2.10 Mend the pier. 2.11 Let it.", blocks, clauses)
     assert [line.label for line in lines] == ["2.10", "2.11"]
+
+
+@pytest.mark.parametrize(
+    ("expected", "blocks"),
+    [
+        (  # notes in a margin come between the blocks, and one is a word of the text too
+            ["Mend the pier.", "Let the quay.", "Paint the hut; Clerk to ask."],
+            ["Mend the pier.", "Clerk", "Chair", "Let the quay.", "Paint the hut; Clerk to ask."],
+        ),
+        (["These were agreed", "Mower", "Stamps"], ["These were agreed:", "Mower", "Stamps"]),
+        (  # the text lacks some struck words
+            ["That the north pier be let for a year.", "That the quay be mended before the winter."],
+            ["That the north pier be sold let for a year.", "That the quay be mended before the winter."],
+        ),
+        (["Mend the pier.", "Let it."], ["Mend the pier.", "Sell it.", "Mend the pier.", "Let it.", "Let it."]),
+        (["That it be sold. Let it."], ["Mend the pier.", "Let it."]),  # it is not printed
+    ],
+)
+def test_a_text_is_cut_although_it_differs_from_its_blocks(expected, blocks):
+    assert drawn(lines_of(" ".join(expected), list(map(block, blocks)))) == expected
+
+
+def test_each_row_of_a_table_starts_a_line():
+    table = {"kind": "table", "table": {"columns": ["Payee", "Sum"], "rows": [["Mower", "£90"], ["Stamps", "£6"]]}}
+    expected = ["To pay:", "Payee Sum", "Mower £90", "Stamps £6"]
+    assert drawn(lines_of(" ".join(expected), [block("To pay:"), table])) == expected
+
+
+def test_payments_that_were_read_from_one_paragraph_have_a_line_each():
+    expected = ["To pay the Clerk and these: Payee Sum", "Mower 90.00", "Stamps 6.80", "Total 96.80"]
+    table = {"columns": ["Payee", "Sum"], "rows": [["Clerk", ""], ["Mower", "90.00"], ["Stamps", "6.80"]]}
+    text = " ".join(expected)
+    assert drawn(lines_of(text, [block(text)], tables=[table])) == expected
+
+
+def test_an_edited_decision_is_not_cut_where_its_old_lines_started():
+    (decision,) = debate.item(75).resolutions
+    edited = decision.model_copy(update={"text": "X" + decision.text[1:].replace("•", "-"), "clauses": ()})
+    assert len(decision_outline(edited).lines) == 1
 
 
 def test_a_record_pickled_alone_has_only_the_text_of_its_minute():

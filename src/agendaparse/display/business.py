@@ -4,19 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from agendaparse.display.debates import debate_of
 from agendaparse.display.printed_lines import (
     MAX_GIST_CHARS,
-    PrintedBlock,
-    blocks_at,
     first_new_line,
     gist,
     is_same_wording,
+    printed_lines,
     split_lines,
+    starts_in,
 )
 from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
 from agendaparse.display.wording import cited_range, counted, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
-from agendaparse.models.parents import Debate, Origin, ParentMotion, origin_of
+from agendaparse.models.paper_text import LineStart
+from agendaparse.models.parents import Origin, ParentMotion, origin_of
 
 MOTION_KINDS = {
     "original": "Motion",
@@ -24,7 +26,7 @@ MOTION_KINDS = {
     "substantive": "Substantive motion",
     "procedural": "Procedural motion",
 }
-NO_WORDING = "its wording is not printed here"
+NO_WORDING = "its wording was not read"
 MIN_SHARED_CHARS = MAX_GIST_CHARS // 2  # a shorter common opening leaves room in one line for what differs
 CONTEXT_WORDS = 4  # shown before the first word that differs
 
@@ -32,25 +34,25 @@ CONTEXT_WORDS = 4  # shown before the first word that differs
 def decision_outline(decision: Resolution, shown: int | None = None) -> Outline:
     """A decision in its printed lines, of which a notebook folds those beyond `shown`."""
     cue = _addressed(decision_label(decision.kind, decision.basis), decision.to)
-    return Outline(_lines(decision, decision.text), cue, shown, "decided")
+    return Outline(printed_lines(decision, decision.text, _clauses(decision)), cue, shown, "decided")
 
 
 def recommendation_outline(recommendation: Recommendation, shown: int | None = None) -> Outline:
     """A recommendation with its lead-in, in its printed lines."""
     cue = _addressed("Recommendation", recommendation.to)
-    return Outline(_lines(recommendation, recommendation.full_text), cue, shown, "proposed")
+    text = recommendation.full_text
+    lead_in_chars = len(text) - len(recommendation.text)
+    starts = [LineStart(0), *starts_in(recommendation, recommendation.text)]
+    shifted = [start._replace(offset=start.offset + lead_in_chars) for start in starts]
+    return Outline(split_lines(text, _clauses(recommendation), shifted), cue, shown, "proposed")
 
 
 def _addressed(cue: str, body: str | None) -> str:
     return f"{cue} to {body}" if body else cue
 
 
-def _lines(record: Resolution | Recommendation, text: str) -> list[OutlineLine]:
-    clauses = [(clause.label, clause.text) for clause in record.clauses]
-    blocks = blocks_at(record, record.where)
-    if isinstance(record, Recommendation) and record.lead_in:  # which its evidence may not cover
-        blocks = (PrintedBlock(None, record.lead_in), *blocks)
-    return split_lines(text, clauses, blocks)
+def _clauses(record: Resolution | Recommendation) -> list[tuple[str, str]]:
+    return [(clause.label, clause.text) for clause in record.clauses]
 
 
 def tally_of(motion: Motion, *, with_names: bool = True) -> Tally | None:
@@ -62,24 +64,25 @@ def tally_of(motion: Motion, *, with_names: bool = True) -> Tally | None:
 
 
 def vote_tally(vote: Vote, outcome: str | None) -> Tally:
-    """The result of a vote. Names are counted only in a roll call, because one member may ask to be named alone."""
-    sides = (vote.ayes, vote.noes, vote.abstentions)
-    is_roll_call = bool(vote.ayes.people and vote.noes.people) and all(side.count is None for side in sides)
-    ayes, noes, abstentions = ((len(side.people) or None) if is_roll_call else side.count for side in sides)
-    names = [[person.name for person in side.people] for side in sides]
-    return Tally(outcome, ayes, noes, abstentions, vote.unanimous, names)
+    """The result of a vote, with the names on each side."""
+    names = [[person.name for person in side.people] for side in (vote.ayes, vote.noes, vote.abstentions)]
+    return Tally(outcome, *vote.counts, vote.unanimous, names)
 
 
 def motion_lines(motion: Motion) -> list[OutlineLine]:
     """The printed lines of a motion or, if it has no wording of its own, of the decision that records it."""
-    debate = debate_of(motion)
-    is_printed_elsewhere = motion.kind == "substantive" or not motion.text
-    where = debate.where if is_printed_elsewhere else motion.where
-    return split_lines(motion.text or debate.decision or "", blocks=blocks_at(motion, where))
+    return _question_lines(motion, motion.text)
+
+
+def _question_lines(record: Motion | Vote, text: str | None) -> list[OutlineLine]:
+    if text:
+        return printed_lines(record, text)
+    decision = debate_of(record).decision
+    return printed_lines(decision, decision.text) if decision else []
 
 
 def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
-    """The wording of a motion in one line; nothing if it is not printed. An amendment gives what it changes.
+    """The wording of a motion in one line; nothing if it was not read. An amendment gives what it changes.
 
     `lines` takes the place of its printed lines, if its pack is not at hand.
     """
@@ -159,17 +162,17 @@ def _pages(motion: Motion) -> str:
 
 def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
     """A vote, above the wording of its motion if that is known."""
-    origin = origin_of(vote) or Origin()
-    motion = origin.motion or ParentMotion()
-    debate = origin.debate or Debate(vote.where)
-    lines = split_lines(motion.text or debate.decision or "", blocks=blocks_at(vote, debate.where))
+    motion = (origin_of(vote) or Origin()).motion or ParentMotion()
+    lines = _question_lines(vote, motion.text)
     body: list[Content] = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
     return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited_range(vote.where))
 
 
 def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:
-    """A motion with its mover and its result on one line, and the start of its wording below."""
-    detail = joined((motion.proposer, (with_wording or motion.kind == "substantive") and _source_of_wording(motion)))
+    """A motion with its movers and its result on one line, and the start of its wording below."""
+    source = (with_wording or motion.kind == "substantive") and _source_of_wording(motion)
+    seconded = motion.seconder and f"seconded by {motion.seconder}"
+    detail = joined((", ".join(map(str, filter(None, (motion.proposer, seconded)))), source))
     body = [Line(motion_gist(motion))] if with_wording else []
     return _entry(motion)._replace(body=body, detail=detail, note=_result(motion))
 
@@ -179,7 +182,7 @@ def _entry(motion: Motion) -> Entry:
 
 
 def _result(motion: Motion) -> Tally | None:
-    """The tally, which says so if there is no outcome. A motion that is put again later needs none."""
+    """The tally, which says so if no outcome was read. A motion that is put again later needs none."""
     return tally_of(motion) or (None if debate_of(motion).put_as else Tally(None))
 
 
@@ -192,10 +195,5 @@ def _source_of_wording(motion: Motion) -> str | None:
         return None
     if is_same_wording(motion.text, debate.original):
         return "as first moved"
-    return "worded as in the decision" if is_same_wording(motion.text, debate.decision) else None
-
-
-def debate_of(motion: Motion) -> Debate:
-    """What a motion knows of its debate, which is nothing if it is in no pack."""
-    origin = origin_of(motion)
-    return (origin and origin.debate) or Debate(motion.where)
+    is_as_decided = debate.decision and is_same_wording(motion.text, debate.decision.text)
+    return "worded as in the decision" if is_as_decided else None

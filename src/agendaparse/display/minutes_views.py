@@ -13,7 +13,7 @@ from agendaparse.display.business import (
     motion_entry,
     vote_entry,
 )
-from agendaparse.display.printed_lines import blocks_at, contains_wording, is_same_wording, split_lines
+from agendaparse.display.printed_lines import contains_wording, is_same_wording, printed_lines
 from agendaparse.display.record_tables import actions_table, applications_table, coloured_tables, printed_table
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -234,7 +234,7 @@ def _full_text(item: MinuteItem, *, is_folded: bool) -> Content:
     """The paragraphs of a minute, each in its printed lines."""
     lines = []
     for paragraph in item.paragraphs:
-        own = split_lines(paragraph.text, blocks=blocks_at(item, paragraph.where))
+        own = printed_lines(item, paragraph.text)
         if paragraph.label and own:
             first, *others = own
             own = [first._replace(label=paragraph.label, text=first.full_text)]

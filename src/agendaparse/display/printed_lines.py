@@ -1,153 +1,82 @@
 """Cut the text of a decision, recommendation or motion into the lines in which it was printed.
 
-A record stores its text as one line, but its paper keeps each printed block. A line starts wherever the text has a
-block's first words after that block's label, or after the last word of the block before. It also starts at each clause
-and bullet, which are all that a record without its pack has. Joined again, the lines equal the text.
+A record stores its text as one line, and knows where each printed block starts in it (`models/paper_text.py`). A line
+also starts at each clause and bullet, which are all that an edited text, or a record that was never in a pack, has.
+Joined again, the lines equal the text.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import lru_cache
+from collections.abc import Container, Iterable, Mapping, Sequence
 from itertools import pairwise
-from typing import NamedTuple
 
 from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models import SectionBlock, Where
-from agendaparse.models.overlap import may_share_line
-from agendaparse.models.paper_text import PaperText
-from agendaparse.models.parents import origin_of
+from agendaparse.models.paper_text import LABEL_PUNCTUATION, LineStart, checksum
+from agendaparse.models.parents import line_starts_of
 
-OPENING_WORDS = 6  # that identify a block or a clause
+OPENING_WORDS = 6  # that identify a clause
 MAX_SUBHEADING_CHARS = 80
 MAX_GIST_CHARS = 170
 _WORD = re.compile(rf"{BULLET}|[^\s{BULLET}]+")
 _SUM_OF_MONEY = re.compile(r"\d+\.\d\d")
-_PUNCTUATION = ".,;:()[]'\"‘’“”"
-_SENTENCE_END = "."  # in a key, stands for any word that ends a sentence
 
 
-class PrintedBlock(NamedTuple):
-    """A paragraph, list item, heading or row of a table."""
-
-    label: str | None
-    text: str
-    is_heading: bool = False
+def printed_lines(record: object, text: str, clauses: Iterable[tuple[str, str]] = ()) -> list[OutlineLine]:
+    """Cut one of a record's texts into lines, given the label and text of each of its clauses."""
+    return split_lines(text, clauses, starts_in(record, text))
 
 
-class _Start(NamedTuple):
-    """How a line starts."""
-
-    has_label: bool
-    is_heading: bool = False
-
-
-_Key = tuple[str, ...]
-"""The word before the text of a line, and the first words of that text, without punctuation."""
-
-
-def blocks_at(record: object, where: Sequence[Where]) -> Sequence[PrintedBlock]:
-    """The blocks of a record's paper that are in some place. There are none if the record is in no pack."""
-    origin = origin_of(record)
-    if origin is None or origin.paper_text is None:
-        return ()
-    return _blocks_at(origin.paper_text, tuple(where))
-
-
-@lru_cache(maxsize=1)  # in a Word file or a web page, which has no places, every record gets all the blocks
-def _blocks_at(paper: PaperText, where: tuple[Where, ...]) -> tuple[PrintedBlock, ...]:
-    pages = {place.page for place in where}
-    printed: list[PrintedBlock] = []
-    previous = None
-    for block in paper.blocks:
-        own_places = (own for own in block.where if own.page in pages)
-        if block.where and not any(may_share_line(own, place) for own in own_places for place in where):
-            continue
-        if previous and _is_beside(previous, block):
-            printed[-1] = printed[-1]._replace(text=f"{printed[-1].text} {block.full_text}")
-        else:
-            printed += _printed(block)
-        previous = block
-    return tuple(printed)
-
-
-def _is_beside(left: SectionBlock, right: SectionBlock) -> bool:
-    """Whether two blocks of text are in one row, as the cells of a table without rules may be."""
-    if left.table or right.table or not left.where or not right.where:
-        return False
-    first, second = left.where[-1], right.where[0]
-    return bool(first.bbox and second.bbox and first.bbox[2] <= second.bbox[0] and may_share_line(first, second))
-
-
-def _printed(block: SectionBlock) -> Iterator[PrintedBlock]:
-    if block.table is None:
-        yield PrintedBlock(block.label, block.text, block.kind == "heading")
-    else:
-        for row in (block.table.columns, *block.table.rows):
-            yield PrintedBlock(None, " ".join(filter(None, row)))
+def starts_in(record: object, text: str) -> Sequence[LineStart]:
+    """Where printed blocks start in one of a record's texts."""
+    return line_starts_of(record).get(checksum(text), ())
 
 
 def split_lines(
-    text: str, clauses: Iterable[tuple[str, str]] = (), blocks: Sequence[PrintedBlock] = ()
+    text: str, clauses: Iterable[tuple[str, str]] = (), printed: Sequence[LineStart] = ()
 ) -> list[OutlineLine]:
-    """Cut a text into lines, given the label and text of each of its clauses, and the blocks where it is printed."""
-    words = _WORD.findall(text)
-    if blocks:  # "317.00" may have been read as a label, although it is in the middle of a row
+    """Cut a text into lines, given the label and text of each of its clauses, and where its printed blocks start."""
+    matches = list(_WORD.finditer(text))
+    words = [match[0] for match in matches]
+    if printed:  # "317.00" may have been read as a label, although it is in the middle of a row
         clauses = [(label, clause) for label, clause in clauses if not _SUM_OF_MONEY.fullmatch(label)]
-    of_clauses = {_key(label, _WORD.findall(clause)): _Start(has_label=True) for label, clause in clauses}
-    starts = _find_starts(words, _starts_of_blocks(tuple(blocks)) | of_clauses)
+    by_offset = {start.offset: start for start in printed}
+    of_blocks = {index: by_offset[match.start()] for index, match in enumerate(matches) if match.start() in by_offset}
+    starts = _find_starts(words, {_key(label, _WORD.findall(clause)) for label, clause in clauses}, of_blocks)
     lines = []
     for first, end in pairwise([*starts, len(words)]):
-        label = words[first] if starts[first].has_label else ""
+        label = words[first] if starts[first] else ""
         own_words = words[first + 1 : end] if label else words[first:end]
-        lines.append(OutlineLine(" ".join(own_words), label, is_subheading=starts[first].is_heading and not label))
+        is_heading = not label and first in of_blocks and of_blocks[first].is_heading
+        lines.append(OutlineLine(" ".join(own_words), label, is_subheading=is_heading))
     return _with_depths(_with_subheadings(lines))
 
 
-@lru_cache(maxsize=1)
-def _starts_of_blocks(blocks: tuple[PrintedBlock, ...]) -> dict[_Key, _Start]:
-    known = {}
-    last_word = ""
-    for block in blocks:
-        words = _WORD.findall(block.text)
-        if not words:
-            continue
-        start = _Start(has_label=False, is_heading=block.is_heading)
-        known[_key(last_word, words)] = start
-        if len(words) >= OPENING_WORDS:  # the block before it may be a cue, which is not in the text
-            known[(_SENTENCE_END, *_key("", words)[1:])] = start
-        if block.label:
-            known[_key(block.label, words)] = _Start(has_label=True)
-        last_word = words[-1]
-    return known
+def _key(label: str, words: Sequence[str]) -> tuple[str, ...]:
+    """The label and the first words of a clause, without punctuation."""
+    return tuple(word.strip(LABEL_PUNCTUATION) for word in (label, *words[:OPENING_WORDS]))
 
 
-def _key(before: str, words: Sequence[str]) -> _Key:
-    return tuple(word.strip(_PUNCTUATION) for word in (before, *words[:OPENING_WORDS]))
-
-
-def _find_starts(words: Sequence[str], known: Mapping[_Key, _Start]) -> dict[int, _Start]:
-    """How each line starts, by the index of its first word or of its label, in order."""
-    starts = {0: _Start(has_label=False)} if words else {}
-    bare = [word.strip(_PUNCTUATION) for word in words]
+def _find_starts(
+    words: Sequence[str], clauses: Container[tuple[str, ...]], blocks: Mapping[int, LineStart]
+) -> dict[int, bool]:
+    """Whether each line has a label, by the index of that or of its first word, in order."""
+    starts = {0: False} if words else {}
+    bare = tuple(word.strip(LABEL_PUNCTUATION) for word in words)
     for index, word in enumerate(words):
         if word == BULLET:
-            starts[index] = _Start(has_label=True)
+            starts[index] = True
             continue
-        if not index or (index - 1 in starts and starts[index - 1].has_label):
+        if not index or starts.get(index - 1):
             continue
-        opening = bare[index : index + OPENING_WORDS]
-        keys = [(bare[index - 1], *opening[:count]) for count in range(len(opening), 0, -1)]
-        if words[index - 1].endswith((".", ":", ";")):
-            keys.append((_SENTENCE_END, *opening))
-        start = next((known[key] for key in keys if key in known), None)
-        if start and start.has_label:
-            starts[index - 1] = start
-        elif start and not _runs_on(words[index - 1], word):
-            starts[index] = start
+        block = blocks.get(index)
+        is_clause = any(bare[index - 1 : index + count + 1] in clauses for count in range(OPENING_WORDS))
+        if is_clause or (block and block.has_label):
+            starts[index - 1] = True
+        elif block and not _runs_on(words[index - 1], word):
+            starts[index] = False
     return starts
 
 
@@ -191,8 +120,8 @@ def _in_style_of(before: str, label: str) -> str:
     """A label in the style of the one before, if it is the next in that list but for a slip: "b." after "(A)"."""
     if not before or is_first_label(label):
         return label
-    value = label.strip(_PUNCTUATION)
-    restyled = before.replace(before.strip(_PUNCTUATION), value.upper() if before.isupper() else value.lower())
+    value = label.strip(LABEL_PUNCTUATION)
+    restyled = before.replace(before.strip(LABEL_PUNCTUATION), value.upper() if before.isupper() else value.lower())
     return restyled if continues_series(before, restyled) else label
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 
 from agendaparse.display.business import recommendation_outline
-from agendaparse.display.printed_lines import PrintedBlock, blocks_at, contains_wording, split_lines
+from agendaparse.display.printed_lines import contains_wording, printed_lines
 from agendaparse.display.record_tables import applications_table, coloured_tables
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -38,12 +38,11 @@ _KEY_DECISION = {True: "Key decision", False: "Not a key decision", None: None}
 
 def report_view(report: Report) -> DisplayPart:
     """A report: its summary and recommendations, and then its headings, which unfold to their paragraphs."""
-    blocks = blocks_at(report, report.where)
     place = cited(report.where)
     kind = f"Report to {report.committee}" if report.committee else report.title and "Report"
     particulars = joined(_particulars(report))
     summary = report.executive_summary or report.purpose or ""
-    proposals = _proposals(report, blocks)
+    proposals = _proposals(report)
     reason = report.reason_for_recommendation
     people = labelled(
         [
@@ -53,12 +52,12 @@ def report_view(report: Report) -> DisplayPart:
     )
     body: list[Content] = [
         Heading(joined((kind, short_date(report.date), place)), report.title or "Report", [Line(particulars, "faint")]),
-        _opening(summary, blocks),
-        _purpose(report, blocks),
+        _opening(report, summary),
+        _purpose(report),
         *proposals,
-        _opening(reason, blocks, cue="Reason") if reason else None,
+        _opening(report, reason, cue="Reason") if reason else None,
         applications_table(report.applications, "recommended"),
-        section("Contents", [*_contents(report, blocks), *coloured_tables(report.tables)]),
+        section("Contents", [*_contents(report), *coloured_tables(report.tables)]),
         section("Appendices", [Line(name) for name in report.appendices], f"{len(report.appendices):,}"),
         section("People", [people]),
         source_line(report),
@@ -68,25 +67,25 @@ def report_view(report: Report) -> DisplayPart:
     return DisplayPart(titled("Report", report.title), body, in_pack, note=place, call="report.to_markdown()")
 
 
-def _opening(text: str, blocks: Sequence[PrintedBlock], cue: str = "") -> Outline:
+def _opening(report: Report, text: str, cue: str = "") -> Outline:
     """A text whose first paragraphs are in sight, so that a long one does not bury the recommendations."""
-    lines = split_lines(text, blocks=blocks)
+    lines = printed_lines(report, text)
     fitting = bisect_right(list(accumulate(len(line.text) for line in lines)), MAX_OPENING_CHARS)
     return Outline(lines, cue, shown=max(fitting, 1))
 
 
-def _purpose(report: Report, blocks: Sequence[PrintedBlock]) -> DisplayPart | None:
+def _purpose(report: Report) -> DisplayPart | None:
     """The purpose of a report that has a summary too, unless the summary repeats it."""
     if not report.executive_summary or not report.purpose or contains_wording(report.executive_summary, report.purpose):
         return None
-    return DisplayPart("Purpose", [Outline(split_lines(report.purpose, blocks=blocks))]).folded()
+    return DisplayPart("Purpose", [Outline(printed_lines(report, report.purpose))]).folded()
 
 
-def _proposals(report: Report, blocks: Sequence[PrintedBlock]) -> list[Outline]:
+def _proposals(report: Report) -> list[Outline]:
     """What a report recommends and, if it is the record of a decision, what was decided."""
     outlines = [recommendation_outline(entry, LINES_OF_RECOMMENDATION) for entry in report.recommendations]
     if report.decision:
-        lines = split_lines(report.decision, blocks=blocks)
+        lines = printed_lines(report, report.decision)
         outlines.append(Outline(lines, "Decision", LINES_OF_RECOMMENDATION, "decided"))
     return outlines
 
@@ -99,13 +98,13 @@ def _particulars(report: Report) -> Iterator[str | None]:
     yield report.wards and f"Wards: {report.wards}"
 
 
-def _contents(report: Report, blocks: Sequence[PrintedBlock]) -> list[Content]:
+def _contents(report: Report) -> list[Content]:
     """A fold for each main heading, and for each implication that is not under one, in printed order."""
     placed: list[tuple[Record, Content]] = [
         (main, _part(main, [_part(part) for part in under])) for main, *under in _under_main_headings(report.content)
     ]
     for implication in without_repeats(report).implications:
-        text = Outline(split_lines(implication.text, blocks=blocks), style="paragraphs")
+        text = Outline(printed_lines(report, implication.text), style="paragraphs")
         placed.append((implication, DisplayPart(implication.kind, [text], note=cited(implication.where)).folded()))
     if all(record.where for record, _ in placed):
         placed.sort(key=lambda pair: _position(pair[0].where[0]))

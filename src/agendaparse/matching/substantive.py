@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.grammar.debates.questions import says_amended
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
 from agendaparse.models.common import by_page
@@ -12,15 +13,17 @@ def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
 
     The movers stay on the original motion, so that nobody's motion counts twice.
     """
-    return pack.model_copy(update={"minutes": tuple(map(_with_wordings, pack.minutes))})
+    return pack.model_copy(update={"minutes": tuple(map(_in_minutes, pack.minutes))})
 
 
-def _with_wordings(minutes: Minutes) -> Minutes:
-    items = []
-    for item in minutes.items:
-        motions = tuple(_worded(item, index) for index in range(len(item.motions)))
-        items.append(item if motions == item.motions else item.model_copy(update={"motions": motions}))
-    return minutes.model_copy(update={"items": tuple(items)})
+def _in_minutes(minutes: Minutes) -> Minutes:
+    return minutes.model_copy(update={"items": tuple(map(with_wordings, minutes.items))})
+
+
+def with_wordings(item: MinuteItem) -> MinuteItem:
+    """Do the same for the substantive motions of one minute."""
+    motions = tuple(_worded(item, index) for index in range(len(item.motions)))
+    return item if motions == item.motions else item.model_copy(update={"motions": motions})
 
 
 def _worded(item: MinuteItem, index: int) -> Motion:
@@ -36,7 +39,7 @@ def source_of_wording(item: MinuteItem, index: int) -> Motion | Resolution | Non
     """The record that words a substantive motion: the original if that is unamended, or else the motion's decision."""
     if item.motions[index].kind != "substantive":
         return None
-    return _unamended_original(item, index) or _own_decision(item, index)
+    return _unamended_original(item, index) or own_decision(item, index)
 
 
 def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
@@ -57,11 +60,16 @@ def _is_put_as_amended(item: MinuteItem) -> bool:
     return says_amended(printed)
 
 
-def _own_decision(item: MinuteItem, index: int) -> Resolution | None:
-    """The printed decision that records a motion."""
+def own_decision(item: MinuteItem, index: int) -> Resolution | None:
+    """The printed decision that records a motion, unless it has no word of the debate.
+
+    A stored result from before 0.21 may link a motion to a passing decision beside its vote: "It was agreed that the
+    meeting continue beyond 10 pm".
+    """
+    debated = " ".join(motion.text or "" for motion in item.motions[:index])
     for decision in item.resolutions:
         is_printed = decision.basis != "motion"  # otherwise it may say only "The motion was carried"
-        if is_printed and decision.motion_index == index:
+        if is_printed and decision.motion_index == index and not are_unrelated(debated, decision.text):
             return decision
     return None
 

@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from itertools import repeat
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
+from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.meeting import Meeting
-from agendaparse.models.minute_links import position_of
+from agendaparse.models.minute_links import in_item, position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.paper_text import PaperText
 from agendaparse.models.parents import (
-    Debate,
     Origin,
     ParentMinute,
     ParentMotion,
     WithParent,
+    add_line_starts,
     origin_of,
     set_origin,
     with_parent,
@@ -45,6 +47,20 @@ _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
     RagRow: ("history",),
     WorkPlan: ("entries", "register"),
 }
+_OUTLINED_TEXTS: Final[dict[type, Callable[[Any], Iterable[str | None]]]] = {
+    MinuteItem: lambda item: _texts(item.paragraphs),
+    Motion: lambda motion: [motion.text],
+    Vote: lambda vote: _texts([(origin_of(vote) or Origin()).motion]),
+    Resolution: lambda decision: [decision.text],
+    Recommendation: lambda recommendation: [recommendation.text],
+    Report: lambda report: [
+        report.executive_summary,
+        report.purpose,
+        report.reason_for_recommendation,
+        report.decision,
+        *_texts(report.implications),
+    ],
+}
 
 
 def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
@@ -69,10 +85,40 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
             origin = _for_paper(record, origin)
             if name == "minutes":
                 origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
+            paper = None
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
-                origin = origin._replace(paper_text=PaperText(section.blocks))
-            placed.append(_with_origin(record, origin))
+                paper = PaperText(section.blocks)
+            placed.append(_with_origin(record, origin, paper))
         _set_if_changed(pack, name, placed)
+
+
+def renew_origins(record: WithParent) -> None:
+    """Make the origins in a new, edited copy of a record agree with its values."""
+    origin = origin_of(record) or Origin()
+    if isinstance(record, Minutes):  # items may have been removed or reordered
+        of_items = [(origin_of(item) or Origin()).diagnostics for item in _records(record, "items")]
+        diagnostics = tuple(found for index, own in enumerate(of_items) for found in in_item(index, own))
+        origin = _for_paper(record, origin)._replace(
+            diagnostics=diagnostics, has_unlinked_warnings=origin.has_unlinked_warnings
+        )
+    elif origin.diagnostics:
+        diagnostics = tuple(map(_without_quotations, origin.diagnostics))
+        if isinstance(record, MinuteItem):
+            diagnostics = tuple(with_parent(found, ParentMinute(record.number, record.title)) for found in diagnostics)
+        origin = origin._replace(diagnostics=diagnostics)
+    _with_origin(set_origin(record, origin), origin)
+
+
+def _without_quotations(diagnostic: Diagnostic) -> Diagnostic:
+    """Replace a message, which may quote what an edit removed, with the meaning of its code."""
+    entry = CATALOGUE.get(diagnostic.code)
+    return diagnostic.model_copy(update={"message": entry.meaning if entry else diagnostic.code})
+
+
+def find_line_starts(record: WithParent, paper: PaperText | None) -> None:
+    """Give a record the starts of the printed lines in those of its texts that views show as outlines."""
+    if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
+        add_line_starts(record, paper.line_starts(texts(record)))
 
 
 def _with_heading(diagnostic: Diagnostic, minutes: Sequence[Minutes]) -> Diagnostic:
@@ -91,6 +137,10 @@ def _records(model: object, name: str) -> Sequence[Any]:
     if records and isinstance(records, tuple | list) and all(isinstance(record, WithParent) for record in records):
         return records
     return ()
+
+
+def _texts(records: Iterable[object] | None) -> list[str | None]:
+    return [getattr(record, "text", None) for record in records or ()]
 
 
 def _is_in_later_pack(record: object, sections: SectionIndex) -> bool:
@@ -127,69 +177,43 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
     return origin
 
 
-def _with_origin(record: R, origin: Origin) -> R:
+def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
-    if origin.paper_text and isinstance(record, MinuteItem | Recommendation):
-        origin = origin._replace(paper_text=origin.paper_text.part(record.where))
     if origin_of(record) not in (None, origin):
         record = record.model_copy()
-    set_origin(record, origin)
+    find_line_starts(set_origin(record, origin), paper)
+    inner = None
     for name in _INNER_LISTS.get(type(record), ()):
         if children := _records(record, name):
-            inner = origin._replace(parent_type=type(record).__name__, parent_title=vars(record).get("title"))
-            inner = inner._replace(parent_where=vars(record).get("where") or origin.parent_where)
+            inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
-            if isinstance(record, MinuteItem) and name == "motions":
-                origins = [inner._replace(debate=debate) for debate in _debates(record)]
-            _set_if_changed(record, name, list(map(_with_origin, children, origins)))
+            _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
+    if paper and isinstance(record, MinuteItem) and record.tables:
+        for decision in _records(record, "resolutions"):
+            add_line_starts(decision, paper.line_starts([decision.text], record.tables))
     if isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
         motion = ParentMotion(record.text, record.kind, record.outcome)
-        object.__setattr__(
-            record,
-            "vote",
-            _with_origin(vote, origin._replace(motion=motion, parent_where=record.where or origin.parent_where)),
-        )
+        inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)
+        object.__setattr__(record, "vote", _with_origin(vote, inner, paper))
     return record
+
+
+def _inside(record: WithParent, origin: Origin) -> Origin:
+    """The origin of the records in the lists of another."""
+    values = vars(record)
+    where = values.get("where") or origin.parent_where
+    return origin._replace(parent_type=type(record).__name__, parent_title=values.get("title"), parent_where=where)
 
 
 def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
     """The origin of each record in a list. The diagnostics of a set of minutes are divided among its items."""
     if name == "attendance":
-        return [origin._replace(diagnostics=(), has_unlinked_warnings=False, paper_text=None)] * count
+        return [origin._replace(diagnostics=(), has_unlinked_warnings=False)] * count
     if name == "items" and origin.diagnostics:
         by_item = group_by(origin.diagnostics, lambda found: found.item_index)
         return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]
     return [origin] * count
-
-
-def _debates(item: MinuteItem) -> Iterator[Debate]:
-    """What each motion of a minute needs to know of the others, and of the decisions."""
-    motions: Sequence[Motion] = _records(item, "motions")
-    decisions: Sequence[Resolution] = _records(item, "resolutions")
-    # A decision whose basis is the motion may say only "The motion was carried".
-    recorded = {decision.motion_index: decision.text for decision in reversed(decisions) if decision.basis != "motion"}
-    put_as = _substantive_motions(motions)
-    questions = tuple(motion.text for motion in motions if motion.text and motion.kind in ("original", "amendment"))
-    original = amended = None
-    for index, motion in enumerate(motions):
-        yield Debate(item.where, original, amended, recorded.get(index), tuple(put_as.get(index, ())), questions)
-        if motion.kind == "original":
-            original, amended = motion.text, None
-        elif motion.kind == "amendment" and motion.outcome == "carried":
-            amended = motion.text
-
-
-def _substantive_motions(motions: Sequence[Motion]) -> dict[int, list[int]]:
-    """The indexes of the substantive motions that follow each original motion, by the index of that."""
-    by_original: dict[int, list[int]] = {}
-    following: list[int] = []
-    for index, motion in enumerate(motions):
-        if motion.kind == "original":
-            following = by_original[index] = []
-        elif motion.kind == "substantive":
-            following.append(index)
-    return by_original
 
 
 def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:

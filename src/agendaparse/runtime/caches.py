@@ -14,10 +14,9 @@ PARAGRAPH_CACHE_SIZE = 16_384
 """For a costly rule that several passes apply to every paragraph. If a paper has more, each pass misses every time."""
 
 _CACHE_TYPE = type(lru_cache(len))
-_PARSING_PACKAGES = tuple(
-    f"agendaparse.{package}."
-    for package in "checks document extractors grammar layout matching merge models pipeline readers split".split()
-)
+_PARSING = "checks document extractors grammar layout matching merge models pipeline readers split"
+_DISPLAYING = "display archive.linking archive.names archive.people archive.query archive.writing"
+_MODULES = tuple(f"agendaparse.{name}" for name in f"{_PARSING} {_DISPLAYING}".split())
 
 _inner_caches: list[Callable[[], None]] = []
 
@@ -28,7 +27,7 @@ def register_cache(clear: Callable[[], None]) -> None:
 
 
 def clear_caches() -> None:
-    """Forget the lines and names that earlier parses left in the parser's caches.
+    """Forget the lines and names that earlier parses, displays and frames left in the library's caches.
 
     The caches have a fixed number of entries and make later parses a little faster. Call this after a confidential
     paper. It is safe while another thread parses.
@@ -36,7 +35,7 @@ def clear_caches() -> None:
     for clear in _inner_caches:
         clear()
     for name, module in sys.modules.copy().items():
-        if name.startswith(_PARSING_PACKAGES):
+        if name.startswith(_MODULES):
             for value in vars(module).copy().values():
                 if type(value) is _CACHE_TYPE and value.cache_info().maxsize is not None:
                     value.cache_clear()

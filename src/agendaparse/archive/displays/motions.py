@@ -9,12 +9,12 @@ from typing import NamedTuple
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
-from agendaparse.display.business import MOTION_KINDS, debate_of, motion_gist, motion_lines, tally_of
+from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
+from agendaparse.display.debates import debate_of
 from agendaparse.display.view import OutlineLine, Tally
-from agendaparse.matching.substantive import with_substantive_wordings
-from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Person, Resolution, Source, Vote, VoteSide
+from agendaparse.matching.substantive import with_wordings
+from agendaparse.models import MinuteItem, MinuteParagraph, Motion, Person, Resolution, Vote, VoteSide
 
-_NO_SOURCE = Source(sha256="0" * 64)
 _SIDES = ("ayes", "noes", "abstentions")
 _LINE_START = re.compile(
     r"""
@@ -30,7 +30,7 @@ class MotionSummary(NamedTuple):
 
     Attributes:
         kind: "Motion", "Amendment" and so on.
-        wording: Its text, or else that of its decision; empty if neither is printed.
+        wording: Its text, or else that of its decision; empty if neither was read.
         gist: That in one short line.
         tally: Its result, if it has one.
         later_tallies: The result of the substantive motion that it became, or of each of its parts.
@@ -52,21 +52,25 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
     decisions = grouped(tables["all_resolutions"].filter(wanted).rows("minute", "motion", "text", "basis"), "minute")
     voted = tables["all_votes"].filter(is_in("motion", [row["id"] for row in motions]))
     votes = {row["motion"]: row for row in voted.rows()}
-    by_minute = grouped(motions, "minute")
-    items = tuple(_item(rows, votes, decisions[minute]) for minute, rows in by_minute.items())
-    # A pack links each motion to its debate. Before 0.20, a substantive motion was stored without its wording.
-    pack = with_substantive_wordings(AgendaPack(source=_NO_SOURCE, minutes=(Minutes(items=items),)))
-    return {
-        row["id"]: _summary(item, index, with_names=with_names)
-        for rows, item in zip(by_minute.values(), pack.minutes[0].items, strict=True)
-        for index, row in enumerate(rows)
-    }
+    # Before 0.20, a substantive motion was stored without its wording. The minute's text may rule out the original's.
+    unworded = {row["minute"] for row in motions if row["kind"] == "substantive" and not row["text"]}
+    printed = tables["all_paragraphs"].filter(is_in("record", unworded)).rows("record", "text") if unworded else []
+    paragraphs = grouped(printed, "record")
+    summaries = {}
+    for minute, rows in grouped(motions, "minute").items():
+        item = with_wordings(_item(rows, votes, decisions[minute], paragraphs[minute]))
+        for row, motion in zip(rows, item.motions, strict=True):
+            summaries[row["id"]] = _summary(motion, with_names=with_names)
+    return summaries
 
 
-def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:
-    """The motions of a minute, and the decisions that record them, as records."""
+def _item(
+    motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row], paragraphs: Sequence[Row]
+) -> MinuteItem:
+    """The motions of a minute, the decisions that record them and its paragraphs, as records."""
     indexes = {row["id"]: index for index, row in enumerate(motions)}
     return MinuteItem(
+        paragraphs=tuple(MinuteParagraph(text=row["text"]) for row in paragraphs),
         motions=tuple(_motion(row, votes.get(row["id"])) for row in motions),
         resolutions=tuple(
             Resolution(text=row["text"], basis=row["basis"] or "cue", motion_index=indexes[row["motion"]])
@@ -91,15 +95,14 @@ def _vote(row: Row | None) -> Vote | None:
     return Vote(ayes=ayes, noes=noes, abstentions=abstentions, unanimous=bool(row["unanimous"]))
 
 
-def _summary(item: MinuteItem, index: int, *, with_names: bool) -> MotionSummary:
-    motion = item.motions[index]
+def _summary(motion: Motion, *, with_names: bool) -> MotionSummary:
     wording = " ".join(line.full_text for line in motion_lines(motion))
     return MotionSummary(
         kind=MOTION_KINDS[motion.kind],
         wording=wording,
         gist=motion_gist(motion, _likely_lines(wording)),
         tally=tally_of(motion, with_names=with_names),
-        later_tallies=[tally_of(item.motions[later], with_names=with_names) for later in debate_of(motion).put_as],
+        later_tallies=[tally_of(later, with_names=with_names) for later in debate_of(motion).put_as],
     )
 
 

@@ -15,7 +15,7 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
-from agendaparse.display.printed_lines import blocks_at, contains_wording, split_lines
+from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
     Content,
@@ -41,7 +41,7 @@ from agendaparse.display.wording import (
 )
 from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models import AgendaPack, Recommendation, Report, Resolution
+from agendaparse.models import AgendaPack, Recommendation, Resolution
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
@@ -269,7 +269,6 @@ class _Entries:
         record = self._record(event)
         if isinstance(record, Resolution):
             return decision_outline(record, SHOWN_LINES)
-        blocks = blocks_at(record, record.where) if isinstance(record, Report) else ()  # the record of a decision
         row = _row(event)
         kind = row.get("resolution_kind") or event.outcome
         if kind in ("resolved", "recommended", "noted"):
@@ -277,7 +276,7 @@ class _Entries:
         else:
             cue = "Decided"
         addressed = f"{cue} to {row['addressed_to']}" if row.get("addressed_to") else cue
-        return Outline(split_lines(event.text or "", _clauses(event), blocks), addressed, SHOWN_LINES, "decided")
+        return Outline(printed_lines(record, event.text or "", _clauses(event)), addressed, SHOWN_LINES, "decided")
 
     def _recommendation(self, event: TimelineEvent, shown: int | None) -> Outline:
         if isinstance(record := self._record(event), Recommendation):

@@ -152,13 +152,9 @@ def _with_meeting_of_papers(base: MeetingContext, pack: AgendaPack, source: str)
     return replace(base.for_meeting(None, committee, date), meeting_from="text" if date else None)
 
 
+@lru_cache(maxsize=1024)
 def context_of_origin(origin: Origin) -> MeetingContext:
     """Determine the meeting of a record whose pack is not at hand."""
-    return _context_of_origin(origin._replace(debate=None, paper_text=None))  # the cache must not hold the papers
-
-
-@lru_cache(maxsize=1024)
-def _context_of_origin(origin: Origin) -> MeetingContext:
     date = origin.date or (date_from_path(origin.file or "") if origin.is_dated_by_file else None)
     return MeetingContext(canonical_name(origin.council)).for_meeting(None, origin.committee, date)
 
