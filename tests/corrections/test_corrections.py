@@ -240,3 +240,15 @@ def test_a_resolution_stays_with_its_motion(made: Change, expected: int | None) 
     item = MinuteItem(title="The pond", motions=motions, resolutions=(Resolution(**DECIDED, motion_index=1),))
     corrected = correct(AgendaPack(source=Source(sha256="0" * 64), minutes=(Minutes(items=(item,)),)), [made])
     assert corrected.minutes[0].decisions()[0].motion_index == expected
+
+
+@pytest.mark.parametrize("unanimous", [{}, {"unanimous": False}], ids=["as the review page saves it", "with False"])
+@pytest.mark.parametrize("counts", [(7, 0, 0), (0, 7, 0), (4, 2, 1)])
+def test_a_motion_without_wording_is_found_by_its_counts_even_if_they_are_nil(counts, unanimous) -> None:
+    vote = {side: {"count": count} for side, count in zip(("ayes", "noes", "abstentions"), counts, strict=True)}
+    saved = {"kind": "original", "vote": vote | unanimous}
+    other = Motion(vote=Vote(ayes=VoteSide(count=counts[0]), noes=VoteSide(count=3), abstentions=VoteSide(count=5)))
+    item = MinuteItem(title="The pond", motions=(other, Motion(**saved)))
+    made = change("correct", f"{MOTIONS}[1].text", read=None, value="To clean it.", record=saved)
+    corrected = correct(AgendaPack(source=Source(sha256="0" * 64), minutes=(Minutes(items=(item,)),)), [made])
+    assert [motion.text for motion in corrected.minutes[0].items[0].motions] == [None, "To clean it."]

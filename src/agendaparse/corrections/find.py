@@ -205,7 +205,7 @@ def similarity(record: Json, other: Mapping[str, Any]) -> float:
     theirs: Counter[str] = Counter()
     for name, value in record.items():
         if not is_empty(value) and not is_provenance(name):
-            ours.update(words_of(value))
+            ours.update(words_of(value, value))
             theirs.update(words_of(other.get(name), value))
     both = (ours | theirs).total()
     return (ours & theirs).total() / both if both else 0.0
@@ -281,7 +281,7 @@ def words_of(value: Any, like: Any = None) -> Iterator[str]:
     """The words of a value. For nested records, only those of the fields that `like` fills."""
     if isinstance(value, dict):
         for name, child in value.items():
-            if not is_provenance(name) and (not isinstance(like, dict) or like.get(name)):
+            if not is_provenance(name) and (not isinstance(like, dict) or not is_empty(like.get(name))):
                 yield from words_of(child, like.get(name) if isinstance(like, dict) else None)
     elif isinstance(value, list):
         filled = _filled_in_any(like)
@@ -294,7 +294,7 @@ def words_of(value: Any, like: Any = None) -> Iterator[str]:
 def _filled_in_any(records: Any) -> Json | None:
     """The fields that any record of a list fills; None if they have no wording that identifies them."""
     listed = [record for record in records if isinstance(record, dict)] if isinstance(records, list) else []
-    filled = {name: value for record in listed for name, value in record.items() if value}
+    filled = {name: value for record in listed for name, value in record.items() if not is_empty(value)}
     return filled if "text" in filled or "title" in filled else None
 
 
