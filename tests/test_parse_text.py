@@ -5,7 +5,7 @@ import traceback
 
 import pytest
 
-from agendaparse import SourceError, UsageError, api, parse, parse_text
+from agendaparse import NotAPdfError, SourceError, UsageError, api, extract_minutes, parse, parse_text
 
 TEXT = "# Minutes of the Cabinet held on 4 June 2030\n\n## 1. Hall\n\nRESOLVED: That Tŷ Gwyn be given £500.\n"
 HTML = """<html><meta charset="iso-8859-2"><h1>Minutes of the Cabinet held on 4 June 2030</h1>
@@ -51,3 +51,30 @@ def test_a_short_text_without_records_says_so_but_needs_no_review(text):
     pack = parse_text(text)
     assert "nothing-recognised" in [diagnostic.code for diagnostic in pack.diagnostics]
     assert not pack.needs_review
+
+
+@pytest.mark.parametrize("call", [parse_text, lambda text: extract_minutes(text=text)], ids=["parse_text", "text="])
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [("", "text is empty"), (" \n", "text is empty"), ("\f\f", "text is empty"), ("<!-- image -->", "<!-- image -->")],
+)
+def test_a_string_without_text_gets_a_remedy_about_text(call, text, message):
+    with pytest.raises(NotAPdfError, match=message) as caught:
+        call(text)
+    assert caught.value.remedy.startswith("Give the text of a paper")
+    assert "download" not in "".join(caught.value.__notes__)
+
+
+def test_a_string_that_is_no_paper_keeps_its_kind_and_a_remedy_of_its_own():
+    with pytest.raises(NotAPdfError) as caught:
+        parse_text('{"rent": 200}')
+    assert caught.value.kind == "data file"
+    with pytest.raises(NotAPdfError) as caught:
+        parse_text(parse_text(TEXT).to_json())
+    assert "from_json" in caught.value.remedy
+
+
+def test_an_empty_file_may_still_be_a_failed_download():
+    with pytest.raises(NotAPdfError) as caught:
+        extract_minutes(b"")
+    assert "download" in caught.value.remedy

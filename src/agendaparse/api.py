@@ -5,13 +5,13 @@ from __future__ import annotations
 import logging
 import os
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from contextlib import nullcontext
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal, cast
 
 from agendaparse.document import Document, DocumentLayout, Notice
-from agendaparse.errors import UsageError
+from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.layout import TableReader, reread
 from agendaparse.models import AgendaPack, PartName
@@ -172,12 +172,29 @@ def parse_text(
     """
     if "\n" not in text and text.lower().endswith((".pdf", ".docx", ".doc", ".html", ".md", ".txt")):
         warn_caller(f"{text[-80:]!r} was parsed as text. If it is the name of a file, call parse() instead.")
-    return parse(
-        text.encode(errors="replace"), form=form, pages=pages, corrections=corrections, parts=parts, profile=profile,
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests, name=name, timeout=timeout,
-        progress=progress,
-    )  # fmt: skip
+    with errors_about_text(text):
+        return parse(
+            text.encode(errors="replace"), form=form, pages=pages, corrections=corrections, parts=parts,
+            profile=profile, model=model, model_url=model_url, answers=answers, model_for=model_for,
+            send_exempt=send_exempt, max_requests=max_requests, concurrent_requests=concurrent_requests, name=name,
+            timeout=timeout, progress=progress,
+        )  # fmt: skip
+
+
+@contextmanager
+def errors_about_text(text: str) -> Iterator[None]:
+    """Reword the error for a string that is no paper, because its usual remedy is about a downloaded file."""
+    try:
+        yield
+    except NotAPdfError as error:
+        if error.remedy != NotAPdfError("").remedy:
+            raise
+        reworded = NotAPdfError(
+            str(error) if text.strip() else "The text is empty, so there is nothing to parse.",
+            remedy="Give the text of a paper. A blank or scanned page has none: give its PDF instead, for OCR.",
+        )
+        reworded.kind = error.kind
+        raise reworded from None
 
 
 @dataclass(frozen=True)

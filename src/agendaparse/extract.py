@@ -6,9 +6,10 @@ import inspect
 import os
 import warnings
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import nullcontext
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, cast
 
-from agendaparse.api import FileParser, Progress, parse
+from agendaparse.api import FileParser, Progress, errors_about_text, parse
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
@@ -189,7 +190,9 @@ def _parse(
     profile = file_options.pop("profile")
     model_options = {name: file_options.pop(name) for name in ModelOptions.__optional_keys__}
     parser = FileParser(**file_options, expected=part)
-    return parser.parse_all(_source_of(function.__name__, source, text), profile, cast("ModelOptions", model_options))
+    sources = _source_of(function.__name__, source, text)
+    with nullcontext() if text is None else errors_about_text(text):
+        return parser.parse_all(sources, profile, cast("ModelOptions", model_options))
 
 
 def _check_options(function: Callable[..., object], options: ExtractOptions) -> None:
