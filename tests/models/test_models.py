@@ -132,19 +132,22 @@ def test_record_without_where_is_refused() -> None:
         ),
         (
             example.pack().agenda[1],
-            "<AgendaItem number='7' title='Budget' reference='31/00007' description='To set it.'>",
+            "<AgendaItem number='7' title='Budget' reference='31/00007' description='To set it.' at page 3>",
         ),
         (
             example.minutes().items[0].motions[0].vote,
-            "<Vote ayes.count=2 noes.count=0 abstentions.count=1 unanimous=True>",
+            "<Vote ayes.count=2 noes.count=0 abstentions.count=1 unanimous=True at page 3>",
         ),
         (
             example.minutes().items[0].resolutions[0],
             "<Resolution kind='recommended' to='Council' text='(a) that the grants be paid; and (b)…' "
-            "clauses=[2 items]>",
+            "clauses=[2 items] at page 3>",
         ),
         (example.HERE[0], "<Where page=3 label='1' bbox=(72.0, 90.5, 523.27, 104.12)>"),
         (m.Where(page=None), "<Where>"),
+        (m.Person(name="Ash", where=(m.Where(lines=(9, 10)),)), "<Person name='Ash' at line 9>"),
+        (m.Person(name="Ash", where=(m.Where(),)), "<Person name='Ash'>"),
+        (m.RagRow(title="Dredge"), "<RagRow title='Dredge'>"),
     ],
 )
 def test_repr(found: m.Model, expected: str) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import islice
 from typing import TYPE_CHECKING, Annotated, Any, Never, Self, TypeVar
 
@@ -25,6 +25,7 @@ from pydantic import (
 
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.docstrings import docstring_with_fields, remove_fields_from_description
+from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.deferred import deferred
 from agendaparse.utils.plurals import plural
@@ -33,6 +34,7 @@ REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
 _NO_BLOCKS: frozenset[int] = frozenset()
 _NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
+_PLACE_FIELDS = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages"})
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -120,16 +122,33 @@ class Model(Displayed, BaseModel):
         """Unpickle the model. Fields that were added after it was pickled get their defaults."""
         super().__setstate__(with_new_fields(type(self), state))
 
+    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
+        """Return a copy with new values for the fields in `update`. They are not validated.
+
+        Warns:
+            AgendaParseWarning: A name in `update` is not a field, for example because it is only a property.
+        """
+        kind = type(self)
+        if update and not update.keys() <= _field_names(kind) and kind.model_config.get("extra") != "allow":
+            unknown = " or ".join(repr(name) for name in update if name not in kind.model_fields)
+            warn_caller(
+                f"model_copy cannot change {unknown}, because {kind.__name__} has no such field. "
+                f"Its fields are: {', '.join(kind.model_fields)}."
+            )
+        return super().model_copy(update=update, deep=deep)
+
     def __repr__(self) -> str:
-        """Return the first fields that have a value, such as `<AgendaItem number='7' title='Budget'>`."""
-        shown = (f"{name}={value}" for name, value in islice(self._short_fields(), REPR_FIELDS))
+        """Return the first fields that have a value, such as `<AgendaItem number='7' title='Budget' at line 9>`."""
+        shown = [f"{name}={value}" for name, value in islice(self._short_fields(), REPR_FIELDS)]
+        if isinstance(self, Record) and (start := describe_start(self.where)):
+            shown.append(f"at {start.removeprefix('PDF ')}")
         return f"<{' '.join([type(self).__name__, *shown])}>"
 
     def _short_fields(self) -> Iterator[tuple[str, str]]:
         """Yield names and abridged values. A nested model gives its first field, a list its length."""
         for name in type(self).model_fields:
             value = getattr(self, name)
-            if name in _NOT_IN_REPR or name.endswith("raw") or value in (None, "", ()) or value is False:
+            if name in _NOT_IN_REPR or name.endswith("raw") or value in (None, "", (), {}) or value is False:
                 continue
             if isinstance(value, Model) and not isinstance(value, PageRange):
                 yield from ((f"{name}.{inner}", short) for inner, short in islice(value._short_fields(), 1))
@@ -137,6 +156,12 @@ class Model(Displayed, BaseModel):
                 yield name, f"[{len(value)} {plural('item', len(value))}]"
             else:
                 yield name, _quoted(value) if isinstance(value, str) else str(value)
+
+
+@cache
+def _field_names(kind: type[Model]) -> frozenset[str]:
+    """The names in `model_fields`, which is too slow to read for every copy."""
+    return frozenset(kind.model_fields)
 
 
 class Where(Model):
@@ -256,6 +281,7 @@ Evidence = Annotated[
 class Record(Model):
     """Base of every record that is printed somewhere.
 
+    A record is one printed mention, so `==` and `hash` include its place. `same_content` leaves that out.
     Each record declares `where` itself, so that it comes last in JSON.
     """
 
@@ -268,6 +294,25 @@ class Record(Model):
         super().__pydantic_init_subclass__(**kwargs)
         if "where" not in cls.model_fields:
             raise TypeError(f"{cls.__name__} is a record and must declare `where: Evidence = ()`")
+
+    def same_content(self, other: object) -> bool:
+        """Return whether another record is equal to this one, wherever each is printed.
+
+        It ignores `where` at every depth, and the PDF pages and lines of a section and its blocks. Page numbers that an
+        agenda prints are content.
+        """
+        return _same_content(self, other)
+
+
+def _same_content(first: object, second: object) -> bool:
+    if isinstance(first, Model):
+        names = _field_names(type(first)) - _PLACE_FIELDS
+        return type(first) is type(second) and all(
+            _same_content(getattr(first, name), getattr(second, name)) for name in names
+        )
+    if isinstance(first, tuple) and isinstance(second, tuple):
+        return len(first) == len(second) and all(map(_same_content, first, second))
+    return first == second
 
 
 class MarkdownMixin:

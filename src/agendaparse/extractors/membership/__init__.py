@@ -17,7 +17,7 @@ chair       Cllr Ash (Chair)
 member      Cllr Elm
 substitute  Cllr Oak
 >>> build_membership(listed, Context())[0]
-<Member person.name='Ash' role='chair'>
+<Member person.name='Ash' role='chair' at page 1>
 
 The steps are:
 

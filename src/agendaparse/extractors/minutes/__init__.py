@@ -18,7 +18,7 @@ item heading      Moorings
 motion            Cllr Elm moved that the fees be frozen.
 decision          Resolved: That the fees be frozen.
 >>> build_minutes(outline, paper, Context()).items[0].motions[0]
-<Motion kind='original' text='that the fees be frozen.' proposer.name='Elm' outcome='carried'>
+<Motion kind='original' text='that the fees be frozen.' proposer.name='Elm' outcome='carried' at page 1>
 
 `label` runs all but the last of these steps:
 

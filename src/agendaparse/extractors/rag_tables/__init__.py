@@ -18,7 +18,7 @@ ref     No.
 status  Progress
 title   Action
 >>> build_rag_tables(tables, Context())[0].rows[0]
-<RagRow ref='H1' title='Dredge the channel' status='red' status_source='text'>
+<RagRow ref='H1' title='Dredge the channel' status='red' status_source='text' at page 1>
 
 The steps are:
 
