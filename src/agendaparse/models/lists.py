@@ -1,11 +1,11 @@
 """Tuples, lists and dictionaries of records that display as tables and have `to_frame`.
 
-In every other way they are the plain types.
+A tuple of people can also be searched by name. In every other way they are the plain types.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from html import escape
 from typing import (
@@ -24,9 +24,11 @@ from typing import (
 from pydantic import BaseModel
 
 from agendaparse.errors import UsageError
-from agendaparse.models.common import Model
+from agendaparse.models.common import Model, Person
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.guesses import call_for_list, no_attribute
+from agendaparse.models.people import PersonEntry, entries_named, name_of
+from agendaparse.utils.arguments import wrong_type
 from agendaparse.utils.deferred import deferred
 
 if TYPE_CHECKING:
@@ -109,7 +111,18 @@ class RecordSequence(Displayed):
         return frame
 
 
-class RecordTuple(RecordSequence, tuple[R_co, ...]):
+if TYPE_CHECKING:
+
+    class _AnyContainer(Container[object]):
+        """Lets `RecordTuple.__contains__` say what `in` takes. Otherwise mypy rejects a name in a list of members."""
+
+else:
+
+    class _AnyContainer:
+        __slots__ = ()
+
+
+class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
     """A tuple of records of one type. Wrap your own selection in one to display it or to call `to_frame`."""
 
     if TYPE_CHECKING:
@@ -125,6 +138,46 @@ class RecordTuple(RecordSequence, tuple[R_co, ...]):
         """Return a record, or a slice that is a table too."""
         found = tuple.__getitem__(self, index)
         return RecordTuple.of(self._record_type, found) if isinstance(index, slice) else found
+
+    def find(self: RecordTuple[PersonEntry], who: str | PersonEntry) -> RecordTuple[R_co]:
+        """Find somebody in a list of members, attendees or people, however each place spells the name.
+
+        "Elm" and "Cllr Cy Elm" both fit "Mr C Elm". "Mrs Elm" and "D Elm" do not.
+
+        Args:
+            who: A name with its surname, a `Person`, or a `Member` or `Attendance`, which stands for its person.
+
+        Returns:
+            Every entry that fits, in printed order. A surname alone may fit several.
+
+        Raises:
+            UsageError: This is not a list of people, or `who` is not a name or a person.
+        """
+        if self and name_of(self[0]) is None:
+            raise UsageError(
+                f"find() searches members, attendance or people, and not a list of {type(self[0]).__name__}.",
+                remedy="Choose other records with a loop over their fields.",
+            )
+        name = who if isinstance(who, str) else name_of(who)
+        if name is None:
+            raise wrong_type(self.find, "who", who, "a name or a Person")
+        return RecordTuple.of(self._record_type, entries_named(self, name))
+
+    @overload  # type: ignore[override]
+    def __contains__(self: RecordTuple[PersonEntry], value: object) -> bool: ...
+    @overload
+    def __contains__(self, value: Displayed | None) -> bool: ...
+    def __contains__(self, value: object) -> bool:
+        """Return whether the tuple has a value or, in a list of people, whether `find` would find it.
+
+        A `Member` among members, or an `Attendance` among attendees, is compared with `==`.
+        """
+        if tuple.__contains__(self, value):
+            return True
+        if type(value) is self._record_type and not isinstance(value, Person):
+            return False
+        name = value if isinstance(value, str) else name_of(value)
+        return name is not None and any(entries_named(self, name))
 
     def __str__(self) -> str:
         """Return a table, or "()". A sentence would pass for the value of an empty field in a CSV file or a log."""
@@ -190,7 +243,7 @@ class RecordGroups(Displayed, dict[K, RecordTuple[R]]):
 
 # The type of a field that lists records. Pydantic validates a plain tuple, which `WithRecordTuples` then converts.
 if TYPE_CHECKING:
-    Records = ConvertedField[tuple[R, ...], RecordTuple[R]]
+    Records = ConvertedField[Sequence[R] | Iterator[R], RecordTuple[R]]
 else:
     Records = tuple[R, ...]
 
@@ -225,6 +278,8 @@ def _convert_tuples(result: object) -> None:
             object.__setattr__(result, name, empty)
         elif type(records) is tuple:
             object.__setattr__(result, name, RecordTuple(records))
+        elif not isinstance(records, RecordTuple) and isinstance(records, list | Iterator):  # given to `model_copy`
+            object.__setattr__(result, name, RecordTuple(records) or empty)
 
 
 class WithRecordTuples(Model):

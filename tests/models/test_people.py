@@ -1,0 +1,127 @@
+"""A list of people finds somebody however each place spells the name."""
+
+import copy
+import pickle
+
+import pytest
+
+from agendaparse import UsageError
+from agendaparse.models import Attendance, Declaration, Member, Minutes, Person, VoteSide, Where
+from agendaparse.models.lists import RecordTuple
+from tests.models import example
+
+NAMES = ("Mr A B Ash", "Mr C Elm", "Mrs D E Oak", "Mr F Yew", "Gwen Yew", "Siân ap Rhys")
+MINUTES = Minutes(attendance=[Attendance(person=Person(name=name), status="present") for name in NAMES])
+LISTS = {
+    "attendance": MINUTES.attendance,
+    "membership": example.pack().model_copy(update={"membership": [Member(person=Person(name=n)) for n in NAMES]})
+    .membership,
+    "voters": VoteSide(people=[Person(name=name) for name in NAMES]).people,
+}  # fmt: skip
+
+
+def names(entries):
+    return [entry.name for entry in entries]
+
+
+@pytest.mark.parametrize("kind", LISTS)
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("Elm", ["Mr C Elm"]),
+        ("elm", ["Mr C Elm"]),
+        ("Cllr. Cy Elm", ["Mr C Elm"]),
+        ("A Ash", ["Mr A B Ash"]),
+        ("Sian ap Rhys", ["Siân ap Rhys"]),
+        ("Yew", ["Mr F Yew", "Gwen Yew"]),
+        ("G Yew", ["Gwen Yew"]),
+        ("Glyn Yew", []),
+        ("A C Ash", []),
+        ("Mr Oak", []),
+        ("Gwen", []),
+        ("El", []),
+        ("", []),
+    ],
+)
+def test_find_gives_every_entry_that_fits_and_in_agrees(kind, name, expected):
+    for who in (name, Person(name=name, where=(Where(page=4),))):
+        assert names(LISTS[kind].find(who)) == expected
+        assert (who in LISTS[kind]) == bool(expected)
+
+
+def as_pickled_by_0_19(minutes):
+    old = minutes.model_copy()
+    object.__setattr__(old, "attendance", tuple(old.attendance))
+    return pickle.dumps(old)
+
+
+ROUTES = {
+    "JSON": lambda: Minutes.model_validate_json(MINUTES.model_dump_json()).attendance,
+    "pickle": lambda: pickle.loads(pickle.dumps(MINUTES)).attendance,
+    "pickle of the list": lambda: pickle.loads(pickle.dumps(MINUTES.attendance)),
+    "pickle with a plain tuple": lambda: pickle.loads(as_pickled_by_0_19(MINUTES)).attendance,
+    "deep copy": lambda: copy.deepcopy(MINUTES).attendance,
+    "slice": lambda: MINUTES.attendance[1:3],
+    "sum": lambda: MINUTES.attendance[:1] + MINUTES.attendance[1:],
+    "group": lambda: MINUTES.attendance_by_status()["present"],
+    "find": lambda: MINUTES.attendance.find("C Elm"),
+    "copy with a tuple": lambda: Minutes().model_copy(update={"attendance": tuple(MINUTES.attendance)}).attendance,
+    "copy with a list": lambda: Minutes().model_copy(update={"attendance": list(MINUTES.attendance)}).attendance,
+    "copy with an iterator": lambda: Minutes().model_copy(update={"attendance": iter(MINUTES.attendance)}).attendance,
+}
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_list_can_still_be_searched_after(route):
+    attendance = ROUTES[route]()
+    assert names(attendance.find("Elm")) == ["Mr C Elm"]
+    assert "Elm" in attendance
+
+
+def test_an_empty_list_has_nobody_and_keeps_its_type():
+    for empty in (Minutes().attendance, Minutes().model_copy(update={"attendance": []}).attendance):
+        assert "Elm" not in empty
+        assert empty.find("Elm") == ()
+        assert empty.find("Elm")._record_type is Attendance
+
+
+def test_a_member_stands_for_their_person_in_another_kind_of_list():
+    member = Member(person=Person(name="Cy Elm"))
+    assert member in MINUTES.attendance
+    assert member in LISTS["voters"]
+    assert names(MINUTES.attendance.find(member)) == ["Mr C Elm"]
+    assert Member(person=Person(name="Di Fir")) not in MINUTES.attendance
+
+
+def test_an_entry_is_compared_exactly_with_its_own_kind():
+    entry = MINUTES.attendance[1]
+    assert entry in MINUTES.attendance
+    assert entry.model_copy(update={"status": "apologies"}) not in MINUTES.attendance
+
+
+def test_a_person_is_found_even_if_the_name_has_no_words():
+    nameless = Person(name=".")
+    assert VoteSide(people=[nameless]).people.find(nameless) == (nameless,)
+
+
+def test_equality_hashing_index_and_count_include_the_place():
+    here, there = (Person(name="Ash", where=(Where(page=page),)) for page in (1, 2))
+    assert len({here, there}) == 2
+    assert RecordTuple([here, there]).index(there) == 1
+    assert RecordTuple([here, there]).count(there) == 1
+
+
+@pytest.mark.parametrize("value", [None, 3, ["Elm"], Declaration(person=Person(name="Elm"))])
+def test_other_values_are_in_no_list_and_cannot_be_found(value):
+    assert value not in MINUTES.attendance
+    with pytest.raises(UsageError, match=r"'who' of find\(\)"):
+        MINUTES.attendance.find(value)
+
+
+def test_a_list_of_other_records_is_not_searched_by_name():
+    pack = example.pack()
+    contacts = pack.meeting.contacts
+    assert contacts[0] in contacts
+    assert contacts[0].name not in contacts
+    with pytest.raises(UsageError, match="not a list of Contact"):
+        contacts.find(contacts[0].name)
