@@ -34,6 +34,7 @@ nav:
       - formats.md
       - ocr.md
       - other-libraries.md
+      - records.md
       - in-your-application.md
   - Checking and correcting:
       - review.md

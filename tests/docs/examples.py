@@ -22,6 +22,13 @@ def sections_with_code(page):
     return {text.partition("\n")[0]: text for text in PAGES[page].split("\n## ") if BLOCK.search(text)}
 
 
+def source_of(language, code):
+    """The Python of a block, without its prompts and output."""
+    if language == "python":
+        return code
+    return "".join(example.source for example in doctest.DocTestParser().get_examples(code))
+
+
 @contextmanager
 def without_mistakes():
     """Fail if the library warns of a mistaken call or command. Warnings about a paper are allowed."""

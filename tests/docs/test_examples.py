@@ -14,7 +14,7 @@ import pytest
 from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
 from tests.docs.archive_pages import NEED_AN_ARCHIVE
-from tests.docs.examples import EXAMPLES, PAGES, run_code, run_examples, sections_with_code
+from tests.docs.examples import EXAMPLES, PAGES, run_code, run_examples, sections_with_code, source_of
 from tests.support.systems import symlink
 
 FIRST_PAGES = ("getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
@@ -86,12 +86,6 @@ def test_inspect_prints_what_its_page_shows():
     [(command, shown)] = re.findall(r"(?ms)^\$ agendaparse ([^\n]+)\n(.*?)^```", PAGES["inspect.md"])
     printed = run(*shlex.split(command)).stdout
     assert doctest.OutputChecker().check_output(shown, printed, doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
-
-
-def source_of(language, code):
-    if language == "python":
-        return code
-    return "".join(example.source for example in doctest.DocTestParser().get_examples(code))
 
 
 @pytest.mark.extended
