@@ -131,7 +131,7 @@ def test_papers_without_a_council_a_body_or_a_date(tmp_path):
     archive = archive_of_packs(tmp_path, paper(1, item, date=None, committee=None, council=None, present=["Ash"]))
     assert has_in_order(words(archive), "Council not known", "no date was read: 1 meeting")
     assert has_in_order(words(archive.person("Ash")), "1 of 1", "Moved", "Carried", "wording was not read")
-    assert has_in_order(words(archive.timeline("pier"), in_sight=True), "Undated", "The pier leaks.")
+    assert has_in_order(words(archive.timeline("pier"), in_sight=True), "Date not read", "The pier leaks.")
 
 
 def test_a_meeting_shows_its_business_and_opens_only_its_minutes(archive, opened_packs):
@@ -164,11 +164,12 @@ def test_a_person_has_their_attendance_interests_motions_and_votes(archive, open
     assert has_in_order(
         words(archive.person("Quill"), in_sight=True),
         "Hester Quill", "attended 4 of 5 meetings", "Scrutiny Committee 2 of 3 ●●○ away 7 Jan 2031",
-        "Interests declared", "Harbour Plan", "Ferry Society (left the room)",
+        "Interests declared", "Harbour Plan", "Ferry Society",
         "Motions (3)", "Moved Amendment", "Lost 12–42, 7 abstained", "evening buses", "Seconded", "Moved Motion",
         "Named votes (4)", "Only a recorded vote", "Against Substantive motion", "Carried 45–12", "revenue budget",
-        "Call-in", "For Motion", "Carried 4–3", "Scrutiny Committee minutes November 2030.md",
+        "Call-in", "For Motion", "Carried 4–3", "Source, line 20",
     )  # fmt: skip
+    assert "Scrutiny Committee minutes November 2030.md, line 20" in words(archive.person("Quill"))
     assert not opened_packs
 
 
@@ -217,7 +218,8 @@ def test_a_timeline_shows_the_matter_and_folds_passing_mentions(archive):
     found = archive.timeline("Saltings Lido")
     assert has_in_order(
         words(found, in_sight=True),
-        "3 items · 3 decisions · last decided by Cabinet on 10 Dec 2030", "15 Oct 2030", "1 report and what was",
+        "3 items · 3 decisions", "Latest decision found: taken by Cabinet on 10 Dec 2030",
+        "15 Oct 2030", "1 report and what was",
         "RESOLVED", "5 Nov 2030", "Carried 4–3", "10 Dec 2030", "Mentioned in passing (3 other items)",
     )  # fmt: skip
     for folded in ("kiosk", "Cabinet is asked to", "Elvin"):
@@ -230,8 +232,8 @@ def test_a_timeline_shows_the_matter_and_folds_passing_mentions(archive):
 @pytest.mark.parametrize(
     ("kind", "date", "expected"),
     [
-        ("noted", "2030-06-04", "last noted by Audit Committee on 4 Jun 2030"),
-        ("noted", "2030-05-07", "last decided by Audit Committee and Cabinet on 7 May 2030"),
+        ("noted", "2030-06-04", "found: noted by Audit Committee on 4 Jun 2030"),
+        ("noted", "2030-05-07", "found: taken by Audit Committee and Cabinet on 7 May 2030"),
     ],
 )
 def test_a_timeline_says_who_acted_last(tmp_path, kind, date, expected):
@@ -306,7 +308,7 @@ def test_a_result_stands_alone_only_if_it_is_that_of_the_decision(tmp_path, kind
     motion = {"kind": kind, "text": "that the pier be sold", "outcome": outcome}
     item = {"title": "Pier", "motions": [motion], "resolutions": [{"text": "that the pier be sold in ten years"}]}
     shown = lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
-    assert shown[4 : shown.index("RESOLVED: that the pier be sold in ten years")] == expected
+    assert shown[5 : shown.index("RESOLVED: that the pier be sold in ten years")] == expected
 
 
 def test_a_timeline_cites_the_business_rather_than_an_interest_in_it(tmp_path):
@@ -322,7 +324,7 @@ def test_a_timeline_names_its_only_council_once(tmp_path):
     packs = paper(1, item), paper(2, item, date="2030-06-04"), paper(3, item, date="2030-07-02", council=None)
     shown = lines(archive_of_packs(tmp_path, *packs).timeline("pier"))
     assert [line for line in shown if "Elmbury" in line] == ["Timeline · Elmbury District Council"]
-    assert sum("council not named" in line for line in shown) == 1
+    assert sum("council not read" in line for line in shown) == 1
 
 
 @pytest.mark.parametrize(("against", "is_unclear"), [("Ann Ash", True), ("Bob Birch", False)])
@@ -378,8 +380,8 @@ def test_a_body_that_is_not_named_is_last_in_the_calendar(tmp_path):
 
 
 def test_a_timeline_says_if_a_meeting_has_no_minutes(archive):
-    assert has_in_order(str(archive.timeline("Allotment rents")), "11 Mar 2031", "has no minutes of this meeting")
-    assert "no minutes" not in str(archive.timeline("kiosk"))
+    assert has_in_order(str(archive.timeline("Allotment rents")), "11 Mar 2031", "No minutes of this meeting")
+    assert "No minutes" not in str(archive.timeline("kiosk"))
 
 
 def test_a_timeline_explains_its_matter_numbers_and_names_an_untitled_item(archive, tmp_path):
@@ -387,7 +389,8 @@ def test_a_timeline_explains_its_matter_numbers_and_names_an_untitled_item(archi
     titled, untitled = {"title": "Pier lighting", "resolutions": decisions}, {"resolutions": decisions}
     packs = paper(1, titled), paper(2, titled, date="2030-06-04"), paper(3, untitled, date="2030-07-02")
     shown = words(archive_of_packs(tmp_path, *packs).timeline("pier"), in_sight=True)
-    assert has_in_order(shown, "same matter number", "matter 1", "matter 1", "Untitled item · Cabinet")
+    assert has_in_order(shown, "same matter number", "matter 1", "matter 1", "Title not read · Cabinet")
+    assert "2 Jul 2030, under an item whose title was not read" in shown
     assert "matter number" not in str(archive.timeline("Saltings Lido"))
 
 
@@ -406,7 +409,9 @@ def test_a_timeline_does_not_count_a_cover_as_a_report(tmp_path, cover, page, ex
     reports = [shared | cover | {"where": [{"page": 2}]}, shared | {"title": "Pier survey", "where": [{"page": page}]}]
     agenda = [{"number": "1", "title": "Pier"}]
     pack = m.AgendaPack(source={"sha256": "0" * 64}, meeting=meeting, agenda=agenda, reports=reports)
-    assert expected in lines(archive_of_packs(tmp_path, pack).timeline("pier"))
+    found = archive_of_packs(tmp_path, pack).timeline("pier")
+    assert expected in lines(found)
+    assert sum(event.kind == "report" for event in found.events) == int(expected[0])
 
 
 def test_an_excerpt_of_a_table_has_no_pipes(tmp_path):

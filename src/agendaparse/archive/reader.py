@@ -27,7 +27,13 @@ from agendaparse.archive.query.search.scope import Filters
 from agendaparse.archive.query.table_notes import warn_about_table
 from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.archive.query.text_chunks import archive_chunks
-from agendaparse.archive.query.timeline import Timeline, check_linked, find_timeline, timeline_of_hits
+from agendaparse.archive.query.timeline import (
+    Timeline,
+    check_linked,
+    find_timeline,
+    timeline_of_hits,
+    warn_of_no_timeline,
+)
 from agendaparse.archive.query.unknown_names import how_to_name_pack, warn_of_unknown_body
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
@@ -39,7 +45,7 @@ from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, RecordList
 from agendaparse.readers import Source, open_source
-from agendaparse.utils.advice import warn_caller
+from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
@@ -258,7 +264,7 @@ class Archive(ArchiveResult):
             council: Search only councils whose name has these words.
 
         Returns:
-            The timeline, or None if no item matches.
+            The timeline, or None if no item matches. If words match none, a warning says so.
 
         Raises:
             UsageError: The archive is not linked yet, or the search is invalid.
@@ -270,9 +276,12 @@ class Archive(ArchiveResult):
             self._check_names("paragraphs", council)
             return found
         hits = self._searcher().search(subject, Filters(council), math.inf, near=False)
+        found = timeline_of_hits(self.tables, subject, hits)
         if not hits:
             self._check_names("paragraphs", council)
-        return timeline_of_hits(self.tables, subject, hits)
+        if found is None and is_users_call():  # the command has its own message
+            warn_of_no_timeline(subject, has_hits=bool(hits))
+        return found
 
     @checks_types()
     def rag_history(

@@ -164,7 +164,8 @@ def test_the_timeline_of_a_hit_in_an_appendix(archive):
     ]
     assert archive.timeline(timeline.matter_id) == archive.timeline(f"{JULY}|3") == timeline
     assert set(column(archive, "reports", "id", "matter_id").values()) == {timeline.matter_id}
-    assert archive.timeline("nonsense") is archive.timeline(f"{JUNE}|1").matter_id is None
+    with pytest.warns(agendaparse.AgendaParseWarning, match="No item was found"):
+        assert archive.timeline("nonsense") is archive.timeline(f"{JUNE}|1").matter_id is None
     assert "Carried 2–1" in timeline._repr_html_()
     assert list(timeline.to_pandas()["kind"])[-1] == "item"
 

@@ -64,9 +64,17 @@ def test_every_matching_item_is_listed_by_date(archive):
     assert {one.date.month for one in found.events if not one.is_about} == {5, 6}
     assert "Mentioned in passing (2 other items)" in found._repr_html_()
     assert found.left_out > 0
-    assert "belong to no item" in found._repr_html_()
-    with pytest.warns(AgendaParseWarning, match="No council"):
+    assert "no item was found for them" in found._repr_html_()
+    with pytest.warns(AgendaParseWarning) as warned:
         assert archive.timeline("bandstand", council="Ashwick") is None
+    assert "No council" in str(warned[0].message)
+
+
+@pytest.mark.parametrize(("words", "remedy"), [("gazebo", "Try fewer words"), ("drawing", "in no item")])
+def test_words_without_a_timeline_are_explained_once(archive, words, remedy):
+    with pytest.warns(AgendaParseWarning, match=f"No item was found for '{words}'.*{remedy}"):
+        assert archive.timeline(words) is None
+    assert "No item was found" not in run("timeline", archive.store.url, words).stderr
 
 
 def test_the_command_numbers_the_matters_and_can_follow_one(archive):

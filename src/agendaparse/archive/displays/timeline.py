@@ -9,8 +9,9 @@ from typing import Final
 
 from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import citation_line, pages_line
+from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
@@ -41,16 +42,19 @@ from agendaparse.display.wording import (
 )
 from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
+from agendaparse.matching.titles import terms_of
 from agendaparse.models import AgendaPack, Recommendation, Resolution
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
+MAX_TITLE_CHARS: Final = 80  # of an item that the heading names
 OPENING_CHARS: Final = 30  # of a decision, which show that a passage repeats it
 MAX_OPENED_PACKS: Final = 10  # the tables have the clauses of a decision, but only its pack has its subheadings
 
 _CALL: Final = "timeline.to_frame()"
 _MATTERS_KEY: Final = Line("Items with the same matter number are one piece of business, at several meetings.", "faint")
-_NO_MINUTES: Final = Line("The archive has no minutes of this meeting.", "faint")
+_NO_MINUTES: Final = Line("No minutes of this meeting were found in the archive.", "faint")
+_NO_TITLE: Final = "Title not read"
 
 _Item = Sequence[TimelineEvent]
 """The events of one item at one meeting."""
@@ -69,9 +73,11 @@ def timeline_view(timeline: Timeline, *, is_whole: bool = False) -> DisplayPart:
     else:
         passing = section("Mentioned in passing", mentions, counted(len(others), "item"))
     matters = list(_matters(timeline, is_whole=is_whole))
-    left_out = f"Matches left out because they belong to no item: {timeline.left_out:,}. A search lists them."
+    numbers = _matter_numbers(timeline, is_whole=is_whole)
+    in_sight = items if is_whole else (about or others)[-limit:]
+    left_out = f"Matches left out because no item was found for them: {timeline.left_out:,}. A search lists them."
     body = [
-        _heading(timeline, about, has_matters=bool(matters)),
+        _heading(timeline, about, has_numbers=any(item[0].matter_id in numbers for item in in_sight)),
         *entries.latest(about, limit),
         passing,
         entries.fold("Follow one matter", matters),
@@ -84,7 +90,7 @@ def events_view(events: Sequence[TimelineEvent]) -> DisplayPart:
     """The view of some events, in the order given."""
     items = _items(events)
     entries = _Entries(items[:MAX_ROWS], Timeline(None, None, None, ()), is_whole=True)
-    body = [*map(entries.entry, items[:MAX_ROWS]), not_shown(len(items) - MAX_ROWS, "item")]
+    body = [*entries.entries(items[:MAX_ROWS]), not_shown(len(items) - MAX_ROWS, "item")]
     return DisplayPart("", body)
 
 
@@ -92,14 +98,13 @@ def _items(events: Iterable[TimelineEvent]) -> list[_Item]:
     return [list(own) for _, own in groupby(events, key=lambda event: event.item_id)]
 
 
-def _heading(timeline: Timeline, about: Sequence[_Item], *, has_matters: bool) -> Heading:
-    decisions = [event for item in about for event in item if event.kind == "decision"]
-    summary = joined((counted(len(about), "item"), counted(len(decisions), "decision"), _last_decision(decisions)))
+def _heading(timeline: Timeline, about: Sequence[_Item], *, has_numbers: bool) -> Heading:
+    decisions = sum(event.kind == "decision" for item in about for event in item)
+    summary = joined((counted(len(about), "item"), counted(decisions, "decision") or "no decision was read"))
     if not about:
-        summary = "No item is about this, but some mention it."
-    context = joined(("Timeline", _council_of(timeline)))
-    facts = [Line(summary, "faint"), _MATTERS_KEY if has_matters else ""]
-    return Heading(context, timeline.title or "Untitled", facts)
+        summary = "No title or decision on this was found, but some items mention it."
+    facts = [Line(summary, "faint"), _latest_decision(about, timeline.title), _MATTERS_KEY if has_numbers else ""]
+    return Heading(joined(("Timeline", _council_of(timeline))), timeline.title or _NO_TITLE, facts)
 
 
 def _council_of(timeline: Timeline) -> str | None:
@@ -108,19 +113,24 @@ def _council_of(timeline: Timeline) -> str | None:
     return named.pop() if len(named) == 1 else timeline.council
 
 
-def _last_decision(decisions: Sequence[TimelineEvent]) -> str:
-    """Who last decided, and when. A body that only noted or recommended is said to have done that."""
-    if not decisions:
-        return "no decision was read"
-    last = decisions[-1]
-    that_day = [event for event in decisions if event.date == last.date]  # the order of their meetings may be unknown
-    bodies = dict.fromkeys(body_name(event.committee, event.council) for event in that_day)
-    body = " and ".join(filter(None, bodies))
-    kinds = {event.outcome for event in that_day}
-    verb = last.outcome if kinds in ({"noted"}, {"recommended"}) else "decided"
-    by = f" by {body}" if body else ""
-    on = f" on {short_date(last.date)}" if last.date else ""
-    return f"last {verb}{by}{on}" if by or on else ""
+def _latest_decision(about: Sequence[_Item], subject: str | None) -> str:
+    """Who took the latest decision that was read, when, and under which title if that is not the subject."""
+    decided = [item for item in about if any(event.kind == "decision" for event in item)]
+    if not decided:
+        return ""
+    date = decided[-1][0].date
+    that_day = [item for item in decided if item[0].date == date]  # the order of their meetings may be unknown
+    kinds = {event.outcome for item in that_day for event in item if event.kind == "decision"}
+    kind, *others = kinds - {"noted"} or kinds
+    verb = kind if kind in ("noted", "recommended", "deferred") and not others else "taken"
+    bodies = dict.fromkeys(filter(None, (body_name(item[0].committee, item[0].council) for item in that_day)))
+    by = f" by {' and '.join(bodies)}" if bodies else ""
+    on = f" on {short_date(date)}" if date else " on a date that was not read"
+    titles = [item[0].text if item[0].kind == "item" else None for item in that_day]
+    if any(terms_of(subject) <= terms_of(title) for title in titles):
+        return f"Latest decision found: {verb}{by}{on}"
+    title = f"“{shortened(titles[-1], MAX_TITLE_CHARS)}”" if titles[-1] else "an item whose title was not read"
+    return f"Latest decision found: {verb}{by}{on}, under {title}"
 
 
 def _matter_numbers(timeline: Timeline, *, is_whole: bool) -> dict[str, int]:
@@ -131,11 +141,12 @@ def _matter_numbers(timeline: Timeline, *, is_whole: bool) -> dict[str, int]:
 
 def _matters(timeline: Timeline, *, is_whole: bool) -> Iterator[Entry]:
     """Each piece of business that has several of the items, with the call or the id that follows it alone."""
+    by_matter = grouped((event for event in timeline.events if event.kind == "item"), lambda event: event.matter_id)
     for matter, number in _matter_numbers(timeline, is_whole=is_whole).items():
-        items = [event for event in timeline.events if event.kind == "item" and event.matter_id == matter]
+        items = by_matter[matter]
         detail = joined((counted(len(items), "item"), date_range(items[0].date, items[-1].date)))
         call = Line(matter if is_whole else f'archive.timeline("{matter}")', "code")
-        yield Entry(Line(items[0].text or "Untitled"), [call], f"matter {number}", detail)
+        yield Entry(Line(items[0].text or _NO_TITLE), [call], f"matter {number}", detail)
 
 
 class _Entries:
@@ -179,31 +190,39 @@ class _Entries:
 
     def latest(self, items: Sequence[_Item], limit: int) -> list[Content]:
         """The entries of the latest items, oldest first."""
-        return [not_shown(len(items) - limit, "earlier item", _CALL), *map(self.entry, items[-limit:])]
+        return [not_shown(len(items) - limit, "earlier item", _CALL), *self.entries(items[-limit:])]
 
-    def entry(self, item: _Item) -> Entry:
+    def entries(self, items: Sequence[_Item]) -> list[Entry]:
+        """The entries of one list."""
+        sources = Sources()
+        return [self._entry(item, sources) for item in items]
+
+    def _entry(self, item: _Item, sources: Sources) -> Entry:
         """An item under its date and body: its reports, interests, votes and decisions."""
-        item = [event for event in item if not _is_cover(event, item)]
         first = item[0]
         is_decided = any(event.kind == "decision" for event in item)
         body = [
             self._why_no_minute(first, is_decided=is_decided),
             review_line(_row(first).get("warning_codes"), self._messages.get(_row(first).get("minute", ""), {})),
-            *(self._all_steps(item) if self._is_whole else self._main_steps(item, is_decided=is_decided)),
+            *(
+                self._all_steps(item, sources)
+                if self._is_whole
+                else self._main_steps(item, sources, is_decided=is_decided)
+            ),
         ]
         council = None
         if first.council != self._council:
-            council = first.council or "council not named"
+            council = first.council or "council not read"
         number = self._matter_numbers.get(first.matter_id or "")
-        subject = (first.text or "Untitled item") if first.kind == "item" else None
+        subject = (first.text or _NO_TITLE) if first.kind == "item" else None
         names = [body_name(first.committee, first.council), subject]
         if self._has_one_body:  # the titles then tell the items apart
             names.reverse()
-        title, *others = [name for name in names if name] or ["Untitled"]
+        title, *others = [name for name in names if name] or [_NO_TITLE]
         return Entry(
             title,
             body,
-            margin=short_date(first.date) or "Undated",
+            margin=short_date(first.date) or "Date not read",
             detail=joined((*others, council)),
             note=f"matter {number}" if number else None,
             style="decided" if is_decided else "stop",
@@ -217,14 +236,14 @@ class _Entries:
             return Line(f"The meeting was {first.outcome}.", "flagged")
         return _NO_MINUTES if _row(first).get("meeting_key") in self._unminuted and not is_decided else None
 
-    def _all_steps(self, item: _Item) -> Iterator[Content]:
+    def _all_steps(self, item: _Item, sources: Sources) -> Iterator[Content]:
         """Every step, each with its citation where that changes."""
         steps = [event for event in item if event.kind != "item"]
         for cited, events in groupby(steps or item, key=lambda event: event.citation):
             yield from (self._step(event, item) for event in events if event.kind != "item")
-            yield citation_line(cited)
+            yield sources.cite([cited])
 
-    def _main_steps(self, item: _Item, *, is_decided: bool) -> Iterator[Content]:
+    def _main_steps(self, item: _Item, sources: Sources, *, is_decided: bool) -> Iterator[Content]:
         """The reports in a fold, the other steps, and their pages in each file."""
         reports = self._reports(item, is_decided=is_decided)
         folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
@@ -233,7 +252,7 @@ class _Entries:
         yield from (self._step(event, item) for event in steps)
         business_first = sorted(steps, key=lambda event: event.kind == "interest")  # which are declared earlier
         for first, *others in grouped(business_first or item[:1], lambda event: event.citation.pack).values():
-            yield pages_line([first.citation, *(event.citation for event in others if event.kind != "interest")])
+            yield sources.cite([first.citation, *(event.citation for event in others if event.kind != "interest")])
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
         """The reports and, if a decision follows, their recommendations."""
@@ -241,7 +260,7 @@ class _Entries:
         has_recommendations = False
         for event in item:
             if event.kind == "report":
-                body += [Line(event.text or "Untitled report"), citation_line(event.citation)]
+                body += [Line(event.text or _NO_TITLE), citation_line(event.citation)]
             elif event.kind == "recommendation" and is_decided:
                 body.append(self._recommendation(event, shown=None))
                 has_recommendations = True
@@ -312,18 +331,6 @@ def _unminuted_meetings(tables: Tables, rows: Iterable[Row]) -> set[str]:
     keys = {key for row in rows if (key := row.get("meeting_key"))}
     meetings = tables["meetings"].filter(is_in("meeting_key", keys)).rows("meeting_key", "source")
     return {row["meeting_key"] for row in meetings if row["source"] != "minutes"}
-
-
-def _is_cover(event: TimelineEvent, item: _Item) -> bool:
-    """Whether a report is only the cover of another, which starts on the next page and repeats its title."""
-    if event.kind != "report" or not event.text or not event.citation.page:
-        return False
-    if any(_row(other).get("report") == _row(event).get("id") for other in item if other.kind == "recommendation"):
-        return False
-    next_page = event.citation.pack, event.citation.page + 1
-    reports = (other for other in item if other.kind == "report" and other.text)
-    titles = (other.text for other in reports if (other.citation.pack, other.citation.page) == next_page)
-    return any(contains_wording(title, event.text) or contains_wording(event.text, title) for title in titles)
 
 
 def _before_decisions(passage: str, item: _Item) -> str:

@@ -9,8 +9,9 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.payments import money_in
+from agendaparse.grammar.decisions.sentences import up_to_true_record
+from agendaparse.grammar.sentences import refers_below, sentences
+from agendaparse.grammar.tables.payments import has_money, is_about_finance, money_in, reference_to_list_above
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, terms_of, words_only
 
 MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
@@ -18,6 +19,9 @@ MAX_LEAD_AMOUNTS = 4  # in one of them; with more it is a list of payments
 MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headings that were not found
 
 _AFTER_TOPIC = regex.compile(r" [-–—] |[:.] | \(")
+_PAYMENTS = regex.compile(  # a list of grants or quotations is no routine, and does decide about its rows
+    r"(?i)(?<!\b(?:grant|donation)s? )\b(?:cheques|invoices?|bills|payments|for payment|accounts be paid)\b"
+)
 
 
 def add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]], query: Query) -> None:
@@ -88,6 +92,31 @@ def _is_other_subject(part: MinutePart, with_words: Sequence[MinutePart], title:
         return True
     heading = terms_of(part.path[0].heading)
     return bool(heading) and heading < terms_of(title)
+
+
+def routine_approval(decision: str, title: str | None) -> str | None:
+    """The words with which a decision approves earlier minutes or a list of payments; None for any other decision.
+
+    It settles nothing about what those minutes or rows name, so only these words can show its subject.
+    """
+    return up_to_true_record(decision) or _without_payments(decision, title)
+
+
+def _without_payments(decision: str, title: str | None) -> str | None:
+    """A decision that approves a list of payments, without the rows, which may come before or after its words."""
+    found = _PAYMENTS.search(decision)
+    if found is None:
+        return None
+    if above := money_in(decision[: found.start()]):
+        return decision[found.start() :] if len(above) > MAX_LEAD_AMOUNTS else None
+    if not has_money(decision):  # its rows may be in the sentences that lead up to it
+        is_routine = reference_to_list_above(decision) or is_about_finance(title or "")
+        return decision if is_routine else None
+    start, sentence = next(pair for pair in sentences(decision) if pair[0] + len(pair[1]) >= found.end())
+    lead_in, colon, _ = decision[found.end() : start + len(sentence)].partition(":")
+    if not has_money(lead_in) and (colon or refers_below(sentence)):
+        return decision[: found.end()] + lead_in
+    return decision[: found.end()] if len(money_in(decision)) > MAX_LEAD_AMOUNTS else None
 
 
 def shares_topic(title: str | None, fuller_title: str) -> bool:

@@ -455,6 +455,12 @@ def without_procedure(text: str) -> str:
     return " ".join(word for word in folded_words(text) if word not in _PROCEDURE_WORDS)
 
 
+def up_to_true_record(text: str) -> str | None:
+    """Return a text up to the end of "as a true record", and so without corrections; None if it has no such words."""
+    found = _TRUE_RECORD.search(text)
+    return text[: found.end()] if found else None
+
+
 def approves_minutes(text: str) -> bool:
     """Return whether a paragraph says that the minutes are a correct record."""
     return _MINUTES.match(text) is not None and _TRUE_RECORD.search(text) is not None

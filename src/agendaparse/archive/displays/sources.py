@@ -1,0 +1,29 @@
+"""Cite the entries of a list, without repeating a long file name under each."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.archive.query.citations import Citation, pages_line
+from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart
+
+
+class Sources:
+    """The citations of one list, which are asked for in the order in which they are shown."""
+
+    def __init__(self) -> None:
+        """Start a list."""
+        self._last_pack: str | None = None
+
+    def cite(self, citations: Sequence[Citation]) -> Content:
+        """Some pages of a file. A notebook folds a long name, and text gives it once for consecutive entries."""
+        first = citations[0]
+        is_repeated = first.pack == self._last_pack
+        self._last_pack = first.pack
+        line = pages_line(citations)
+        name = first.cited_name or first.file or ""
+        if len(name) <= MAX_SHORT_CHARS:
+            return line
+        place = line.text.removeprefix(name)
+        printed = line._replace(text=f"Same file{place}") if is_repeated else line
+        return DisplayPart("", [DisplayPart(f"Source{place}", [line]).folded()], [printed])
