@@ -3,40 +3,41 @@
 from __future__ import annotations
 
 import datetime as dt
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
-from agendaparse.archive.definitions.schema import PART_ID
 from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import citation_line, pages_line
+from agendaparse.archive.query.citations import citation_line
+from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
 from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import NO_WORDING
+from agendaparse.display.printed_lines import contains_wording, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
-    Cell,
     Content,
     DisplayPart,
     DisplayTable,
     Entry,
     Heading,
     Line,
+    Outline,
     Tally,
     fold,
     not_shown,
     section,
-    shortened,
 )
 from agendaparse.display.wording import (
     ATTENDED,
     WITHDREW,
     body_name,
+    counted,
     date_range,
     joined,
     page_name,
@@ -48,7 +49,8 @@ from agendaparse.errors import SourceError
 MAX_MARKS: Final = 30  # of the latest meetings of one body
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body
 
-_NO_OUTCOME: Final = "no outcome recorded"
+_NO_OUTCOME: Final = "no outcome was read"
+_NO_WORDING: Final = Line(f"{NO_WORDING.capitalize()}.", "faint")
 _VOTED: Final = {"aye": "For", "no": "Against", "abstention": "Abstained"}
 _HOW_VOTED: Final = {"aye": "voted for", "no": "voted against", "abstention": "abstained"}
 _MOVED: Final = {"proposer": "Moved", "seconder": "Seconded"}
@@ -70,7 +72,14 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
     ]  # fmt: skip
     heading = ("", "name", "council", "committees", "meetings", "first", "last", "attendance")
     advice = Line("Take one by its index, such as [0], to see their attendance, motions and votes.", "faint")
-    return DisplayPart("", [DisplayTable(heading, rows), advice])
+    entries = [_brief_entry(index, person) for index, person in enumerate(people[:MAX_ROWS])]
+    printed = [*entries, not_shown(len(people) - MAX_ROWS, "row"), advice]  # the table is too wide for text
+    return DisplayPart("", [DisplayTable(heading, rows), advice], printed)
+
+
+def _brief_entry(index: int, person: ArchivedPerson) -> Entry:
+    facts = joined((counted(len(person.meetings), "meeting"), date_range(person.first, person.last), person.attendance))
+    return Entry(person.name, [Line(", ".join(_bodies(person))), Line(facts)], f"[{index}]", person.council or "")
 
 
 def _bodies(person: ArchivedPerson) -> list[str]:
@@ -85,8 +94,8 @@ def person_view(person: ArchivedPerson) -> DisplayPart:
     body = [
         _heading(person),
         *(Line(warning, "flagged") for warning in person.warnings),
-        section("Attendance", [DisplayTable((), [_attendance_row(own, person.council) for own in attendance])]),
-        _interests(person),
+        _attendance(attendance, person.council),
+        _interests(person, tables),
         *_business(person, tables),
         _not_found(person),
         _meetings(person),
@@ -107,7 +116,7 @@ def _heading(person: ArchivedPerson) -> Heading:
 
 
 def _not_found(person: ArchivedPerson) -> DisplayPart | None:
-    """The kinds of record that have no section, because the papers gave none."""
+    """The kinds of record that have no section, because none was read."""
     parts = {mention.part for mention in person.mentions}
     found = {
         "declared interests": person.interests,
@@ -122,7 +131,17 @@ def _not_found(person: ArchivedPerson) -> DisplayPart | None:
     return section("Not found", [Line(f"No {kinds} were found in these papers.", "faint")])
 
 
-def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[Cell, ...]:
+def _attendance(bodies: Sequence[BodyAttendance], council: str | None) -> DisplayPart | None:
+    """A row for each body. Text leaves out the marks, which Windows' code pages lack."""
+    if not bodies:
+        return None
+    rows = [_attendance_row(attendance, council) for attendance in bodies]
+    marked = [(body, count, [Line(marks), Line(away, "faint")]) for body, count, marks, away in rows]
+    printed = [(body, count, away) for body, count, _, away in rows]
+    return section("Attendance", [DisplayPart("", [DisplayTable((), marked)], [DisplayTable((), printed)])])
+
+
+def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[str, str, str, str]:
     """A body, with "2 of 3", "●●○" and "away 7 Jan 2031"."""
     meetings = attendance.meetings
     marks = "".join("●" if was_there else "○" for _, was_there in meetings[-MAX_MARKS:])
@@ -133,40 +152,62 @@ def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[Ce
     if len(missed) > MAX_ABSENCES:
         away = f"{away} and {len(missed) - MAX_ABSENCES} earlier"
     count = f"{len(meetings) - len(missed)} of {len(meetings)}"
-    body = body_name(attendance.committee, council) or "Body not named"
-    return body, count, [Line(marks), Line(away and f"away {away}", "faint")]
+    body = body_name(attendance.committee, council) or "Body not read"
+    return body, count, marks, away and f"away {away}"
 
 
-def _interests(person: ArchivedPerson) -> DisplayPart | None:
-    declarations = list(grouped(person.interests, lambda interest: interest.declaration).values())
-    declarations.sort(key=lambda rows: rows[0].date or dt.date.min, reverse=True)
-    body: list[Content] = [_interest(rows, person.council) for rows in declarations[:MAX_ROWS]]
-    body.append(not_shown(len(declarations) - MAX_ROWS, "interest", "person.interests"))
-    return section("Interests declared", body, f"{len(declarations):,}")
+def _interests(person: ArchivedPerson, tables: Tables | None) -> DisplayPart | None:
+    accounts = distinct_interests(person.interests)
+    accounts.sort(key=lambda account: account.rows[0].date or dt.date.min, reverse=True)
+    shown = accounts[:MAX_ROWS]
+    if shown and tables is not None:
+        with suppress(SourceError):  # the archive has been rewritten or removed since the query
+            shown = with_sentences(tables, shown, person.name)
+    sources = Sources()
+    body: list[Content] = [_interest(account, person.council, sources) for account in shown]
+    body.append(not_shown(len(accounts) - MAX_ROWS, "interest", "person.interests"))
+    return section("Interests declared", body, f"{len(accounts):,}")
 
 
-def _interest(rows: Sequence[DeclaredInterest], council: str | None) -> Entry:
-    """A declaration under the business that it concerns, with what was decided and how the member voted."""
-    first = rows[0]
+def _interest(account: InterestAccount, council: str | None, sources: Sources) -> Entry:
+    """An interest under the business that it concerns, with how the member voted and what was decided."""
+    rows = account.rows
     titles = dict.fromkeys(filter(None, (row.title or row.number for row in rows)))
-    words = first.interest or "The interest is not stated."
-    kind = (first.kind or "").replace("_", "-")
-    votes = dict.fromkeys(_HOW_VOTED[row.vote] for row in rows if row.vote)
-    notes = ", ".join(filter(None, (None if kind in words.lower() else kind, WITHDREW[first.withdrew], *votes)))
-    results = [Line(result) for result in dict.fromkeys(map(_result_of_business, rows)) if result]
+    votes = ", ".join(dict.fromkeys(_HOW_VOTED[row.vote] for row in rows if row.vote))
+    questions = {(row.decision or row.motion_text, row.vote, row.motion_outcome): row for row in rows}
+    results = [content for row in questions.values() for content in _result_of_business(row, account)]
+    is_decided = any(row.decision for row in rows)
     body = [
-        Line(f"{words} ({notes})" if notes else words),
-        DisplayPart("What was decided", results).folded() if results else None,
-        citation_line(first.citation),
+        *map(Line, _words_of(account)),
+        Line(votes and f"In named votes on this business: {votes}."),
+        DisplayPart("What was decided" if is_decided else "What was put", results).folded() if results else None,
+        sources.cite([*(row.citation for row in rows), *(sentence.citation for sentence in account.sentences)]),
     ]
-    return Entry("; ".join(titles) or "Interest", body, detail=_meeting_of(first, council), style="ruled")
+    return Entry("; ".join(titles) or "Interest", body, detail=_meeting_of(rows[0], council), style="ruled")
 
 
-def _result_of_business(row: DeclaredInterest) -> str:
-    voted = row.vote and _HOW_VOTED[row.vote].capitalize()
+def _words_of(account: InterestAccount) -> list[str]:
+    """The minutes' sentences, after the fields of any declaration that they do not quote, such as a row of a table."""
+    quoted = list(dict.fromkeys(sentence.text for sentence in account.sentences))
+    unquoted = (row for row in account.rows if not quoted or not contains_wording(" ".join(quoted), row.interest))
+    return [*dict.fromkeys(map(_fields_of, unquoted)), *quoted]
+
+
+def _fields_of(row: DeclaredInterest) -> str:
+    words = row.interest or "The nature of the interest was not read."
+    kind = (row.kind or "").replace("_", "-")
+    notes = ", ".join(filter(None, (None if kind in words.lower() else kind, WITHDREW[row.withdrew])))
+    return f"{words} ({notes})" if notes else words
+
+
+def _result_of_business(row: DeclaredInterest, account: InterestAccount) -> Iterator[Content]:
+    """The member's vote, and the whole decision or else the motion that they voted on."""
+    if row.vote:
+        yield Line(joined((_HOW_VOTED[row.vote].capitalize(), row.motion_outcome and f"motion {row.motion_outcome}")))
     if row.decision:
-        return joined((voted, shortened(row.decision)))
-    return joined((voted, f"motion {row.motion_outcome or 'put'}", shortened(row.motion_text))) if voted else ""
+        yield Outline(split_lines(row.decision, account.clauses.get(row.decision, ())), style="decided")
+    elif row.vote:
+        yield Outline(split_lines(row.motion_text), style="proposed") if row.motion_text else _NO_WORDING
 
 
 def _meeting_of(record: Mention | DeclaredInterest, council: str | None) -> str:
@@ -190,7 +231,7 @@ def _motions_and_votes(person: ArchivedPerson, tables: Tables) -> list[Content]:
     by_kind = grouped(latest_first, lambda mention: "vote" if mention.part in _VOTED else mention.part)
     latest = {id(mention) for kind in ("vote", *_MOVED) for mention in by_kind[kind][:MAX_ROWS]}
     shown = [mention for mention in latest_first if id(mention) in latest]
-    ids = set(map(_minute_id, shown))
+    ids = {minute_id(mention.record) for mention in shown}
     motions = motion_summaries(tables, ids, with_names=False)
     rows = tables["all_minutes"].filter(is_in("id", ids)).rows("id", "number", "title", "warning_codes") if ids else []
     messages = warning_messages(tables, (row["id"] for row in rows if row["warning_codes"]))
@@ -217,15 +258,12 @@ def _printed_order(mention: Mention) -> tuple[str, list[int]]:
     return paper, [int(step) for step in steps if step.isdecimal()]
 
 
-def _minute_id(mention: Mention) -> str:
-    return re.sub(PART_ID, r"\1", mention.record)
-
-
 def _by_item(
     mentions: Sequence[Mention], minutes: Mapping[str, Row], motions: Mapping[str, MotionSummary], council: str | None
 ) -> Iterator[Entry]:
     """A person's parts in some motions, under the titles of their minutes."""
-    for key, (*own,) in groupby(mentions, key=_minute_id):
+    sources = Sources()
+    for key, (*own,) in groupby(mentions, key=lambda mention: minute_id(mention.record)):
         minute = minutes[key]
         sides = {(mention.record, mention.part) for mention in own if mention.part in _VOTED}
         is_unclear = len(sides) > len({vote for vote, _ in sides})
@@ -234,9 +272,9 @@ def _by_item(
             review_line(minute["warning_codes"], minute["messages"]),
             Line("They are named on more than one side of a vote here.", "flagged") if is_unclear else None,
             *(_part_in_motion(mention, motions, with_page=not has_one_page) for mention in own),
-            pages_line([mention.citation for mention in own]),
+            sources.cite([mention.citation for mention in own]),
         ]
-        title = minute["title"] or f"Minute {minute['number'] or 'without a title'}"
+        title = minute["title"] or (f"Minute {minute['number']}" if minute["number"] else "Title not read")
         yield Entry(title, body, detail=_meeting_of(own[0], council), style="ruled")
 
 
@@ -246,7 +284,7 @@ def _part_in_motion(mention: Mention, motions: Mapping[str, MotionSummary], *, w
     page = page_name(mention.citation.page, mention.citation.label) if with_page else ""
     margin = (_VOTED | _MOVED)[mention.part]
     result, detail = _result_of_motion(motion)
-    wording = Line(motion.gist) if motion.gist else Line(f"{NO_WORDING.capitalize()}.", "faint")
+    wording = Line(motion.gist) if motion.gist else _NO_WORDING
     title = Line(motion.kind, "faint")
     return Entry(title, [wording], margin, joined((detail, page)), result, style="member")
 
@@ -269,7 +307,7 @@ def _meetings(person: ArchivedPerson) -> DisplayPart | None:
         first = own[0]
         parts = dict.fromkeys(_PARTS.get(mention.part, mention.part.replace("_", " ")) for mention in own)
         body = body_name(first.committee, person.council)
-        rows.append((short_date(first.date) or "Undated", body, ", ".join(parts), citation_line(first.citation)))
+        rows.append((short_date(first.date) or "Date not read", body, ", ".join(parts), citation_line(first.citation)))
     table = [DisplayTable((), rows), not_shown(len(meetings) - MAX_ROWS, "meeting", "person.meetings")]
     if person.attendance:
         return fold(f"Meetings and sources ({len(meetings):,})", table)

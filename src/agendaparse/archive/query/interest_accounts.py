@@ -1,0 +1,184 @@
+"""Each interest of a person once, with what the minutes say about it in their own sentences.
+
+A declaration's fields hold the interest, and whether the member left. Only the sentences show the rest, such as that
+the member took no part, or had a dispensation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from agendaparse.archive.definitions.schema import PART_ID
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.citations import Citation, lines_of_row
+from agendaparse.archive.query.persons import DeclaredInterest
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.tables import Tables
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.sentences import has_open_bracket, sentences
+
+OPENING_CHARS: Final = 40  # of an interest, by which its sentence is found
+
+_CONDUCT: Final = regex.compile(
+    r"""(?ix) \b (?:
+      (?: an | his | her | their | of | declared | personal | pecuniary | prejudicial ) \ interests? | dispensation
+    | no \ (?: further\  )? part                                                    # took no part
+    | (?: not | \w+n['’]t | neither | nor ) \ (?: be\  | to\  )? (?: tak\w+\ part | participat\w+ | vot\w+ | present )
+    | (?: and | but | s?he | they | to | (?-i:\p{Lu})\w+ ) \ (?-i:abstain)\w*    # not "two abstained", or a roll call
+    | (?-i:absent)\w* | recused
+    | (?: left | leave | withdr[ae]w | returned | re-?joined | remained | stayed )  # not "withdrew her amendment"
+      (?= \W*$ | [,;] | \ (?: for | during | while | whilst | before | from | and ) \b
+        | (?: \ to | \ in )? \ the\ (?: \w+\  )? (?: room | meeting | chamber | hall | table ) )
+    ) \b"""
+)
+_LIST_ITEM: Final = regex.compile(r"(?<= )(?=•)|(?<=[.;:] )(?=\(?(?:[ivx]{1,4}|[a-z]|\d\d?)\) )")  # in one paragraph
+_PRONOUN: Final = regex.compile(r"(?:(?:As|Although|However|Therefore)\b,? )?(?i:he|she|they|his|her)\b")
+_SOMEBODY: Final = regex.compile(rf"\b{ANY_TITLE}\.? \p{{Lu}}")
+
+
+class Sentence(NamedTuple):
+    """A sentence of the minutes, and its page."""
+
+    text: str
+    citation: Citation
+
+
+class InterestAccount(NamedTuple):
+    """An interest at one meeting.
+
+    Attributes:
+        rows: Its rows of `interests`, from each place where it is minuted.
+        sentences: Those that declare it, and those that say what the member did about it.
+        clauses: The label and text of each clause of its decisions, by their text.
+    """
+
+    rows: Sequence[DeclaredInterest]
+    sentences: Sequence[Sentence]
+    clauses: Mapping[str, Sequence[tuple[str, str]]]
+
+
+def minute_id(record: str) -> str:
+    """The `id` of the minute that a record is in."""
+    return regex.sub(PART_ID, r"\1", record)
+
+
+def distinct_interests(interests: Sequence[DeclaredInterest]) -> list[InterestAccount]:
+    """Group rows by interest. One that is minuted at the start of a meeting, and again at its item, is one."""
+    found: list[list[DeclaredInterest]] = []
+    for of_meeting in grouped(interests, lambda row: row.declaration.partition("/items/")[0]).values():
+        distinct: list[list[DeclaredInterest]] = []
+        for rows in grouped(of_meeting, lambda row: row.declaration).values():
+            if earlier := next((others for others in distinct if _repeats(rows, others)), None):
+                earlier += rows
+            else:
+                distinct.append(list(rows))
+        found += distinct
+    return [InterestAccount(rows, (), {}) for rows in found]
+
+
+def _repeats(rows: Sequence[DeclaredInterest], earlier: Sequence[DeclaredInterest]) -> bool:
+    """Whether a declaration is in another minute than an earlier one, and has its business or else its words."""
+    if minute_id(rows[0].declaration) in {minute_id(row.declaration) for row in earlier}:
+        return False
+    own, others = ({(row.number, row.title) for row in some} - {(None, None)} for some in (rows, earlier))
+    if own and others:
+        return not own.isdisjoint(others)
+    return bool(rows[0].interest) and rows[0].interest == earlier[0].interest
+
+
+def with_sentences(tables: Tables, accounts: Sequence[InterestAccount], name: str) -> list[InterestAccount]:
+    """Complete some accounts from the minutes in which they are declared, and from those of their business."""
+    wanted = is_in("id", {row.declaration for account in accounts for row in account.rows})
+    declarations = {row["id"]: row for row in tables["all_declarations"].filter(wanted).rows()}
+    minutes = {key for row in declarations.values() for key in _minutes_of(row)}
+    texts = tables["all_paragraphs"].filter(is_in("record", minutes)).rows()
+    paragraphs = grouped((row for row in texts if "/paragraphs/" in row["id"]), "record")
+    decisions = tables["all_resolutions"].filter(is_in("minute", minutes)).rows("text", "clauses")
+    clauses = {row["text"]: [(one["label"], one["text"]) for one in row["clauses"] or ()] for row in decisions}
+    by_minute = grouped(declarations.values(), "minute")
+    completed = []
+    for account in accounts:
+        own = [declarations[key] for key in dict.fromkeys(row.declaration for row in account.rows)]
+        found: list[Sentence] = []
+        for minute in dict.fromkeys(key for row in own for key in _minutes_of(row)):
+            others = [row for row in by_minute[minute] if row not in own]
+            subject = _Subject((own[0]["name"], name), own[0]["who"], _openings(own), _openings(others))
+            found += _sentences_about(subject, paragraphs[minute], account.rows[0].citation)
+        completed.append(InterestAccount(account.rows, found, clauses))
+    return completed
+
+
+def _minutes_of(declaration: Row) -> tuple[str, ...]:
+    return declaration["minute"], *(declaration["concerns"] or ())
+
+
+def _openings(declarations: Sequence[Row]) -> list[str]:
+    return [row["interest"][:OPENING_CHARS] for row in declarations if row["interest"]]
+
+
+class _Subject(NamedTuple):
+    """A member and one of their interests.
+
+    Attributes:
+        names: Their name in the declaration, and in full.
+        who: The declaration's own words for them, such as "The Chair".
+        openings: The first words of the interest, wherever it is minuted.
+        other_openings: Those of their other interests in the same minute.
+    """
+
+    names: tuple[str, str]
+    who: str | None
+    openings: Sequence[str]
+    other_openings: Sequence[str]
+
+    def is_named_in(self, sentence: str) -> bool:
+        """Whether a sentence has those words, or their surname other than as that of a namesake."""
+        if self.who and regex.search(rf"{regex.escape(self.who)}(?![\w-])(?! \p{{Lu}})", sentence):
+            return True
+        surname = regex.escape(self.names[0].partition(",")[0].split()[-1])
+        named = regex.findall(rf"\b(?:(?!{ANY_CLLR}\b)\p{{Lu}}[\w.'’-]*+ ){{0,3}}(?i:{surname})(?![\w-])", sentence)
+        return any(found == self.names[0] or all(same_person(found, own) for own in self.names) for found in named)
+
+    def is_in(self, sentence: str) -> bool:
+        """Whether a sentence that names them is about this interest."""
+        if any(opening in sentence for opening in self.openings):
+            return True
+        return bool(_CONDUCT.search(sentence)) and not any(opening in sentence for opening in self.other_openings)
+
+
+def _sentences_about(subject: _Subject, paragraphs: Sequence[Row], cited: Citation) -> Iterator[Sentence]:
+    """The sentences that name a member with their interest, and those that go on about them: "He took no part"."""
+    is_about = False
+    for paragraph in paragraphs:
+        previous = ""
+        for start, text in _statements(paragraph["text"]):
+            is_about = subject.is_in(text) if subject.is_named_in(text) else (is_about and _continues(previous, text))
+            if is_about:
+                yield Sentence(text, _citation_at(paragraph, start, cited))
+            previous = text
+
+
+def _statements(paragraph: str) -> Iterator[tuple[int, str]]:
+    """The offset and text of each sentence or list item."""
+    offset = 0
+    for item in _LIST_ITEM.split(paragraph):
+        yield from ((offset + start, text.strip()) for start, text in sentences(item))
+        offset += len(item)
+
+
+def _continues(previous: str, sentence: str) -> bool:
+    """Whether a sentence goes on about the member. `previous` is empty at the start of a paragraph."""
+    if _PRONOUN.match(sentence) or has_open_bracket(previous):
+        return True
+    return bool(previous and _CONDUCT.search(sentence)) and not _SOMEBODY.search(sentence)
+
+
+def _citation_at(paragraph: Row, offset: int, in_file: Citation) -> Citation:
+    """Cite the page on which a paragraph has an offset."""
+    before = [place for place in paragraph["locations"] or () if (place["offset"] or 0) <= offset]
+    place = before[-1] if before else paragraph
+    return replace(in_file, page=place["page"], label=place["label"], bbox=None, lines=lines_of_row(paragraph))
