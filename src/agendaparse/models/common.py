@@ -65,7 +65,8 @@ def _validate_time(value: dt.time) -> dt.time:
 
 
 def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
-    x0, top, x1, bottom = [round(edge, 2) + 0.0 for edge in box]
+    # Stored edges have two decimals already, and testing for that is much quicker than `round`.
+    x0, top, x1, bottom = [(at if (at * 100 + 0.5) // 1 / 100 == at else round(at, 2)) + 0.0 for at in box]
     if x0 > x1 or top > bottom:
         raise ValueError("a box must be [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
     return x0, top, x1, bottom

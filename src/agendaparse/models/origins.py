@@ -37,6 +37,7 @@ if TYPE_CHECKING:
 
 R = TypeVar("R", bound=WithParent)
 
+_SEQUENCES: Final = (tuple, list)
 _LISTS_OF_PACK: Final = ("membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections")
 _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
     AgendaItem: ("applications",),
@@ -134,7 +135,7 @@ def _with_heading(diagnostic: Diagnostic, minutes: Sequence[Minutes]) -> Diagnos
 def _records(model: object, name: str) -> Sequence[Any]:
     """The records in a field. There are none if it has anything else, which `model_copy` does not prevent."""
     records = getattr(model, name)
-    if records and isinstance(records, tuple | list) and all(isinstance(record, WithParent) for record in records):
+    if records and isinstance(records, _SEQUENCES) and all(map(isinstance, records, repeat(WithParent))):
         return records
     return ()
 
@@ -181,17 +182,19 @@ def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
     if origin_of(record) not in (None, origin):
         record = record.model_copy()
-    find_line_starts(set_origin(record, origin), paper)
+    set_origin(record, origin)
+    if paper:
+        find_line_starts(record, paper)
     inner = None
     for name in _INNER_LISTS.get(type(record), ()):
         if children := _records(record, name):
             inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
             _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
-    if paper and isinstance(record, MinuteItem) and record.tables:
-        for decision in _records(record, "resolutions"):
-            add_line_starts(decision, paper.line_starts([decision.text], record.tables))
-    if isinstance(record, Motion) and isinstance(record.vote, Vote):
+            if paper and name == "resolutions" and (tables := vars(record)["tables"]):
+                for decision in _records(record, name):
+                    add_line_starts(decision, paper.line_starts([decision.text], tables))
+    if "vote" in vars(record) and isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
         motion = ParentMotion(record.text, record.kind, record.outcome)
         inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)

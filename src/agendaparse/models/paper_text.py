@@ -6,9 +6,10 @@ They are found whenever a pack is built or loaded, so the search must be quick.
 
 from __future__ import annotations
 
-from bisect import bisect_right
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import accumulate
+from itertools import accumulate, count
+from operator import add
 from typing import TYPE_CHECKING, Final, NamedTuple
 from zlib import crc32
 
@@ -45,63 +46,83 @@ class PaperText:
     """The text of a paper, in which to find the lines of its records. Pickles of 0.20.0 name this class."""
 
     def __init__(self, blocks: Sequence[SectionBlock]) -> None:
-        """Join the blocks of a section. Each row of a table is a line."""
-        self._lines = lines = []
+        """Join the blocks of a section. Each row of a table is a line, and has the table as its block."""
+        self._blocks: list[SectionBlock] = []
+        self._lines: list[str] = []
+        printed = []
         for block in blocks:
-            if block.table is None:
-                lines.append((block, block.text))
+            if table := block.table:
+                rows = [_row_text(row) for row in (table.columns, *table.rows)]
+                self._blocks += [block] * len(rows)
+                self._lines += rows
+                printed += rows
             else:
-                lines += [(block, _row_text(row)) for row in (block.table.columns, *block.table.rows)]
-        self._single_lines = {text for _, text in lines}
-        printed = [f"{block.label} {text} " if block.label else f"{text} " for block, text in lines]
-        self._text = "".join(printed)
-        self._ends = list(accumulate(map(len, printed)))
+                self._blocks.append(block)
+                self._lines.append(block.text)
+                printed.append(f"{block.label} {block.text}" if block.label else block.text)
+        self._single_lines = set(self._lines)
+        self._text = " ".join(printed)
+        self._ends = list(map(add, accumulate(map(len, printed)), count()))  # a space follows each line
         self._latest = 0  # where the last text was found; most are sought in printed order
 
     def line_starts(self, texts: Iterable[str | None], tables: Sequence[Table] = ()) -> LineStarts:
         """Find the lines of some texts. `tables` were read from running text, so their rows are not blocks."""
         found = {}
         for text in filter(None, texts):
-            starts = tuple(_starts_of_rows(text, tables)) if tables else ()
+            starts = list(_starts_of_rows(text, tables)) if tables else []
             if text not in self._single_lines:
-                starts += tuple(self._starts_of_blocks(text))
+                starts += self._starts_of_blocks(text)
             if starts:
-                found[checksum(text)] = starts
+                found[checksum(text)] = tuple(starts)
         return found
 
-    def _locate(self, text: str) -> int | None:
-        """Where a text is printed or, failing that, its longest opening."""
-        for size in (None, *LOCATING_CHARS):
-            opening = text[:size]
-            for start in (self._latest, 0):
-                if (place := self._text.find(opening, start)) >= 0:
-                    self._latest = place
-                    return place
-        return None
+    def _starts_of_blocks(self, text: str) -> Iterable[LineStart]:
+        if (place := self._find(text)) is not None:
+            return self._starts_between(place, place + len(text))
+        for size in LOCATING_CHARS:
+            if (place := self._find(text[:size])) is not None:
+                return self._sought_starts(text, place)
+        return ()
 
-    def _starts_of_blocks(self, text: str) -> Iterator[LineStart]:
-        """Seek each block after the one in which a text starts, in order, until the text ends."""
-        if (place := self._locate(text)) is None:
-            return
-        found = bisect_right(self._ends, place)
-        previous, line = self._lines[found]
-        rest = self._text[place : self._ends[found] - 1]
-        if len(rest) > len(line):
-            yield LineStart(len(rest) - len(line), has_label=True)
-        done = _shared_length(text, 0, rest)
+    def _find(self, text: str) -> int | None:
+        """The next place of a text, or else its first."""
+        place = self._text.find(text[:OPENING_CHARS], self._latest)  # much quicker than a search for a long text
+        if place >= 0 and not self._text.startswith(text, place):
+            place = self._text.find(text, place)
+        if place < 0 and (place := self._text.find(text, 0, self._latest + len(text))) < 0:
+            return None
+        self._latest = place
+        return place
+
+    def _starts_between(self, start: int, end: int) -> list[LineStart]:
+        """The starts in a part of the paper."""
+        starts = []
+        first = bisect_left(self._ends, start)
+        for index in range(first, bisect_left(self._ends, end, first) + 1):
+            block = self._blocks[index]
+            offset = self._ends[index] - len(self._lines[index]) - start
+            if offset > 0 and (index == first or not _is_beside(self._blocks[index - 1], block)):
+                starts.append(LineStart(offset, bool(block.label), block.kind == "heading"))
+        return starts
+
+    def _sought_starts(self, text: str, place: int) -> Iterator[LineStart]:
+        """The starts in a text that begins at a place but then differs. Each later block is sought in it, in order."""
+        found = bisect_left(self._ends, place)
+        yield from self._starts_between(place, self._ends[found])
+        done = _shared_length(text, 0, self._text[place : self._ends[found]])
         for index in range(found + 1, len(self._lines)):
             if done >= len(text) or index > found + MAX_SKIPPED_BLOCKS:
                 return
-            block, line = self._lines[index]
+            block, line = self._blocks[index], self._lines[index]
             if not line or not (offset := text.find(f" {line[:OPENING_CHARS]}", done) + 1):
                 continue
             gap = text[done:offset].split()
             before = gap[-1].strip(LABEL_PUNCTUATION) if gap else ""
             has_label = bool(block.label and gap and before == block.label.strip(LABEL_PUNCTUATION))
             if has_label or not before or len(line) >= OPENING_CHARS:  # a short block may be a word in another
-                if not _is_beside(previous, block):
+                if not _is_beside(self._blocks[found], block):
                     yield LineStart(offset, has_label, block.kind == "heading")
-                previous, found, done = block, index, offset + _shared_length(text, offset, line)
+                found, done = index, offset + _shared_length(text, offset, line)
 
 
 def _starts_of_rows(text: str, tables: Sequence[Table]) -> Iterator[LineStart]:
