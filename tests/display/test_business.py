@@ -6,7 +6,7 @@ import pytest
 from lxml import html
 from rich.console import Console
 
-from agendaparse import AgendaPack, MinuteItem, Minutes, Motion, Report, Resolution
+from agendaparse import AgendaPack, MinuteItem, Minutes, Motion, Report, Resolution, parse_text
 from agendaparse.display.business import motion_gist, tally_of
 from agendaparse.display.summary import print_summary
 from agendaparse.display.wording import body_name
@@ -83,7 +83,7 @@ def test_a_minute_prints_its_debate_in_order():
         "Full council · 20 Feb 2031 · Minute 74 · line 5",
         "Budget",
         "",
-        "RESOLVED: that the budget be approved.",
+        "[Resolved] that the budget be approved.",
         "",
         "Debate (3 motions)",
         "Motion · moved by Councillor Oakford, seconded by Councillor Yewley · line 7",
@@ -139,7 +139,7 @@ def test_each_decision_follows_its_own_motion_in_a_meeting():
             {"text": "Paint it.", "motion_index": 1},
         ],
     )
-    expected = "Motion · Ash · CarriedRESOLVED: Let it.RESOLVED: Wait.Motion · Elm · CarriedRESOLVED: Paint it."
+    expected = "Motion · Ash · Carried[Resolved] Let it.[Resolved] Wait.Motion · Elm · Carried[Resolved] Paint it."
     assert in_sight(Minutes(items=[item])).endswith(expected)
 
 
@@ -317,3 +317,47 @@ def test_the_voters_unfold_below_the_wording_of_their_motion():
     text = page(debate.pack().minutes[0]).text_content()
     assert text.index("Lost 12–24") < text.index("evening buses") < text.index("For (12)")
     assert text.count("evening buses") == 1
+
+
+@pytest.mark.parametrize(
+    ("printed", "shown"),
+    [
+        ("AGREED to receive an update in June.", "[Noted] to receive an update in June."),
+        ("AGREED that the pier be let.", "[Resolved] that the pier be let."),
+    ],
+)
+def test_the_word_before_a_decision_is_marked_as_a_label(printed, shown):
+    pack = parse_text(debate.MINUTES.replace("The Mayor spoke about the regatta.", printed))
+    (decision,) = pack.minutes[0].item(76).resolutions
+    assert shown in str(decision)
+    assert shown in in_sight(decision)
+
+
+def test_a_meeting_names_each_seconder():
+    item = in_pack(motions=[{"proposer": {"name": "Ash"}, "seconder": {"name": "Elm"}}, {"seconder": {"name": "Oak"}}])
+    shown = in_sight(Minutes(items=[item]))
+    assert "Motion · Ash, seconded by Elm" in shown
+    assert "Motion · seconded by Oak" in shown
+
+
+@pytest.mark.parametrize(("outcome", "gist"), [("carried", "… • rope"), ("lost", "… • sails • rope")])
+def test_only_a_carried_amendment_changes_the_motion_that_the_next_reprints(outcome, gist):
+    item = in_pack(
+        motions=[
+            {"text": "To buy • oars"},
+            {"kind": "amendment", "text": "To buy • oars • sails", "outcome": outcome},
+            {"kind": "amendment", "text": "To buy • oars • sails • rope", "outcome": "carried"},
+        ]
+    )
+    assert motion_gist(item.motions[2]) == gist
+
+
+@pytest.mark.parametrize(
+    ("decision", "is_shown"), [("that the pier be let for a year", True), ("that we continue beyond ten", False)]
+)
+def test_a_stored_substantive_motion_is_not_worded_by_a_passing_decision(decision, is_shown):
+    item = in_pack(
+        motions=[{"text": "that the pier be let"}, {"kind": "substantive", "vote": {"ayes": side(3)}}],
+        resolutions=[{"text": decision, "motion_index": 1}],
+    )
+    assert [decision in str(record) for record in (item.motions[1], item.motions[1].vote)] == [is_shown] * 2

@@ -72,7 +72,7 @@ def test_minutes_show_attendance_and_decisions() -> None:
         "16  The boat",
         "    Motion · Cllr. Ash, seconded by Cllr. Elm · Carried 3–1",
         "      that a boat be bought.",
-        "    RECOMMENDED to Cabinet: That it be recommended to Cabinet that",
+        "    [Recommended to Cabinet] That it be recommended to Cabinet that",
         "      a) a boat be bought; and",
         "      b) two oars be found.",
         "    Action · Clerk",
@@ -93,7 +93,7 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
     assert str(Minutes(items=(item,))).partition("Untitled\n")[2].split("\n") == [
         "  Interest · Ash · personal · items 4, 5 · stayed",
         "  Motion · Carried",
-        "  Decided: to buy a boat",
+        "  [Decided] to buy a boat",
         "  Motion · Lost",
         "    to sell it",
         "  Noted: The report was noted.",
@@ -128,7 +128,7 @@ def test_a_summary_lists_all_red_rows_before_the_first_amber_ones() -> None:
 def test_a_report_starts_with_its_summary_and_recommendations() -> None:
     report = Report(author="Clerk", executive_summary="It leaks.", recommendations=[{"to": "Cabinet", "text": "Mend."}])
     for text in (printed(report), str(report)):
-        assert " ".join(text.split()) == "Report Clerk It leaks. Recommendation to Cabinet: Mend."
+        assert " ".join(text.split()) == "Report Clerk It leaks. [Recommendation to Cabinet] Mend."
 
 
 def test_notes_share_one_line_and_warnings_keep_their_message() -> None:

@@ -139,7 +139,7 @@ def _heading(heading: Heading) -> HtmlElement:
 
 
 def _outline(outline: Outline) -> HtmlElement:
-    cue = _cue(outline.cue) if outline.cue else []
+    cue: list[HtmlElement | str] = [E.b({"class": "cue"}, outline.label), " "] if outline.cue else []
     tag = "p" if outline.style == "paragraphs" else "div"
     lines = [
         _outline_line(tag, line, cue if outline.starts_after_cue and not index else ())
@@ -153,14 +153,6 @@ def _outline(outline: Outline) -> HtmlElement:
     if folded := lines[shown:]:
         element.append(E.details({"class": "rest"}, E.summary(counted(len(folded), "more line")), *folded))
     return element
-
-
-def _cue(cue: str) -> list[HtmlElement | str]:
-    """A cue such as "Recommended to Cabinet". Small capitals set its first word apart, and a colon any others."""
-    word, _, addressee = cue.partition(" ")
-    if addressee:
-        return [E.b({"class": "cue"}, word), " ", E.b(f"{addressee}:"), " "]
-    return [E.b({"class": "cue"}, word), _unstyled(":"), " "]
 
 
 def _lines_in_sight(outline: Outline) -> int:

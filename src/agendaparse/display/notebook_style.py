@@ -49,7 +49,7 @@ _OUTLINES = """
 & .printed.proposed { border-left-style: dashed; margin-block: .7em; }
 & .printed div { margin-top: .2em; margin-bottom: .2em; }
 & .printed div:not(.clause) + div:not(.clause) { margin-top: .4em; }
-& .cue { font-size: .82em; letter-spacing: .05em; text-transform: uppercase; margin-right: .2em; }
+& .cue { font-size: .88em; margin-right: .2em; }
 & .clause { padding-left: var(--indent); }
 & .clause-label { float: left; box-sizing: border-box; min-width: var(--indent); padding-right: .4em;
   margin-left: calc(-1 * var(--indent)); }

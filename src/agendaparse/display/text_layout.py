@@ -88,11 +88,10 @@ def _heading(heading: Heading) -> Iterator[Row]:
 def _outline(outline: Outline) -> Iterator[Row]:
     lines = outline.lines
     if outline.starts_after_cue:
-        continues_cue = lines[0].is_introduction and lines[0].text[:1].islower()  # "RESOLVED that:"
-        yield Row("", Line(f"{outline.cue}{' ' if continues_cue else ': '}{lines[0].text}"))
+        yield Row("", Line(f"{outline.label} {lines[0].text}"))
         lines = lines[1:]
     elif outline.cue:
-        yield Row("", Line(f"{outline.cue}:"))
+        yield Row("", Line(outline.label))
     for line in lines:
         indent = (_INDENT if outline.cue else "") + _CLAUSE_INDENT * line.depth
         label = f"{line.label} " if line.label else ""

@@ -126,7 +126,7 @@ class Outline(NamedTuple):
 
     Attributes:
         lines: Its lines.
-        cue: The word before them, such as "RESOLVED".
+        cue: What they are, such as "Resolved" or "Recommended to Cabinet".
         shown: How many of them a notebook shows before it folds the rest; None for all. Text prints them all.
         style: A decision has a rule beside it, which is dashed if it is only proposed. "paragraphs" is running text.
     """
@@ -135,6 +135,11 @@ class Outline(NamedTuple):
     cue: str = ""
     shown: int | None = None
     style: Literal["", "decided", "proposed", "paragraphs"] = ""
+
+    @property
+    def label(self) -> str:
+        """The cue in square brackets, because it is our word: the paper may print another."""
+        return f"[{self.cue}]"
 
     @property
     def starts_after_cue(self) -> bool:
