@@ -96,7 +96,7 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
         "  [Decided] to buy a boat",
         "  Motion · Lost",
         "    to sell it",
-        "  Noted: The report was noted.",
+        "  [Noted] The report was noted.",
     ]
 
 

@@ -42,7 +42,9 @@ def recommendation_outline(recommendation: Recommendation, shown: int | None = N
     cue = _addressed("Recommendation", recommendation.to)
     text = recommendation.full_text
     lead_in_chars = len(text) - len(recommendation.text)
-    starts = [LineStart(0), *starts_in(recommendation, recommendation.text)]
+    starts = starts_in(recommendation, recommendation.text)
+    if starts or not recommendation.text[:1].islower():  # otherwise it ends the sentence of the lead-in
+        starts = (LineStart(0), *starts)
     shifted = [start._replace(offset=start.offset + lead_in_chars) for start in starts]
     return Outline(split_lines(text, _clauses(recommendation), shifted), cue, shown, "proposed")
 
