@@ -3,33 +3,15 @@
 import io
 
 import pytest
-from lxml import html
 from rich.console import Console
 
-from agendaparse import AgendaPack, MinuteItem, Minutes, Motion, Report, Resolution, parse_text
+from agendaparse import MinuteItem, Minutes, Motion, Report, Resolution, parse_text
 from agendaparse.display.business import motion_gist, tally_of
 from agendaparse.display.summary import print_summary
 from agendaparse.display.wording import body_name
 from agendaparse.models.lists import RecordTuple
 from tests.display import debate
-
-
-def page(result):
-    return html.fromstring(result._repr_html_())[1]
-
-
-def in_sight(result):
-    """The text of a view, without what is folded."""
-    element = page(result)
-    for folded in element.xpath(".//details[not(@open)]/*[not(self::summary)]"):
-        folded.drop_tree()
-    return element.text_content()
-
-
-def in_pack(**fields):
-    """A minute with the given records, as part of a pack."""
-    minutes = Minutes(items=[MinuteItem(number="7", title="Pier", **fields)])
-    return AgendaPack(source={"sha256": "0" * 64}, minutes=[minutes]).minutes[0].items[0]
+from tests.display.pages import in_pack, in_sight, page
 
 
 def side(count=None, *names):
@@ -58,6 +40,13 @@ def test_a_vote_is_one_phrase(outcome, vote, phrase, has_bar):
     assert phrase in str(motion).split("\n")[1]
     assert phrase in in_sight(motion)
     assert bool(page(motion).find_class("bar")) == has_bar
+
+
+def test_the_bar_gives_each_side_its_own_count():
+    motion = Motion(outcome="lost", vote={"ayes": side(12), "noes": side(42), "abstentions": side(7)})
+    (bar,) = page(motion).find_class("bar")
+    shares = [(share.get("class"), share.get("style")) for share in bar]
+    assert shares == [("ayes", "flex:12"), ("noes", "flex:42"), ("abstentions", "flex:7")]
 
 
 def test_a_side_says_if_its_names_do_not_match_its_count():
@@ -314,7 +303,10 @@ def test_a_short_amendment_is_shown_whole():
 
 
 def test_the_voters_unfold_below_the_wording_of_their_motion():
-    text = page(debate.pack().minutes[0]).text_content()
+    element = page(debate.pack().minutes[0])
+    for full_text in element.find_class("full-text"):
+        full_text.drop_tree()
+    text = element.text_content()
     assert text.index("Lost 12–24") < text.index("evening buses") < text.index("For (12)")
     assert text.count("evening buses") == 1
 

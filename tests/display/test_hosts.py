@@ -6,13 +6,26 @@ import pytest
 from lxml import html
 from rich.console import Console
 
-from agendaparse import AgendaPack, RagTable
+from agendaparse import AgendaPack, Minutes, RagTable
 from agendaparse.display.answers import print_rows
 from agendaparse.display.summary import print_part
 from agendaparse.display.view import DisplayPart, DisplayTable
 from tests.display import debate
 
 LONG_NAME = "Harbour_Committee_Minutes_2030-06-04_as_approved_and_signed.pdf"
+
+
+def test_a_view_with_a_table_has_its_text_as_markdown_because_quarto_would_keep_only_the_table():
+    item = {"resolutions": [{"text": "Let the ``` pier."}]}
+    assert "text/markdown" not in Minutes(items=[item])._repr_mimebundle_()
+    minutes = Minutes(items=[item | {"actions": [{"text": "Ask for prices."}]}])
+    assert minutes._repr_mimebundle_()["text/markdown"] == f"````\n{minutes}\n````"
+
+
+def test_no_class_has_a_name_that_marimo_styles():
+    minutes = Minutes(items=[{"resolutions": [{"text": "Let it."}], "actions": [{"text": "Ask for prices. " * 9}]}])
+    classes = html.fromstring(minutes._repr_html_()).xpath("//@class")
+    assert {"outline", "prose"}.isdisjoint(" ".join(classes).split())
 
 
 def test_text_has_no_symbol_of_ours_that_windows_cannot_encode():

@@ -16,6 +16,22 @@ return [...scrolling, ...[...document.querySelectorAll("main *")].filter(overflo
 """
 
 
+@pytest.mark.parametrize(("width", "least"), [(1000, 600), (400, 200)])
+def test_a_view_beside_a_widget_has_a_width_and_unfolds_to_an_items_text(tmp_path, width, least):
+    view = debate.pack().minutes[0]._repr_html_()
+    page = tmp_path / "row.html"
+    row = f'<main style="width: {width}px; display: flex"><button>Next</button><div>{view}</div></main>'
+    page.write_text(f'<!doctype html><meta charset="utf-8">{row}', "utf-8")
+    with chromium(tmp_path) as browser:
+        browser.get(page.as_uri())
+        shown = browser.find_element("css selector", ".agendaparse")
+        assert shown.size["width"] >= least
+        assert "regatta" not in shown.text
+        shown.find_elements("css selector", ".full-text > summary")[-1].click()
+        assert "regatta" in shown.text
+        assert browser.execute_script(OVERFLOWING) == []
+
+
 def test_a_vote_unfolds_to_its_names_and_nothing_overflows(tmp_path):
     prose = "A long description of the works, which needs several lines."
     application = {"reference": "31/00412/FUL", "site": prose, "proposal": prose, "outcome_raw": prose}

@@ -4,6 +4,7 @@ import pytest
 
 from agendaparse import AgendaPack, MinuteItem, Minutes, RagTable, Report, Resolution
 from agendaparse.display.limits import MAX_BYTES
+from agendaparse.models.lists import RecordTuple
 
 SOURCE = {"sha256": "0" * 64}
 PARAGRAPH = "The café on the pier leaks. " * 20
@@ -16,9 +17,9 @@ def report(paragraphs):
 
 
 def shown(result):
-    page = result._repr_html_()
-    assert len(page.encode()) <= MAX_BYTES
-    return page
+    bundle = result._repr_mimebundle_()
+    assert sum(len(content.encode()) for content in bundle.values()) <= MAX_BYTES
+    return bundle["text/html"]
 
 
 def test_a_view_that_fits_is_whole():
@@ -38,14 +39,47 @@ def test_a_pack_shows_thirty_papers():
         assert "2 more papers not shown. For all of them, use pack.reports[30:]." in text
 
 
+def test_a_long_text_is_cut_only_if_it_does_not_fit_beside_the_html():
+    assert report(20)._repr_mimebundle_()["text/plain"] == str(report(20))
+    assert report(40)._repr_mimebundle_()["text/plain"].endswith("For all of it, use print().")
+    assert str(report(40)).count(PARAGRAPH.strip()) == 200
+
+
+def test_the_text_that_ipython_takes_for_a_list_is_cut_too():
+    pretty = pytest.importorskip("IPython.lib.pretty").pretty
+    decisions = RecordTuple([Resolution(text=PARAGRAPH * 4)] * 100)
+    assert len(pretty(decisions).encode()) + len(shown(decisions).encode()) <= MAX_BYTES
+
+
+def meeting(items, paragraphs):
+    text = [{"text": PARAGRAPH}] * paragraphs
+    return Minutes(items=[{"paragraphs": text, "resolutions": [{"text": f"Buy boat {n}."}]} for n in range(items)])
+
+
+@pytest.mark.parametrize(
+    ("items", "paragraphs", "note"),
+    [
+        (10, 100, "70 more paragraphs not shown. For all of them, use the view of this item alone."),
+        (100, 10, "8 more paragraphs not shown"),
+        (400, 2, "texts are not shown, for lack of space"),
+    ],
+)
+def test_the_texts_of_items_never_push_a_decision_out(items, paragraphs, note):
+    minutes = meeting(items, paragraphs)
+    for result in (minutes, AgendaPack(source=SOURCE, minutes=[minutes, Minutes()])):
+        page = shown(result)
+        assert page.count("Buy boat") == items
+        assert note in page
+
+
 @pytest.mark.parametrize(
     ("build", "note"),
     [
-        (lambda: Minutes(items=[MinuteItem(resolutions=[{"text": PARAGRAPH}])] * 400), "300 more items not shown"),
+        (lambda: Minutes(items=[MinuteItem(resolutions=[{"text": PARAGRAPH}])] * 400), "200 more items not shown"),
         (lambda: MinuteItem(paragraphs=[{"text": PARAGRAPH}] * 400), "200 more paragraphs not shown"),
-        (lambda: Resolution(text="• oars " * 5_000), "4,600 more lines not shown"),
+        (lambda: Resolution(text="• oars " * 5_000), "3,800 more lines not shown"),
         (lambda: Resolution(text="oars " * 50_000), "oars …"),
-        (lambda: RagTable(rows=[{"title": PARAGRAPH * 5}] * 100), "50 more rows not shown"),
+        (lambda: RagTable(rows=[{"title": PARAGRAPH * 5}] * 100), "75 more rows not shown"),
     ],
 )
 def test_what_is_in_sight_is_shortened_last(build, note):

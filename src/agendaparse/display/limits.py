@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+import json
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple, TypeVar
 
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -21,7 +23,9 @@ from agendaparse.display.view import (
     text_of,
 )
 
-MAX_BYTES = 200_000  # of the HTML of a view
+T = TypeVar("T")
+
+MAX_BYTES = 200_000  # of all that a notebook stores for a view
 
 
 class _Limits(NamedTuple):
@@ -36,42 +40,60 @@ class _Limits(NamedTuple):
 
 
 class _Step(NamedTuple):
-    """The limits for what is folded, and for what is in sight."""
+    """The limits for what is folded and for what is in sight, and whether entries still unfold to their texts."""
 
     folded: _Limits
     in_sight: _Limits = _Limits()
+    has_full_texts: bool = True
 
 
 def _steps() -> Iterator[_Step]:
     """Ever tighter limits: on folded detail, then on folded lists and on running text, and at last on everything."""
-    for paragraphs, rows in ((30, MAX_ROWS), (10, MAX_ROWS), (4, 50), (2, 25)):
+    for paragraphs, rows in ((80, MAX_ROWS), (30, MAX_ROWS), (10, MAX_ROWS), (4, 50), (2, 25)):
         yield _Step(_Limits(paragraphs=paragraphs, rows=rows))
     yield _Step(_Limits(paragraphs=1, rows=10, parts=10))
     least_detail = _Limits(paragraphs=1, rows=3, parts=3)
     yield _Step(least_detail)
+    yield _Step(least_detail, has_full_texts=False)
     for entries, paragraphs in ((50, 200), (20, 80), (5, 20)):
-        yield _Step(least_detail._replace(entries=entries), _Limits(paragraphs=paragraphs))
-    for count in (100, 75, 50, 25, 10, 3, 1):
+        yield _Step(least_detail._replace(entries=entries), _Limits(paragraphs=paragraphs), has_full_texts=False)
+    for count in (300, 200, 150, 100, 75, 50, 25, 10, 3, 1):
         lines = count * 4
         chars = count * 100
         yield _Step(
             least_detail._replace(entries=min(count, 5), lines=lines, chars=chars),
-            _Limits(paragraphs=count, rows=count, parts=count, entries=count, lines=lines, chars=chars),
+            _Limits(paragraphs=min(count, 20), rows=count, parts=count, entries=count, lines=lines, chars=chars),
+            has_full_texts=False,
         )
 
 
-def shorter_views(view: DisplayPart) -> Iterator[DisplayPart]:
-    """Yield a view, and then ever shorter forms of it. Each says what it leaves out."""
-    yield view
-    for step in _steps():
-        yield _part(view, step, "")
+def fitted(view: DisplayPart, render: Callable[[DisplayPart], tuple[T, int]]) -> T:
+    """Render a view, shortened until it fits in `MAX_BYTES`. `render` gives a result and its size.
+
+    Rendering is slow, so steps that are unlikely to save enough are skipped. The step that leaves out the entries'
+    texts never is, so that they cannot push anything else out.
+    """
+    steps = [_Step(_Limits()), *_steps()]
+    without_texts = next(index for index, step in enumerate(steps) if not step.has_full_texts)
+
+    def estimate(step: _Step) -> int:
+        return len(json.dumps(_part(view, step, ""), ensure_ascii=False))
+
+    index = 0
+    result, size = render(view)
+    while size > MAX_BYTES and index < len(steps) - 1:
+        target = estimate(steps[index]) * MAX_BYTES / size
+        last = without_texts if index < without_texts else len(steps) - 1
+        index = bisect_left(steps, True, index + 1, last, key=lambda step: estimate(step) <= target)
+        result, size = render(_part(view, steps[index], ""))
+    return result
 
 
 def _part(part: DisplayPart, step: _Step, call: str) -> DisplayPart:
     if part.is_folded:
         step = step._replace(in_sight=step.folded)
     title = _text(part.title, step.in_sight)
-    return part._replace(title=title, body=list(_body(part.body, step, call or part.call)))
+    return part._replace(title=title, body=list(_body(part.body, step, call or part.call)), summary=None)
 
 
 def _body(body: Sequence[Content], step: _Step, call: str) -> Iterator[Content]:
@@ -87,6 +109,8 @@ def _body(body: Sequence[Content], step: _Step, call: str) -> Iterator[Content]:
             yield notes[index]
         else:
             yield from _content(content, step, call)
+    if not step.has_full_texts and any(isinstance(content, Entry) and content.full_text for content in body):
+        yield Line("The items' texts are not shown, for lack of space. To read one, display its item alone.", "faint")
 
 
 def _content(content: Content, step: _Step, call: str) -> Iterator[Content]:
@@ -96,7 +120,8 @@ def _content(content: Content, step: _Step, call: str) -> Iterator[Content]:
             yield _part(content, step, call)
         case Entry():
             title = _line(content.title_line, limits)
-            yield content._replace(title=title, body=list(_body(content.body, step, call)))
+            text = _part(content.full_text, step, "") if content.full_text and step.has_full_texts else None
+            yield content._replace(title=title, body=list(_body(content.body, step, call)), full_text=text)
         case Outline():
             yield from _outline(content, limits, call)
         case DisplayTable():
@@ -111,7 +136,9 @@ def _content(content: Content, step: _Step, call: str) -> Iterator[Content]:
 
 def _outline(outline: Outline, limits: _Limits, call: str) -> Iterator[Content]:
     limit, noun = (limits.paragraphs, "paragraph") if outline.style == "paragraphs" else (limits.lines, "line")
-    lines = [line._replace(text=_text(line.text, limits)) for line in outline.lines[:limit]]
+    lines = outline.lines[:limit]
+    if limits.chars is not None:
+        lines = [line._replace(text=shortened(line.text, limits.chars)) for line in lines]
     yield outline._replace(lines=lines)
     yield not_shown(len(outline.lines) - len(lines), noun, call)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from itertools import groupby, takewhile
 
 from agendaparse.display.business import (
     brief_motion_entry,
@@ -13,7 +13,7 @@ from agendaparse.display.business import (
     motion_entry,
     vote_entry,
 )
-from agendaparse.display.printed_lines import contains_wording, is_same_wording, printed_lines
+from agendaparse.display.printed_lines import contains_wording, printed_lines
 from agendaparse.display.record_tables import actions_table, applications_table, coloured_tables, printed_table
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -44,7 +44,9 @@ from agendaparse.display.wording import (
     source_line,
     warning_line,
 )
+from agendaparse.grammar.decisions.cues import opening_cue
 from agendaparse.models import Action, Application, Declaration, MinuteItem, Minutes, Motion, Resolution, Vote
+from agendaparse.models.overlap import reading_position
 
 # How many lines are in sight before the rest are folded.
 LINES_IN_MEETING = 4
@@ -54,6 +56,7 @@ LINES_IN_LIST = 8
 LINES_OF_MOTION = 3
 
 MAX_ACTION_CHARS = 240  # of an action that a meeting shows unfolded
+MIN_REPEATED_WORDS = 5  # a shorter decision may be in an action by chance
 
 Business = Motion | Vote | Resolution
 
@@ -123,7 +126,7 @@ def _attendance_count(name: str, count: int) -> str:
 
 
 def _item_entry(item: MinuteItem) -> Entry:
-    """A minute among others. One without business takes one line."""
+    """A minute among others, whose title unfolds to its text. One without business takes one line."""
     body: list[Content] = [
         warning_line(item),
         *map(_interest_entry, item.declarations),
@@ -133,27 +136,49 @@ def _item_entry(item: MinuteItem) -> Entry:
     ]
     title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
-    return Entry(line, body, item.number or "", note=cited(item.where), style="ruled")
+    return Entry(line, body, item.number or "", note=cited(item.where), style="ruled", full_text=_item_text(item))
+
+
+def _item_text(item: MinuteItem) -> DisplayPart | None:
+    """The paragraphs and tables of a minute, under a title that says how much they hold."""
+    size = ", ".join(filter(None, (counted(len(item.text.split()), "word"), counted(len(item.tables), "table"))))
+    body = [_paragraphs(item), *(printed_table(table).folded() for table in item.tables)]
+    return DisplayPart(size, body, is_folded=True, call="the view of this item alone") if size else None
 
 
 def _motions_and_decisions(item: MinuteItem) -> Iterator[Content]:
-    """Both in printed order, with each decision straight after the motion that it records."""
+    """Both in printed order, with each decision after the debate that led to it."""
     motions = [
         brief_motion_entry(motion, with_wording=not _is_in_decision(item, index))
         for index, motion in enumerate(item.motions)
     ]
     given = 0
     for position, decision in enumerate(item.resolutions):
-        if decision.motion_index is not None:
-            end = decision.motion_index + 1
-        elif any(later.motion_index is not None for later in item.resolutions[position:]):
-            end = given
-        else:
-            end = len(motions)
+        end = _motions_before(item, position)
         yield from motions[given:end]
         yield decision_outline(decision, LINES_IN_MEETING)
         given = max(given, end)
     yield from motions[given:]
+
+
+def _motions_before(item: MinuteItem, position: int) -> int:
+    """How many motions come before a decision: its own, and any others that are printed above it."""
+    decision, *later = item.resolutions[position:]
+    own = 0 if decision.motion_index is None else decision.motion_index + 1
+    recorded_later = [other.motion_index for other in later if other.motion_index is not None]
+    following = item.motions[own : min((index for index in recorded_later if index >= own), default=None)]
+    if decision.basis != "motion" and all(map(_has_position, (decision, *following))):
+        start = reading_position(decision.where[0])
+        return own + len(list(takewhile(lambda motion: reading_position(motion.where[0]) <= start, following)))
+    if decision.motion_index is None:
+        return 0 if recorded_later else len(item.motions)
+    # Without places, its amendments still come before the vote on a motion, and so does whatever is between them.
+    debate = takewhile(lambda motion: motion.kind != "original", following)
+    return max((end for end, motion in enumerate(debate, own + 1) if motion.kind == "amendment"), default=own)
+
+
+def _has_position(record: Motion | Resolution) -> bool:
+    return any(place.bbox or place.lines for place in record.where[:1])
 
 
 def _is_in_decision(item: MinuteItem, index: int) -> bool:
@@ -171,20 +196,29 @@ def _interest_entry(declaration: Declaration) -> Entry:
     return Entry("Interest", [Line(declaration.interest or "")], detail=detail)
 
 
-def _action_entry(action: Action) -> Entry:
-    return Entry("Action", [Line(action.text)], detail=joined((action.owner, action.due)))
+def _action_entry(action: Action, decisions: Sequence[Resolution]) -> Entry:
+    """An action, without the words of a decision above it."""
+    cue = opening_cue(action.text)
+    task = action.text[cue.end :] if cue else action.text
+    text = action.text
+    for number, decision in enumerate(decisions, 1):
+        name = "the decision" if len(decisions) == 1 else f"decision {number} above"
+        if task.strip() and contains_wording(decision.text, task):
+            return Entry("Action", detail=joined((action.owner, action.due, f"as in {name}")))
+        if len(decision.text.split()) >= MIN_REPEATED_WORDS:
+            text = text.replace(decision.text, f"[as in {name}]")
+    return Entry("Action", [Line(text)], detail=joined((action.owner, action.due)))
 
 
 def _brief_action(action: Action, decisions: Sequence[Resolution]) -> Content:
-    """An action among other business. One that is a whole paragraph is folded, and a decision is not repeated."""
-    for number, decision in enumerate(decisions, 1):
-        if is_same_wording(action.text, decision.text):
-            source = "as in the decision" if len(decisions) == 1 else f"as in decision {number} above"
-            return Entry("Action", detail=joined((action.owner, action.due, source)))
-    if len(action.text) <= MAX_ACTION_CHARS:
-        return _action_entry(action)
-    length = counted(len(action.text.split()), "word")
-    return DisplayPart(f"{joined(('Action', action.owner, action.due))} ({length})", [Line(action.text)]).folded()
+    """An action among other business. One that is a whole paragraph is folded."""
+    entry = _action_entry(action, decisions)
+    text = " ".join(line.text for line in entry.body if isinstance(line, Line))
+    if len(text) <= MAX_ACTION_CHARS:
+        return entry
+    return DisplayPart(
+        f"{joined(('Action', entry.detail))} ({counted(len(text.split()), 'word')})", entry.body
+    ).folded()
 
 
 def _applications_title(applications: Sequence[Application]) -> str:
@@ -209,7 +243,7 @@ def item_view(item: MinuteItem) -> DisplayPart:
         *_debate(item),
         *map(_interest_entry, item.declarations),
         applications_table(item.applications, "outcome"),
-        *map(_action_entry, item.actions),
+        *(_action_entry(action, item.resolutions) for action in item.actions),
     ]
     body = [
         heading,
@@ -231,6 +265,13 @@ def _debate(item: MinuteItem) -> Iterator[Content]:
 
 
 def _full_text(item: MinuteItem, *, is_folded: bool) -> Content:
+    text = _paragraphs(item)
+    if not is_folded or not text.lines:
+        return text
+    return DisplayPart(f"Full text ({counted(len(item.paragraphs), 'paragraph')})", [text]).folded()
+
+
+def _paragraphs(item: MinuteItem) -> Outline:
     """The paragraphs of a minute, each in its printed lines."""
     lines = []
     for paragraph in item.paragraphs:
@@ -240,10 +281,7 @@ def _full_text(item: MinuteItem, *, is_folded: bool) -> Content:
             own = [first._replace(label=paragraph.label, text=first.full_text)]
             own += [line._replace(depth=line.depth + 1) for line in others]
         lines += own
-    text = Outline(lines, style="paragraphs")
-    if not is_folded or not lines:
-        return text
-    return DisplayPart(f"Full text ({counted(len(item.paragraphs), 'paragraph')})", [text]).folded()
+    return Outline(lines, style="paragraphs")
 
 
 def items_view(items: Sequence[MinuteItem]) -> DisplayPart:

@@ -14,7 +14,6 @@ from lxml.builder import ElementMaker
 from lxml.html import HtmlElement
 
 from agendaparse.display.console import escape_controls
-from agendaparse.display.limits import MAX_BYTES, shorter_views
 from agendaparse.display.notebook_style import STYLE
 from agendaparse.display.status import CELL_FILLS, COLOURS, DARK
 from agendaparse.display.view import (
@@ -66,12 +65,8 @@ E = ElementMaker(typemap={str: _add_text, dict: _add_attributes}, makeelement=ht
 
 
 def to_html(view: DisplayPart) -> str:
-    """Render a view together with the style sheet, shortened until it fits in `MAX_BYTES`. All its text is escaped."""
-    for candidate in shorter_views(view):
-        page = str(html.tostring(E.div({"class": _CLASSES}, E.style(STYLE), _part(candidate)), encoding="unicode"))
-        if len(page.encode()) <= MAX_BYTES:
-            break
-    return page
+    """Render a view together with the style sheet. All its text is escaped."""
+    return str(html.tostring(E.div({"class": _CLASSES}, E.style(STYLE), _part(view)), encoding="unicode"))
 
 
 def _classes(*names: str | bool) -> dict[str, str]:
@@ -183,7 +178,7 @@ def _result(tally: Tally) -> HtmlElement:
         shares = (E.span({"class": side, "style": f"flex:{count}"}) for side, count in sides if count)
         element.append(E.span({"class": "bar", "aria-hidden": "true"}, *shares))
     if any(tally.names):
-        element.append(E.span({"class": "faint who"}, _unstyled(" · "), "Who voted"))
+        element.append(E.span({"class": "faint opener"}, _unstyled(" · "), "Who voted"))
     return element
 
 
@@ -219,6 +214,11 @@ def _entry_title(entry: Entry, wording: Line | None) -> Iterator[HtmlElement]:
     if isinstance(entry.note, Tally):
         below = [E.br({"class": "unstyled"}), E.span({"class": "wording"}, _line("span", wording))] if wording else []
         yield _with_voters(entry.note, "entry-title", title, separator, _result(entry.note), *below)
+    elif entry.full_text:
+        length = E.span({"class": "opener"}, entry.full_text.title)
+        aside = E.span({"class": "faint aside"}, length, f" · {entry.note}" if entry.note else "")
+        summary = E.summary({"class": "entry-title"}, title, separator, aside)
+        yield E.details({"class": "full-text"}, summary, E.div(*_body(entry.full_text.body)))
     elif entry.note:
         yield E.div({"class": "entry-title"}, title, separator, E.span({"class": "faint aside"}, entry.note))
     elif line.text or entry.detail:

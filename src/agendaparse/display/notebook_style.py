@@ -28,14 +28,14 @@ _TEXT = """
   padding-bottom: .15em; border-bottom: 1px solid var(--rule); }
 & summary { cursor: pointer; display: block; position: relative; margin: .25em 0; padding-left: 1.1em; }
 & summary::-webkit-details-marker { display: none; }
-& summary::before, & .who::before { content: ""; position: absolute; left: .1em; top: .4em; width: .5em; height: .62em;
-  background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
-& [open] > summary::before, & [open] > summary .who::before { transform: rotate(90deg); }
+& summary::before, & .opener::before { content: ""; position: absolute; left: .1em; top: .4em; width: .5em;
+  height: .62em; background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
+& [open] > summary::before, & [open] > summary .opener::before { transform: rotate(90deg); }
 & summary:has(> .aside) { padding-right: 6.5em; }
 & summary > .aside { position: absolute; top: .1em; right: 0; }
 & .aside { white-space: nowrap; }
 & details { margin: 0; }
-& details:not(.rest) > :not(summary) { margin-left: 1.1em; }
+& details:not(.rest, .full-text) > :not(summary) { margin-left: 1.1em; }
 & details[open] > :last-child { margin-bottom: .6em; }
 & details > .heading h3 { display: none; }
 & .facts { display: grid; gap: .2em 1.2em; grid-template-columns: fit-content(35%) minmax(0, 1fr); margin: .35em 0; }
@@ -88,6 +88,11 @@ _ENTRIES = """
 & .entry:is(.stop, .decided) > dd::before { content: ""; position: absolute; left: -5px; top: .4em; width: 9px;
   height: 9px; box-sizing: border-box; border: 1.5px solid; border-radius: 50%; }
 & .entry.decided > dd::before { background: currentColor; }
+& details:is(.voters, .full-text) > summary { padding: 0; }
+& details:is(.voters, .full-text) > summary::before { display: none; }
+& .opener { position: relative; padding-left: 1em; white-space: nowrap; }
+& details.full-text > summary > .aside { position: static; }
+& details.full-text > div { margin-top: .3em; padding: .1em .7em; background: rgba(128,128,128,.08); }
 """
 
 # A bar is solid for, hatched against and hollow for abstentions, so that it needs no colour.
@@ -103,9 +108,6 @@ _TALLIES = """
 & .bar .ayes { background: #2a9485; }
 & .bar .noes { background: repeating-linear-gradient(135deg, #cf6a32 0 2px, transparent 2px 3.5px); }
 & .bar .abstentions { box-shadow: inset 0 0 0 1px #888; }
-& .voters > summary { padding-left: 0; }
-& .voters > summary::before { display: none; }
-& .who { position: relative; padding-left: 1em; white-space: nowrap; }
 """
 
 # Notebooks right-align table cells with rules that only `!important` overrides.

@@ -25,8 +25,9 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import cited, contact_line, joined, meeting_of, short_date, source_line, titled
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models import Part, Recommendation, Report, Where
+from agendaparse.models import Part, Recommendation, Report
 from agendaparse.models.common import Record
+from agendaparse.models.overlap import reading_position
 from agendaparse.models.parents import Origin, origin_of
 from agendaparse.models.prose import with_number, without_repeats
 
@@ -107,14 +108,8 @@ def _contents(report: Report) -> list[Content]:
         text = Outline(printed_lines(report, implication.text), style="paragraphs")
         placed.append((implication, DisplayPart(implication.kind, [text], note=cited(implication.where)).folded()))
     if all(record.where for record, _ in placed):
-        placed.sort(key=lambda pair: _position(pair[0].where[0]))
+        placed.sort(key=lambda pair: reading_position(pair[0].where[0]))
     return [content for _, content in placed]
-
-
-def _position(where: Where) -> tuple[int, float]:
-    if where.lines:
-        return 0, where.lines[0]
-    return where.page or 0, where.bbox[1] if where.bbox else 0
 
 
 def _under_main_headings(parts: Sequence[Part]) -> list[list[Part]]:

@@ -101,7 +101,7 @@ def _outline(outline: Outline) -> Iterator[Row]:
 def _entry(entry: Entry, gutter: int) -> Iterator[Row]:
     line = entry.title_line
     note = entry.note.text if isinstance(entry.note, Tally) else entry.note
-    title = line._replace(text=joined((line.text, entry.detail, note)))
+    title = line._replace(text=joined((line.text, entry.detail, entry.full_text and entry.full_text.title, note)))
     body = list(_body(entry.body))
     if gutter:
         rows = _indented([*_body([title]), *body] or [Row("", title)], entry.margin.ljust(gutter) + _INDENT)

@@ -207,6 +207,7 @@ class Entry(NamedTuple):
         style: "ruled" has a rule above it, and "nested" is indented. "leaf" is aligned with the folds beside it.
             "stop" has a hollow dot on the line of a timeline, and "decided" a filled one.
             "member" has a member's side or part in its margin, in bold.
+        full_text: The printed text, to which its title unfolds. Text prints only the title of this part.
     """
 
     title: str | Line
@@ -215,6 +216,7 @@ class Entry(NamedTuple):
     detail: str = ""
     note: str | Tally | None = None
     style: Literal["", "ruled", "nested", "leaf", "stop", "decided", "member"] = ""
+    full_text: DisplayPart | None = None
 
     @property
     def title_line(self) -> Line:

@@ -84,8 +84,11 @@ class RecordSequence(Displayed):
         """Return a table or, if the caller has put other values in the list, its `repr`."""
         return super().__str__() if self._has_one_record_type() else repr(self)
 
-    def _repr_html_(self) -> str:
-        return super()._repr_html_() if self._has_one_record_type() else f"<pre>{escape(repr(self))}</pre>"
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        if self._has_one_record_type():
+            return super()._repr_mimebundle_()
+        text = deferred("cut_text")(repr(self))
+        return {"text/plain": text, "text/html": f"<pre>{escape(text)}</pre>"}
 
     def _view(self) -> DisplayPart:
         kind = self._checked_type()

@@ -21,3 +21,10 @@ def may_share_line(where: Where, other: Where) -> bool:
     if where.bbox and other.bbox:
         return where.bbox[1] < other.bbox[3] and other.bbox[1] < where.bbox[3]
     return True
+
+
+def reading_position(where: Where) -> tuple[int, float]:
+    """A key that sorts the places of one file in reading order."""
+    if where.lines:
+        return 0, where.lines[0]
+    return where.page or 0, where.bbox[1] if where.bbox else 0
