@@ -4,7 +4,8 @@
 
 The papers are those of `linking.py`, and each item of business also has a debate with recorded votes, so that a member
 has hundreds of them. The times are CPU seconds, on an archive that has just been opened and whose search index exists.
-`make bench` includes the table. The exit code is 1 if a view takes more than a second to find and to display.
+`make bench` includes the table. The exit code is 1 if a view takes more than a second to find and to display, or if a
+meeting with ten times the items takes over fifteen times as long to display.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ import argparse
 import sys
 import tempfile
 import time
+import timeit
 from collections.abc import Callable, Iterator
 from itertools import islice
 from pathlib import Path
@@ -35,6 +37,17 @@ MAX_SECONDS = 1.0
 RUNS = 3
 MEETING = 7  # whose views are timed
 SUBJECT = "harbour dues"  # which the first debate of every fourth meeting decides
+ITEMS = (20, 200)
+MAX_GROWTH = 15
+ITEM = """## {0}. Berth {0}
+
+The Harbour Master described the state of berth {0}, and answered questions about it.
+
+Councillor Elm moved, seconded by Councillor Oak, that berth {0} be let. Carried by 2 votes to 1.
+
+RESOLVED that berth {0} be let for a year.
+
+"""
 
 
 class Timing(NamedTuple):
@@ -112,8 +125,8 @@ def timed(folder: Path, view: str) -> Timing:
     with agendaparse.open_archive(folder) as archive:
         result = QUERIES[view](archive)
         found = time.process_time()
-        page = result._repr_mimebundle_()["text/html"]
-        return Timing(view, found - start, time.process_time() - found, len(page.encode()) / 1000)
+        stored = "".join(result._repr_mimebundle_().values())
+        return Timing(view, found - start, time.process_time() - found, len(stored.encode()) / 1000)
 
 
 def measure_views(folder: Path, count: int = PAPERS) -> list[Timing]:
@@ -128,9 +141,24 @@ def measure_views(folder: Path, count: int = PAPERS) -> list[Timing]:
     return timings
 
 
+def growth() -> dict[str, float]:
+    """How many times as long the larger of two meetings takes to display, as text and as HTML."""
+
+    def seconds(show: Callable[[], object]) -> float:
+        return min(timeit.repeat(show, timer=time.process_time, number=1, repeat=2 * RUNS))
+
+    title = "# Minutes of the Harbour Committee held on 4 June 2030\n\n"
+    texts = (title + "".join(map(ITEM.format, range(1, count + 1))) for count in ITEMS)
+    small, large = (agendaparse.parse_text(text).minutes[0] for text in texts)
+    return {
+        "text": seconds(large.__str__) / seconds(small.__str__),
+        "HTML": seconds(large._repr_html_) / seconds(small._repr_html_),
+    }
+
+
 def view_table(timings: list[Timing]) -> str:
     rows = (f"| {view} | {query:.2f} | {display:.2f} | {size:.0f} |\n" for view, query, display, size in timings)
-    return "| view | to find (s) | to display (s) | HTML (kB) |\n| --- | --- | --- | --- |\n" + "".join(rows)
+    return "| view | to find (s) | to display (s) | stored (kB) |\n| --- | --- | --- | --- |\n" + "".join(rows)
 
 
 def main() -> int:
@@ -141,7 +169,11 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         timings = measure_views(options.keep or Path(folder, "archive"), options.papers)
     print(view_table(timings))
-    return int(any(timing.query_seconds + timing.display_seconds > MAX_SECONDS for timing in timings))
+    ratios = growth()
+    for form, ratio in ratios.items():
+        print(f"Ten times the items take {ratio:.1f} times as long as {form}.")
+    is_slow = any(timing.query_seconds + timing.display_seconds > MAX_SECONDS for timing in timings)
+    return int(is_slow or max(ratios.values()) > MAX_GROWTH)
 
 
 if __name__ == "__main__":
