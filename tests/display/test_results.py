@@ -99,7 +99,8 @@ def test_the_walk_reaches_every_exported_class_and_every_return_type(results):
         wanted.update(re.findall(r"(?<![.\w])[A-Z]\w+", function.__annotations__["return"]))
     of_other_libraries = {"Any", "Axes", "Image", "Iterator", "None", "Path", "AbstractContextManager"}
     reached = {kind.__name__ for kind in kinds} | {"AttendanceStatus", "RagStatus"}  # these two are strings
-    assert wanted - reached - of_other_libraries - WITHOUT_A_VIEW == set()
+    type_variables = {"R_co"}
+    assert wanted - reached - of_other_libraries - type_variables - WITHOUT_A_VIEW == set()
 
 
 def test_every_result_has_html_and_text(results):

@@ -14,10 +14,9 @@ NAMES = ("Mr A B Ash", "Mr C Elm", "Mrs D E Oak", "Mr F Yew", "Gwen Yew", "Siân
 MINUTES = Minutes(attendance=[Attendance(person=Person(name=name), status="present") for name in NAMES])
 LISTS = {
     "attendance": MINUTES.attendance,
-    "membership": example.pack().model_copy(update={"membership": [Member(person=Person(name=n)) for n in NAMES]})
-    .membership,
+    "membership": RecordTuple(Member(person=Person(name=name)) for name in NAMES),
     "voters": VoteSide(people=[Person(name=name) for name in NAMES]).people,
-}  # fmt: skip
+}
 
 
 def names(entries):
@@ -67,7 +66,7 @@ ROUTES = {
     "find": lambda: MINUTES.attendance.find("C Elm"),
     "copy with a tuple": lambda: Minutes().model_copy(update={"attendance": tuple(MINUTES.attendance)}).attendance,
     "copy with a list": lambda: Minutes().model_copy(update={"attendance": list(MINUTES.attendance)}).attendance,
-    "copy with an iterator": lambda: Minutes().model_copy(update={"attendance": iter(MINUTES.attendance)}).attendance,
+    "slice of that": lambda: Minutes().model_copy(update={"attendance": list(MINUTES.attendance)}).attendance[1:],
 }
 
 

@@ -1,6 +1,6 @@
 """Tuples, lists and dictionaries of records that display as tables and have `to_frame`.
 
-A tuple of people can also be searched by name. In every other way they are the plain types.
+Those of people can also be searched by name. In every other way they are the plain types.
 """
 
 from __future__ import annotations
@@ -229,6 +229,16 @@ class RecordList(RecordSequence, list[R]):
         found = list.__getitem__(self, index)
         return RecordList.of(self._record_type, found) if isinstance(index, slice) else found
 
+    def find(self, who: str | PersonEntry) -> RecordTuple[R]:
+        """Find somebody in a list of people; see `RecordTuple.find`."""
+        people: RecordTuple[Any] = RecordTuple.of(self._record_type, self)
+        return people.find(who)
+
+    def __contains__(self, value: object) -> bool:
+        """Return whether the list has a value or, in a list of people, whether `find` would find it."""
+        records: RecordTuple[Any] = RecordTuple(self)
+        return value in records
+
 
 class RecordGroups(Displayed, dict[K, RecordTuple[R]]):
     """A dictionary of records that are grouped by one of their fields."""
@@ -281,8 +291,8 @@ def _convert_tuples(result: object) -> None:
             object.__setattr__(result, name, empty)
         elif type(records) is tuple:
             object.__setattr__(result, name, RecordTuple(records))
-        elif not isinstance(records, RecordTuple) and isinstance(records, list | Iterator):  # given to `model_copy`
-            object.__setattr__(result, name, RecordTuple(records) or empty)
+        elif type(records) is list:  # given to `model_copy`, which keeps it a list
+            object.__setattr__(result, name, RecordList.of(empty._record_type, records))
 
 
 class WithRecordTuples(Model):
