@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.numbers.figures import read_quantity
 from agendaparse.grammar.numbers.labels import RANGE_SEPARATOR, Label, read_number
 
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
@@ -34,7 +35,14 @@ def without_own_number(title: str, number: str | None) -> str:
         return title
     may_be_house = number.isdecimal() and mark.group().isspace()
     may_be_initial = number.isalpha() and ")" not in mark.group()  # "A. Ash" under A
-    return title if may_be_house or may_be_initial else rest[mark.end() :]
+    shortened = rest[mark.end() :]
+    return title if may_be_house or may_be_initial or _measures(number, shortened.split()[0]) else shortened
+
+
+def _measures(number: str, word: str) -> bool:
+    """Whether a number and a word are like those of "5 - Year Plan". A plural, such as "Minutes", is a title."""
+    quantity = None if word.lower().endswith("s") else read_quantity(f"{number} {word}")
+    return quantity is not None and quantity.unit is not None
 
 
 def parse_number(text: str) -> Label | None:
