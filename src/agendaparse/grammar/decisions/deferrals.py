@@ -120,10 +120,14 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
 )
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
-_SETTLES = regex.compile(  # unlike the verbs for taking note, finding out and leaving things as they are
-    r"""(?: giv(?:e|en) | grant | offer | appoint | buy | bought | purchas | order | pay | paid | sell | sold
-          | cut | fell | mend | paint | repair | replac | install ) (?:e|ed)? $""",
+_DECIDES_NOTHING = regex.compile(  # verbs of putting off, taking note, finding out and leaving things as they are
+    r"""defer | postpon | adjourn | withdr | not(?:e|ed)$ | receiv | thank | ask | request | invit | instruct | seek
+      | obtain | get$ | investigat | check | consult | contact | writ | circulat | review | consider | discuss | refer
+      | wait | await | look | find | prepar | arrang | visit | inspect | research | explor | monitor | keep | leave""",
     regex.IX,
+)
+_ACTS_ON_NOTHING = regex.compile(  # "to accept the report", "to allow more time", "that no action be taken"
+    rf"\b (?: to\ \w+ | that ) \  (?: (?! the\ application ) {_THE_ITEM} | no | nothing | more ) \b", regex.IX
 )
 _OTHER_MATTER = regex.compile(
     rf"""(?! (?i: {_BUSINESS} | {ANY_CLLR} | proposed | seconded | all | outcome | action | note )\b )
@@ -196,7 +200,8 @@ def deferred_after_decision(deferral: str) -> str | None:
     first = _DECIDES_FIRST.search(deferral)
     if first is None or mentions_deferral(deferral[: first.start()]):
         return None
-    if not _SETTLES.match(first["verb"]) or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
+    decided = deferral[: first.end("rest")]
+    if _DECIDES_NOTHING.match(first["verb"]) or _INTERIM_STEP.search(decided) or _ACTS_ON_NOTHING.search(decided):
         return None
     if first["deferral"].lower().endswith("ed"):
         return first["subject"]
