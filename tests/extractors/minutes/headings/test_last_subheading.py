@@ -86,6 +86,8 @@ GRANTED = "Resolved: That the application be approved.|"
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}The Committee refused the application.", [], id="no cue"),
         pytest.param(f"{REPORT}{CASE}Cllr Oak moved approval.|## Updates{NOTE}{GRANTED}", [], id="after a motion"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}Resolved:|That permission be granted.", [], id="below its cue"),
+        pytest.param(f"{REPORT}{CASE}## Public Participation{NOTE}{GRANTED}", [], id="the public's part"),
+        pytest.param(f"{REPORT}{CASE}## Public Toilets{NOTE}{GRANTED}", ["Public Toilets"], id="public works"),
         pytest.param(f"{REPORT}{CASE}## Updates{NOTE}{DECISION}", ["Updates"], id="other decision"),
         pytest.param(f"{REPORT}## Updates{NOTE}{GRANTED}", ["Updates"], id="no application"),
         pytest.param(f"{REPORT}{CASE}{GRANTED}## Updates{NOTE}{GRANTED}", ["Updates"], id="already decided"),
@@ -104,3 +106,22 @@ GRANTED = "Resolved: That the application be approved.|"
 def test_a_subheading_does_not_separate_an_application_from_its_decision(text, further, monkeypatch):
     favour(monkeypatch, TOP + text)
     assert titles(text) == ["Minutes", "Fees", *further]
+
+
+@pytest.mark.parametrize(
+    ("above", "subheading", "decision", "is_inside"),
+    [
+        ("", "Public Questions", GRANTED, True),
+        ("", "Petitions", GRANTED, True),
+        ("", "Officer's Report", "Resolved: That planning permission be granted.|", True),
+        ("", "Cemetery", "Resolved: That permission be granted for a bench.|", False),
+        ("", "Any Other Business", GRANTED, False),
+        ("", "Grant Applications", GRANTED, False),
+        ("", "Land at Ash Road", GRANTED, False),
+        (DECISION, "Petitions", GRANTED, False),
+    ],
+)
+def test_a_minute_on_one_application_runs_to_its_decision(above, subheading, decision, is_inside, monkeypatch):
+    text = f"{REPORT}## 9. {CASE}{REPORT}{above}## {subheading}{NOTE}{decision}## 10. Buoys|"
+    favour(monkeypatch, TOP + text)
+    assert titles(text)[3:] == (["Buoys"] if is_inside else [subheading, "Buoys"])

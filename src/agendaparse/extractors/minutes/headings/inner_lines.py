@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Sequence
+from functools import partial
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
@@ -16,11 +17,12 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import mentions_permission
 from agendaparse.grammar.applications.outcomes import ADVISORY, is_about_application, read_decision, read_narrative
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.decisions.paragraph_kinds import is_narrative
-from agendaparse.grammar.meetings.minutes_words import has_standing_words
+from agendaparse.grammar.meetings.minutes_words import OTHER_BUSINESS_TITLE, has_standing_words
 from agendaparse.grammar.text import folded_words
 
-_STAGE = regex.compile(  # of a hearing. "Hall Update" and "Public Questions" are other business.
+_STAGE = regex.compile(  # of a hearing. "Hall Update" is other business.
     r"""(?: (?:(?:public|officer|member|committee|late|verbal)\S{0,2}\ )?
             (?: speakers? | speaking | objectors? | site\ (?:visit|inspection)s? | debate | discussion
               | presentation | updates? | representations )
@@ -69,16 +71,24 @@ def without_parts_of_hearings(blocks: Sequence[Block], headings: Sequence[Headin
         is_last = end == len(headings)
         if not (is_last or is_next_heading(headings[start], headings[end])):
             continue  # a heading between them may be a minute that lost its number
-        stages = {heading.index for heading in takewhile(_is_stage, headings[start + 1 : end])}
-        if stages:
-            parts |= stages & _in_hearings(
-                blocks, headings[start].index, len(blocks) if is_last else headings[end].index
-            )
+        first, stop = headings[start].index, len(blocks) if is_last else headings[end].index
+        is_part = partial(_is_part_of_hearing, blocks, first, stop)
+        if stages := {heading.index for heading in takewhile(is_part, headings[start + 1 : end])}:
+            parts |= stages & _in_hearings(blocks, first, stop)
     return [heading for heading in headings if heading.index not in parts]
 
 
-def _is_stage(heading: HeadingCandidate) -> bool:
-    return _STAGE.fullmatch(heading.title) is not None
+def _is_part_of_hearing(blocks: Sequence[Block], start: int, end: int, heading: HeadingCandidate) -> bool:
+    """Whether a heading names a stage of a hearing, or the text below it continues the application in the title."""
+    title = heading.title
+    if _STAGE.fullmatch(title) or (title.lower().startswith("public ") and has_standing_words(title)):
+        return True
+    if OTHER_BUSINESS_TITLE.match(title) or is_address(title) or is_about_application(title):
+        return False
+    if not _heads_application(blocks[start].full_text) or any(map(cues_in, blocks[start : heading.index])):
+        return False
+    below = (block.text for block in blocks[heading.index : end])
+    return any("the application" in text.lower() or mentions_permission(text) for text in below)
 
 
 def _in_hearings(blocks: Sequence[Block], start: int, end: int) -> set[int]:
