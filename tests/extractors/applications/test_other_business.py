@@ -230,6 +230,24 @@ def test_a_late_or_indirect_mention_takes_no_comment(paragraphs):
     assert not minute_with("Open Forum", *paragraphs, "Members supported the purchase of a bench.").applications
 
 
+LETTERS = ["The county had written.", "The school had sent thanks.", "The bank had replied."]
+CONSIDERED = "The Council considered a planning application to convert a barn at Hill Farm, Wickmere."
+
+
+@pytest.mark.parametrize(
+    ("paragraphs", "comments"),
+    [
+        ([CONSIDERED], ["No objection"]),
+        ([CONSIDERED, *LETTERS], ["No objection"]),
+        ([*LETTERS, CONSIDERED, "Members discussed the access."], ["No objection"]),
+        ([*LETTERS, CONSIDERED, *LETTERS, "The county would close the lane."], []),
+    ],
+)
+def test_an_application_that_the_council_answers_is_listed_under_any_title(paragraphs, comments):
+    item = minute_with("Correspondence", *paragraphs, "RESOLVED: No objection.")
+    assert [found.outcome_raw for found in item.applications] == comments
+
+
 def test_a_passing_mention_costs_no_decision():
     decision = "The purchase of a bench was approved."
     assert [found.text for found in minute_with("Chair's Report", MENTION, decision).resolutions] == [decision]
