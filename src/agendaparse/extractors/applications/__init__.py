@@ -7,13 +7,12 @@ which `entries` cuts a list and `drafts` reads each entry, or at `reports`, for 
 
 from agendaparse.extractors.applications.annex import annexed_schedules, refers_to_annex
 from agendaparse.extractors.applications.drafts import ApplicationText
-from agendaparse.extractors.applications.minutes import BodyPowers, MotionWordings, label_applications, powers_of
+from agendaparse.extractors.applications.minutes import BodyPowers, label_applications, powers_of
 from agendaparse.extractors.applications.reports import label_report_applications
 
 __all__ = [
     "ApplicationText",
     "BodyPowers",
-    "MotionWordings",
     "annexed_schedules",
     "label_applications",
     "label_report_applications",

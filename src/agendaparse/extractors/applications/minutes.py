@@ -95,16 +95,6 @@ class DecisionSpan(Protocol):
         """The decision without its cue."""
 
 
-class MotionWordings(NamedTuple):
-    """The wording of the motions in a minute, by their results."""
-
-    carried: Sequence[str] = ()
-    failed: Sequence[str] = ()  # lost or withdrawn
-
-
-NO_MOTIONS = MotionWordings()
-
-
 class Topic(NamedTuple):
     """What the title and the words of a minute say about its business."""
 
@@ -132,7 +122,7 @@ def label_applications(
     blocks: Sequence[Block],
     resolutions: Sequence[DecisionSpan],
     powers: BodyPowers,
-    motions: MotionWordings = NO_MOTIONS,
+    carried: Sequence[str] = (),
     parent_title: str = "",
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
@@ -143,7 +133,7 @@ def label_applications(
         blocks: The blocks under the heading.
         resolutions: The resolutions among the blocks.
         powers: The body that met.
-        motions: The wording of its motions.
+        carried: The wording of its carried motions.
         parent_title: The title of the main item that it is, or is a sub-item of.
     """
     topic = read_topic(title, parent_title, blocks, powers)
@@ -151,9 +141,9 @@ def label_applications(
         return []
     title_lines, lines = item_lines(heading, title, blocks, resolutions)
     if powers.consultee:
-        return consulted_applications(title_lines, lines, resolutions, motions.carried, topic, powers)
+        return consulted_applications(title_lines, lines, resolutions, carried, topic, powers)
     entries = split_entries(title_lines, lines, is_consultee=False)
-    return _decided_applications(entries, resolutions, motions, topic, powers)
+    return _decided_applications(entries, resolutions, carried, topic, powers)
 
 
 def item_lines(
@@ -197,7 +187,7 @@ def _mentions_application(title: str, text: str, powers: BodyPowers) -> bool:
 def _decided_applications(
     entries: Sequence[ApplicationEntry],
     resolutions: Sequence[DecisionSpan],
-    motions: MotionWordings,
+    carried: Sequence[str],
     topic: Topic,
     powers: BodyPowers,
 ) -> list[ApplicationText]:
@@ -206,9 +196,9 @@ def _decided_applications(
     found: list[ApplicationText] = []
     for entry, draft in zip(entries, _drafts(entries), strict=True):
         decisions = _decisions(draft, resolutions, covers_all=is_only_entry)
-        if not (powers.regulatory or _may_be_application(draft, [*decisions, *motions.carried])):
+        if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
-        stated = _decided_outcome(draft, decisions, motions if is_only_entry else _own_motions(draft, motions))
+        stated = _decided_outcome(draft, decisions, carried if is_only_entry else ())
         if not draft.references:
             draft.references = _mentioned_reference(draft, stated)
         if entry.unclear or _is_application(draft, stated, powers, on_topic=topic.on_topic):
@@ -399,22 +389,16 @@ def _without_cue(lines: Sequence[FieldLine], resolution: DecisionSpan) -> str:
     return text[max(text.find(opening), 0) :]
 
 
-def _own_motions(draft: Draft, motions: MotionWordings) -> MotionWordings:
-    """The failed motions of one of several entries. Another entry's may be carried in the same words."""
-    text = text_of(draft.lines)
-    return MotionWordings(failed=[words for words in motions.failed if words in text and words not in motions.carried])
-
-
-def _decided_outcome(draft: Draft, decisions: Sequence[str], motions: MotionWordings) -> StatedOutcome | None:
+def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> StatedOutcome | None:
     """The last decision with an outcome; else an accepted recommendation, a carried motion or the narrative."""
     cued = [
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
     ]
     outcomes = [stated for text in (*cued, *decisions) if (stated := read_decision(text)) is not None]
-    moved = [stated for stated in map(read_decision, motions.carried) if stated is not None and stated.outcome]
+    moved = [stated for stated in map(read_decision, carried) if stated is not None and stated.outcome]
     if outcomes:
         return _last_outcome(outcomes, moved)
-    return _implied_outcome(draft, decisions, motions, moved)
+    return _implied_outcome(draft, decisions, carried, moved)
 
 
 def _last_outcome(outcomes: Sequence[StatedOutcome], moved: Sequence[StatedOutcome]) -> StatedOutcome:
@@ -431,14 +415,14 @@ def _last_outcome(outcomes: Sequence[StatedOutcome], moved: Sequence[StatedOutco
 
 
 def _implied_outcome(
-    draft: Draft, decisions: Sequence[str], motions: MotionWordings, moved: Sequence[StatedOutcome]
+    draft: Draft, decisions: Sequence[str], carried: Sequence[str], moved: Sequence[StatedOutcome]
 ) -> StatedOutcome | None:
     """The outcome where no decision states one: "RESOLVED that the officer's recommendation be accepted"."""
     narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
     accepted = next(filter(follows_officers, decisions), None)
-    if accepted is None and (found := moved[-1] if moved else read_narrative(narrative, motions.failed)):
+    if accepted is None and (found := moved[-1] if moved else read_narrative(narrative)):
         return found
-    accepted = accepted or next(filter(follows_officers, motions.carried), None) or accepts_recommendation(narrative)
+    accepted = accepted or next(filter(follows_officers, carried), None) or accepts_recommendation(narrative)
     if accepted:
         advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
         outcome = next(filter(None, advised), None) or recommended_outcome(narrative)

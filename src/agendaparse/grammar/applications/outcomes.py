@@ -348,14 +348,8 @@ def may_state_outcome(sentence: str) -> bool:
     return bool(MOVED.search(sentence) or read_decision(sentence) or follows_officers(sentence))
 
 
-def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | None:
-    """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried.
-
-    Args:
-        text: The paragraphs of a minute.
-        failed: The wording of the motions that are known to have failed. A sentence with only that decides nothing.
-    """
-    void = [clause for wording in failed for clause in decision_sentences(wording)]
+def read_narrative(text: str) -> StatedOutcome | None:
+    """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried."""
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
     for sentence in _without_lost_votes(text):
@@ -371,7 +365,6 @@ def read_narrative(text: str, failed: Sequence[str] = ()) -> StatedOutcome | Non
             stated = read_decision(sentence)
             if stated and " be " in sentence and not narrates_outcome(sentence):  # worded as a motion
                 moved = stated
-                stated = None if sentence in void else stated
             found = stated or found
     return found
 

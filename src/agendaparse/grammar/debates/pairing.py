@@ -9,6 +9,8 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import aim_of
+from agendaparse.grammar.decisions.kinds import decision_kind
+from agendaparse.grammar.reports.appendices import cited_appendices
 from agendaparse.grammar.text import fold, words_in
 
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
@@ -23,8 +25,8 @@ STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
 _ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
 _REFERS_TO_PROPOSAL = regex.compile(
-    r"""\b(?: recommend | report | motion | propos | resolution | amend | advice | option | request | quot
-            | accordingly | above | this\b | so\b )""",
+    r"""\b(?: recommend | motion | propos | resolution | amend | accordingly | above
+            | the\ (?:\S+\ ){0,2} (?: report | advice | option | request | quot ) )  # not "to get a quote" """,
     regex.IX,
 )
 # "that the question be now put", "to suspend standing orders", "that the motion be debated", "to adjourn". But not
@@ -182,12 +184,18 @@ def are_unrelated(motion: str, decision: str) -> bool:
     words, others = _stems(motion), _stems(decision)
     if min(len(words), len(others)) < MIN_SUBJECT_WORDS or not words.isdisjoint(others):
         return False
-    return not (refers_to_proposal(motion) or refers_to_proposal(decision))
+    adopts_proposal = refers_to_proposal(decision) and decision_kind(decision) != "noted"
+    return not (refers_to_proposal(motion) or adopts_proposal)
 
 
 def refers_to_proposal(text: str) -> bool:
     """Return whether a text may adopt words that are printed elsewhere: "that the recommendations be agreed"."""
-    return _REFERS_TO_PROPOSAL.search(text) is not None
+    return _REFERS_TO_PROPOSAL.search(text) is not None or bool(cited_appendices([text]))
+
+
+def has_all_words(text: str, other: str) -> bool:
+    """Return whether a text has every word of another, apart from figures."""
+    return _stems(text).issuperset(filter(str.isalpha, _stems(other)))
 
 
 def has_word(text: str, word: str) -> bool:

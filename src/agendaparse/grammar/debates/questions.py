@@ -118,7 +118,7 @@ _INACTION = regex.compile(
     | [^,;.]{0,80}?\b(?:not\sbe|be\snot|no\s(?:further\s)?action)\b     # that the pier not be sold; to take no action
     | (?: (?!\b(?:which|who|as|if|and|be|to)\b)[^,;.] | ,(?=\s\d) ){0,80}?  # that the Council does not sell
       \b(?:is|are|was|were|do|does|did|will|\w+ould)\snot\b
-    | that\sthe\s(?:proposal\sbe\srejected|motion\s(?:be|stands?)\sreferred)\b""",
+    | that\sthe\s(?:proposal\sbe\srejected|(?:proposal|motion)\s(?:be|stands?)\sreferred)\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _AGAINST_ACTION = regex.compile(

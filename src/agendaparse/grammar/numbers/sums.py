@@ -24,6 +24,7 @@ _SUM = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?%)")
 _RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
 
 
@@ -42,6 +43,13 @@ def sums_in(text: str | None) -> list[float]:
     return [
         round(_number(found) * SCALE[SCALE_WORDS.get(scales[found], "£")], 2) for found in numbers if found in scales
     ]
+
+
+def have_other_sums(text: str, other: str) -> bool:
+    """Return whether each of two texts has a sum of money, or each a percentage, that the other lacks."""
+    sums = [set(sums_in(each)) for each in (text, other)]
+    percentages = [set(map(parse_float, _PERCENTAGE.findall(each))) for each in (text, other)]
+    return any(first - second and second - first for first, second in (sums, percentages))
 
 
 def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:

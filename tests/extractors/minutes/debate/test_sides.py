@@ -20,7 +20,7 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         ("RESOLVED (by 5 votes to 2 against) that the pier be let.", "original carried 5-2"),
         ("The application was refused by 5 votes to 2 against.", "original carried 5-2"),
         (f"{LET}(Voting: 5 votes to 2 against)", "original carried 5-2"),
-        (f"{MOTION}RESOLVED by 5 votes to 2 against that the lease be signed.", "original Ash carried 5-2"),
+        (f"{MOTION}RESOLVED by 5 votes to 2 against that the pier be leased.", "original Ash carried 5-2"),
         (f"{MOTION}The motion was carried by 5 votes to 2 against.", "original Ash carried 5-2"),
         (f"{MOTION}{SCORE}The motion was carried.", "original Ash carried 5-2"),
         (f"{MOTION}{SCORE}{LET}", "original Ash carried 5-2"),

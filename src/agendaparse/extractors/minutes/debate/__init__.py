@@ -4,7 +4,7 @@
 
 `events` and `tally` define the values that are passed along. `wording`, `roll_calls`, `vote_tables` and
 `election_counts` help the reader with the parts that take several blocks. `agreement`, `announced` and
-`elections` help the machine.
+`elections` help the machine. `consistency` checks its results, and those of applications, against the whole minute.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.debate.ballots import join_ballots
+from agendaparse.extractors.minutes.debate.consistency import check_applications
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.machine import Debate
 from agendaparse.extractors.minutes.debate.reader import EventReader
@@ -24,7 +25,7 @@ from agendaparse.grammar.debates.votes import names_special_majority
 from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.parse import PersonText
 
-__all__ = ["Question", "Tally", "TallySide", "label_debate"]
+__all__ = ["Question", "Tally", "TallySide", "check_applications", "label_debate"]
 
 
 def label_debate(

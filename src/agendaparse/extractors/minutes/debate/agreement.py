@@ -14,12 +14,12 @@ from agendaparse.extractors.minutes.debate.events import (
     Resolved,
 )
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import is_closure, is_motion_to_amend, is_procedural
+from agendaparse.grammar.debates.motions import is_closure, is_motion_to_amend
 from agendaparse.grammar.debates.nominations import (
     is_another_person,
     nominee_in,
 )
-from agendaparse.grammar.debates.pairing import are_unrelated, has_word, is_related, refers_to_proposal, repeats
+from agendaparse.grammar.debates.pairing import has_word, is_related, refers_to_proposal, repeats
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines, question_named, rejects_aim
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
@@ -143,7 +143,13 @@ def is_vote_on_resolution(ballot: Ballot) -> bool:
 def only_counts_decision(ballot: Ballot, question: Question) -> bool:
     """Return whether a ballot is the bare count of a decision, and nothing shows that a question proposed otherwise."""
     is_bare_count = ballot.outcome is None and ballot.reference.kind is None
-    return ballot.is_of_decision and is_bare_count and question.text is None and question.aim is None
+    return bool(ballot.decision) and is_bare_count and question.text is None and question.aim is None
+
+
+def is_vote_of_decision(ballot: Ballot) -> bool:
+    """Return whether a ballot is printed with a decision, and says nothing of a motion: "RESOLVED unanimously"."""
+    is_on_motion = ballot.put or ballot.has_term_of_voting or ballot.reference.kind is not None
+    return bool(ballot.decision) and not is_on_motion
 
 
 def rejects(resolution: str, question: Question) -> bool:
@@ -175,8 +181,8 @@ def shows_motion(ballot: Ballot, question: Question) -> bool:
 def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
     """Return whether a result that fits no question by its kind is on the one that was moved and is waiting.
 
-    "The motion" may be an amendment, and "the amendment" may be what was moved without that word. A paragraph of
-    narrative makes either less likely, as the question may have been disposed of in it, or another put forward.
+    "The motion" may be an amendment, and "the amendment" may be a motion to amend something. A paragraph of narrative
+    makes either less likely, as the question may have been disposed of in it, or another put forward.
     """
     if not question.formal or question.proposer is None or not is_consistent(question, ballot):
         return False
@@ -185,33 +191,33 @@ def is_called_by_another_name(question: Question, ballot: Ballot) -> bool:
             return False
         is_not_final = ballot.result == "lost" or (ballot.result is not None and ballot.precedes_main_vote)
         return ballot.reference.kind == "motion" and is_not_final and not _opposes(question, ballot.reference.aim)
-    names_its_mover = ballot.reference.is_movers_amendment and is_moved_by(question, ballot.reference.mover or "")
-    if not (ballot.is_first_mention or names_its_mover) or question.text is None:
-        return False
-    if not (ballot.put or ballot.has_term_of_voting):  # "The amendment was agreed" may be said of a document
+    if question.text is None or not _may_name(ballot, question):
         return False
     if ballot.result == "lost" and ballot.resolution and repeats(question.text, ballot.resolution):
         return False
     if _CHANGES_MOTION.match(question.text):
         return True
-    if _AMENDS.search(question.text):
-        return not ballot.follows_narrative or (ballot.result == "lost" and not _precedes_result_of_motion(ballot))
-    return ballot.result == "lost" and not ballot.follows_narrative and _may_amend_advice(question, ballot)
+    is_separate = ballot.follows_narrative and (ballot.result != "lost" or _precedes_result_of_motion(ballot))
+    return _AMENDS.search(question.text) is not None and not is_separate
 
 
-def _may_amend_advice(question: Question, ballot: Ballot) -> bool:
-    """Return whether what is decided after a ballot may be a report's recommendation, and not a member's motion."""
-    if question.adopts_advice or question.moves_advice:
-        return False
-    return ballot.precedes_vote_on_advice or (bool(ballot.resolution) and not _precedes_result_of_motion(ballot))
+def _may_name(ballot: Ballot, question: Question) -> bool:
+    """Return whether "the amendment" of a result may be a motion that was not moved as one."""
+    names_its_mover = ballot.reference.is_movers_amendment and is_moved_by(question, ballot.reference.mover or "")
+    is_vote = ballot.put or ballot.has_term_of_voting  # "The amendment was agreed" may be said of a document
+    return (ballot.is_first_mention or names_its_mover) and is_vote
+
+
+def may_defeat(ballot: Ballot, question: Question) -> bool:
+    """Return whether "The amendment was lost" may mean a member's motion, as a change to what officers recommend."""
+    is_own_motion = question.text is not None and not (question.adopts_advice or question.moves_advice)
+    return is_own_motion and ballot.result == "lost" and _may_name(ballot, question)
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:
-    """Return whether a motion may after all not be "the amendment" of a result, so that its outcome is in doubt."""
+    """Return whether a motion "that the fees be amended" may after all not be the amendment that a result names."""
     if question.kind == "amendment" or _CHANGES_MOTION.match(question.text or ""):
         return False
-    if not _AMENDS.search(question.text or ""):
-        return True
     return ballot.follows_narrative or _precedes_result_of_motion(ballot)
 
 
@@ -219,7 +225,12 @@ def _precedes_result_of_motion(ballot: Ballot) -> bool:
     """Return whether the next event is like "The original motion was carried" or "RESOLVED accordingly"."""
     if ballot.next_question is not None:
         return ballot.next_question.kind in ("motion", "original")
-    return _ADOPTS_MOTION.search(ballot.resolution) is not None
+    return adopts_motion(ballot.resolution)
+
+
+def adopts_motion(decision: str) -> bool:
+    """Return whether a decision is like "accordingly" or "that the motion be agreed"."""
+    return _ADOPTS_MOTION.search(decision) is not None
 
 
 def only_names(unnamed: Question, earlier: Question) -> bool:
@@ -287,26 +298,6 @@ def decides_otherwise(decision: str, question: Question) -> bool:
     if aim == "grant" and _DENIES_QUALITY.search(question.text) and not refers_to_proposal(decision):
         return is_related(question.text, decision)  # "that the plan is not sound" and "that the plan be approved"
     return declines(decision, question.text) or (aim == "defer" and question.aim is None)
-
-
-def is_on_another_subject(decision: Resolved, question: Question) -> bool:
-    """Return whether a decision has no word or aim in common with a motion, and does not put it in other words.
-
-    Clerks often reword a motion, so different words alone show nothing. The decision must be on the conduct of the
-    meeting, or be printed apart from a motion that decides an application or is dealt with afterwards.
-    """
-    if question.text is None or decision.with_movers:
-        return False
-    if question.aim is not None and question.aim == aim_of(decision.text):
-        return False
-    if not are_unrelated(question.text, decision.text):
-        return False
-    if is_procedural(decision.text):
-        return True
-    if _is_directly_below(decision, question) and not decision.is_aside:
-        return False
-    is_dealt_with_later = decision.precedes_debate or repeats(question.text, decision.next_decision)
-    return is_dealt_with_later or _application_aim(question.text) is not None
 
 
 def _is_directly_below(decision: Resolved, question: Question) -> bool:

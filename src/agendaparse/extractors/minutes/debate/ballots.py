@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.extractors.minutes.debate.events import Announced, Ballot, Division, Elected, Event, Moved, Resolved
+from agendaparse.extractors.minutes.debate.events import Announced, Ballot, Division, Elected, Event, Resolved
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.names.attendees import surname
 
@@ -26,10 +26,6 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             _note_what_follows(event, following)
         elif isinstance(event, Division) and isinstance(following, Ballot):
             _take_counts(event, following)
-        elif isinstance(event, Resolved) and isinstance(following, Resolved):
-            event.next_decision = following.text
-        elif isinstance(event, Resolved):
-            event.precedes_debate = _continues_debate(following)
     return joined
 
 
@@ -67,14 +63,6 @@ def _note_what_follows(ballot: Ballot, following: Event) -> None:
         ballot.elected = following
     elif isinstance(following, Ballot) and following.result is not None:
         ballot.next_question = following.reference
-        ballot.precedes_vote_on_advice = any("recommendation" in block.text.lower() for block in following.sources)
-
-
-def _continues_debate(event: Event) -> bool:
-    """Return whether an event shows that a motion was still open, so that the decision above did not carry it."""
-    if isinstance(event, Moved):
-        return event.question.kind == "amendment"
-    return isinstance(event, Ballot) and event.result not in (None, "carried")
 
 
 def _take_counts(division: Division, result: Ballot) -> None:

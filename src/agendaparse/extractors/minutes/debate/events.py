@@ -30,12 +30,15 @@ class Question:
         conflicts: The blocks that declare another outcome for it after it was decided.
         unplaced: The blocks with a result that follows it, but names a candidate or an amendment that nobody moved.
         in_doubt: The blocks with a result that may be on another question, or does not show which side won.
-        unrelated: The blocks with a decision that follows it, but is on another subject.
+        unrelated: The blocks with a decision that follows it, but is on another subject or has another sum.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
         moves_advice: Whether its movers call it a recommendation, so that it is not a member's own motion.
         called: What its result calls it, if nobody is reported to have moved it.
         resolved_at: The index of the block with the resolution that shows that it was carried.
+        decision: The text of that resolution, or else of the one that is printed with or after its vote.
+        has_vote_of_decision: Whether its only result is the vote on that decision.
+        may_be_amendment: Whether it may be "the amendment" that was lost, which nobody is reported to have moved.
     """
 
     kind: MotionKind
@@ -64,6 +67,9 @@ class Question:
     moves_advice: bool = False
     called: QuestionReference | None = None
     resolved_at: int | None = None
+    decision: str = ""
+    has_vote_of_decision: bool = False
+    may_be_amendment: bool = False
 
     @property
     def aim(self) -> Aim | None:
@@ -157,8 +163,7 @@ class Ballot:
         has_term_of_voting: Whether it says "carried" or "lost", and not only "agreed".
         is_first_mention: Whether it says "the amendment", although none has been mentioned since the last moving.
         follows_narrative: Whether a paragraph without a move or a vote stands between the last moving and it.
-        precedes_vote_on_advice: Whether the next event is a result on "the recommendation".
-        is_of_decision: Whether it is in the paragraph of a decision, or directly below one.
+        decision: The text of the decision that starts its paragraph, or is directly above it.
         unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
 
@@ -181,8 +186,7 @@ class Ballot:
     has_term_of_voting: bool = False
     is_first_mention: bool = False
     follows_narrative: bool = False
-    precedes_vote_on_advice: bool = False
-    is_of_decision: bool = False
+    decision: str = ""
     unmoved: UnmovedMotion | None = None
 
     @property
@@ -226,18 +230,14 @@ class Resolved:
     Attributes:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
-        is_aside: Whether its paragraph reports something else first.
-        next_decision: The text of the next event, if that is another decision.
-        precedes_debate: Whether the next event is an amendment, or a result other than "carried".
+        is_beside_movers: Whether no other sentence stands between it and the movers in its paragraph.
     """
 
     text: str
     with_movers: bool = False
     index: int | None = None
     sources: list[Block] = field(default_factory=list)
-    is_aside: bool = False
-    next_decision: str = ""
-    precedes_debate: bool = False
+    is_beside_movers: bool = False
 
 
 @dataclass(slots=True)

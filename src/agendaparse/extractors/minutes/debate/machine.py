@@ -26,12 +26,13 @@ from agendaparse.extractors.minutes.debate.agreement import (
     is_described_by,
     is_moved_by,
     is_note_on,
-    is_on_another_subject,
     is_same_person,
+    is_vote_of_decision,
     is_vote_on_resolution,
     lists_votes_on,
     matches_reference,
     may_be_worded,
+    may_defeat,
     may_have_own_vote,
     names_none_of,
     only_counts_decision,
@@ -46,6 +47,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     words_of,
 )
 from agendaparse.extractors.minutes.debate.announced import AnnouncedWordings
+from agendaparse.extractors.minutes.debate.consistency import check_motions, may_record
 from agendaparse.extractors.minutes.debate.elections import (
     count_round,
     declare_winner,
@@ -110,6 +112,7 @@ class Debate:
                 motion.outcome = None
             elif motion.in_doubt:
                 motion.outcome = None
+        check_motions(motions)
         return motions
 
     def apply(self, event: Event) -> None:
@@ -227,6 +230,8 @@ class Debate:
             tally = ballot.tally.reversed() if ballot.tally.majority == "lost" else ballot.tally
             ballot = replace(ballot, tally=tally, outcome="carried")
         question.tally.update(ballot.tally)
+        question.decision = question.decision or ballot.decision or ballot.resolution
+        question.has_vote_of_decision = question.outcome is None and is_vote_of_decision(ballot)
         question.formal = question.formal or shows_motion(ballot, question)
         outcome = ballot.outcome or outcome_of_decision(question, ballot.decided)
         if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
@@ -353,8 +358,8 @@ class Debate:
             return
         if self._only_governs_debate(event.text, question):
             return
-        if is_on_another_subject(event, question):
-            question.unrelated += event.sources
+        if not may_record(event.text, question, is_beside_movers=event.is_beside_movers):
+            question.unrelated += event.sources  # it stays open, as its own result may follow
             return
         self._end_debate_on(question)
         if named != "amendment" and outcome in ("lost", "withdrawn"):
@@ -366,7 +371,7 @@ class Debate:
         elif not decides_otherwise(event.text, question):
             self._decide(question, "carried")
             question.formal = question.formal or outcome == "carried"  # "that the proposal be agreed"
-            question.resolved_at = event.index
+            question.resolved_at, question.decision = event.index, event.text
             self._last_resolved = question
 
     def _only_governs_debate(self, resolution: str, question: Question) -> bool:
@@ -536,6 +541,8 @@ class Debate:
         is_counted = (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not may_be_poll
         if not (is_counted or self._shows_unlisted_motion(ballot)):
             return None
+        if self._pending and may_defeat(ballot, self._pending[-1]):
+            self._pending[-1].may_be_amendment = True
         wording = ballot.unmoved.wording if ballot.unmoved else None
         kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
         if kind == "original" and is_procedural(wording or ""):

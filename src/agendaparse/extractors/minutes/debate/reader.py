@@ -76,7 +76,7 @@ from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.unmoved import UnmovedMotion, has_term_of_voting, motion_in_result
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
-from agendaparse.grammar.decisions.paragraph_kinds import is_narrative, is_operative
+from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
@@ -90,7 +90,6 @@ _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|p
 _RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
     r"\bsecond\w+\b.{0,160}?\b(?:and|it\s+was)(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
 )
-_IT_WAS = regex.compile(r"(?i)\bit was (?:\w+ ){0,2}$")  # before the cue of a decision
 _REFERS_BACK = regex.compile(
     r"""(?: This | That | (?:The|This|That|His|Her)\ (?:proposal|suggestion)
           | It (?!\ was\ (?:\w+\ )?\w+ed\ (?:to|that)\b)  # not "It was agreed to adjourn"
@@ -253,7 +252,7 @@ class EventReader:
         self._read_text(roll.before, first)
         self._events.append(roll.event)
         if isinstance(roll.event, Ballot):
-            roll.event.is_of_decision = self._is_of_decision(first)
+            roll.event.decision = self._decision_with(first)
         if isinstance(roll.event, Division):
             for reference, _ in roll.event.supporters:
                 self._note_nominee(reference.nominee)
@@ -315,8 +314,15 @@ class EventReader:
             decision = unread[-1]
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             sources = list(sources_of(self._body[max(0, index - 1) : index + 1]))
-            is_aside = is_narrative(_IT_WAS.sub("", self._body[index].text[: decision.cue.start]))
-            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index, sources, is_aside))
+            is_joined = runs_in and not decision.cue.in_text
+            is_beside_movers = is_joined and (not with_movers or self._is_beside_movers(decision, index))
+            self._events.append(Resolved(decision.text, is_joined, index, sources, is_beside_movers))
+
+    def _is_beside_movers(self, decision: Decision, index: int) -> bool:
+        """Return whether the sentence of a decision, or one next to it in the same block, names movers."""
+        found = list(sentences(self._body[index].text))
+        at = sum(start <= decision.cue.start for start, _ in found) - 1
+        return any(find_moves(sentence, self._attending) for _, sentence in found[max(0, at - 1) : at + 2])
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
@@ -357,7 +363,9 @@ class EventReader:
         unread = self._unread[index]
         while unread and not following.is_appended and unread[0].cue.end <= following.start:
             if (decision := unread.popleft()).cue.start >= move.start:
-                self._events.append(Resolved(decision.text, not decision.cue.in_text, index))
+                is_joined = not decision.cue.in_text
+                is_beside_movers = is_joined and self._is_beside_movers(decision, index)
+                self._events.append(Resolved(decision.text, is_joined, index, is_beside_movers=is_beside_movers))
 
     def _add_move(self, move: Move, index: int, before: str, *, is_last: bool, voted: bool) -> int:
         """Add the event for a move that follows the words `before`, and return the index after its wording."""
@@ -524,17 +532,17 @@ class EventReader:
                     has_term_of_voting=has_term_of_voting(sentence),
                     is_first_mention=self._is_first_mention(result, text, index),
                     follows_narrative=self._last_move is not None and self._last_narrative > self._last_move,
-                    is_of_decision=move is None and self._is_of_decision(index),
+                    decision=self._decision_with(index) if move is None else "",
                     unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )
 
-    def _is_of_decision(self, index: int) -> bool:
-        """Return whether a block starts with a decision or is directly below one, unless that is on the debate."""
+    def _decision_with(self, index: int) -> str:
+        """Return the decision that a block starts with or is directly below, unless that is on the debate."""
         decision = self._decision_at.get(index) or self._decision_before.get(index)
         if decision is None or (decision.start == index and not decision.cue.starts_paragraph):
-            return False
-        return not (is_conduct_of_debate(decision.text) or outcome_in_decision(decision.text))
+            return ""
+        return "" if is_conduct_of_debate(decision.text) or outcome_in_decision(decision.text) else decision.text
 
     def _is_first_mention(self, result: VoteResult, text: str, index: int) -> bool:
         """Return whether a result says only "the amendment", and is the first to do so since a motion was moved."""

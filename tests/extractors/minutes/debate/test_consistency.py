@@ -1,0 +1,157 @@
+"""A result that the rules infer agrees with all that the minute prints."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.minutes.debate.build import summaries, typed_minute
+
+MOVED = "Cllr Ash moved, seconded by Cllr Elm, that {}.\n"
+TOLL = MOVED.format("the toll be raised to £3 a day")
+ADVICE = "The Clerk gave advice.\n"
+ELSEWHERE = "that the matter be referred to the Harbour Board."
+LOST = "The amendment was put to the vote and lost.\n"
+ORIGINAL = "The original motion was carried by 5 votes to 2.\n"
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        # No word in common
+        f"RESOLVED {ELSEWHERE}",
+        "RESOLVED that this be sent to the Harbour Board.",
+        "RESOLVED to get quotes for a barrier.",
+        "RESOLVED that the annual report be noted.",
+        # The vote is the decision's own
+        f"RESOLVED unanimously {ELSEWHERE}",
+        f"RESOLVED (5 for, 2 against) {ELSEWHERE}",
+        f"RESOLVED {ELSEWHERE}\nFor: 5\nAgainst: 2",
+        # Another sum
+        "RESOLVED that the toll be set at £2.50.",
+        "RESOLVED unanimously that the toll be set at £2.50.",
+        "The motion was carried.\nRESOLVED that the toll be £2.50.",
+        "The motion was carried.\nRESOLVED that the toll be raised to £2.50 a day from May.",
+    ],
+)
+def test_a_motion_is_not_carried_by_a_decision_that_differs(ending):
+    item, warnings = typed_minute(f"{TOLL}{ADVICE}{ending}")
+    assert (summaries(item), item.motions[0].vote) == ("original Ash", None)
+    assert [decision.motion_index for decision in item.resolutions] == [None]
+    assert "motion-unclaimed" in warnings
+
+
+@pytest.mark.parametrize(
+    ("wording", "decision", "outcome"),
+    [
+        ("the toll rise by 4%", "the toll rise by 2.5%", None),
+        ("the toll rise by 4%", "the toll rise by 4.0% to £3", "carried"),
+        ("the toll be £3 a day and £9 a week", "the toll be £2 a day and £9 a week", None),
+        ("the toll be £3", "the toll rise from £2 to £3.00", "carried"),
+        ("the toll rise from £2 to £3", "the toll be £3", "carried"),
+        ("this Council close the pier", "the Clerk write to the police", None),
+        ("the pier be let", "the proposal be referred to the Harbour Board", None),
+        ("the pier be let", "the lower quote be accepted", "carried"),
+        ("the pier be let", "the terms in Appendix B apply", "carried"),
+    ],
+)
+def test_the_sums_and_words_that_are_compared(wording, decision, outcome):
+    item, _ = typed_minute(f"{MOVED.format(wording)}{ADVICE}RESOLVED that {decision}.")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+
+
+@pytest.mark.parametrize(
+    ("paragraph", "is_carried"),
+    [
+        (f"{TOLL}{ADVICE}RESOLVED {ELSEWHERE}", False),
+        (f"{TOLL}RESOLVED that the toll be £2.", False),
+        (f"{TOLL}RESOLVED that walkers pay more.", True),
+        (f"It was agreed that walkers pay more. {TOLL}", True),
+    ],
+)
+def test_only_a_decision_beside_the_movers_in_their_paragraph_may_have_other_words(paragraph, is_carried):
+    item, warnings = typed_minute(paragraph.replace("\n", " "))
+    assert summaries(item) == ("original Ash carried" if is_carried else "original Ash")
+    assert warnings == (set() if is_carried else {"motion-unclaimed"})
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        f"The motion was carried.\nRESOLVED {ELSEWHERE}",
+        "The motion was carried.\nRESOLVED that £200 be spent on a toll booth.",
+        f"RESOLVED {ELSEWHERE}\nThe motion was then agreed.",
+        f"RESOLVED {ELSEWHERE}\nCarried.",
+        f"RESOLVED {ELSEWHERE}\nOn being put to the vote, all were in favour.",
+        "RESOLVED that £200 be spent on a toll booth.\nRESOLVED that the toll be £3.",
+        "RESOLVED unanimously that the toll be £3.",
+    ],
+)
+def test_a_motion_keeps_its_own_result_beside_other_business(ending):
+    item, warnings = typed_minute(f"{TOLL}{ADVICE}{ending}")
+    assert (summaries(item), warnings) == ("original Ash carried", set())
+
+
+@pytest.mark.parametrize("speech", ["", ADVICE])
+@pytest.mark.parametrize(
+    ("wording", "decision", "is_carried"),
+    [
+        ("the toll be £3", "the toll be £2", False),
+        ("the pier be painted blue", "the pier be painted green", False),
+        ("the pier be let for one year only", "the pier be let", False),
+        ("the toll be £3", "the recommendation be approved", False),
+        ("the toll be £3", "the toll be £3 from May", True),
+        ("the toll be £3", "the motion be adopted", True),
+    ],
+)
+def test_a_motion_that_may_be_the_lost_amendment_must_be_resolved_in_full(speech, wording, decision, is_carried):
+    item, warnings = typed_minute(f"{MOVED.format(wording)}{speech}{LOST}{ORIGINAL}RESOLVED that {decision}.")
+    assert summaries(item) == f"original Ash{' carried 5-2' if is_carried else ''}; amendment lost"
+    assert ("motion-unclaimed" in warnings) is not is_carried
+
+
+def applications(*paragraphs, council="District"):
+    head = f"Wickmere {council} Council\n\nMinutes of the Planning Committee held on 7 May 2031\n\nPresent: Cllr Ash"
+    parts = [head, "1. Apologies", "None.", "2. Planning Applications", *paragraphs, "3. Close", "9 pm"]
+    found = agendaparse.parse_text("\n\n".join(parts)).minutes[0].item(2).applications
+    return [(application.outcome, application.outcome_raw is not None) for application in found]
+
+
+PORCH = "31/0412/FUL - 4 Mill Lane, Wickmere - Erection of a porch"
+BARN = "31/0413/FUL - Hill Farm, Wickmere - Erection of a barn"
+GRANT = "It was proposed by Councillor Ash and seconded by Councillor Elm that planning permission be granted."
+OUTVOTED = "For: 2, Against: 5"
+
+
+@pytest.mark.parametrize("result", [OUTVOTED, "The motion was withdrawn.", "Councillor Ash withdrew the motion."])
+@pytest.mark.parametrize(
+    "motion",
+    [
+        GRANT,
+        "Councillor Ash moved, seconded by Councillor Elm, that the application be refused.",
+        "Councillor Ash moved, seconded by Councillor Elm:\n\nThat the application be refused.",
+    ],
+)
+def test_a_lost_or_withdrawn_motion_gives_an_application_no_outcome(motion, result):
+    assert applications(PORCH, motion, result) == [(None, False)]
+
+
+def test_a_lost_motion_is_not_the_comment_of_a_parish():
+    motion = "Cllr Ash proposed, and Cllr Elm seconded, that the Council support the application."
+    assert applications(PORCH, motion, OUTVOTED, council="Parish") == [(None, False)]
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        "RESOLVED that planning permission be granted.",
+        "After more debate the Committee agreed that planning permission be granted.",
+        f"{GRANT.replace('Ash', 'Oak')}\n\nFor: 4, Against: 3",
+    ],
+)
+def test_a_later_decision_in_the_words_of_a_lost_motion_stands(ending):
+    motion = GRANT.replace("granted.", "granted. No terms should apply.")
+    assert applications(PORCH, motion, OUTVOTED, ending) == [("granted", True)]
+
+
+def test_each_application_has_the_result_of_its_own_motion():
+    found = applications(PORCH, GRANT, "For: 5, Against: 2", BARN, GRANT, OUTVOTED)
+    assert found == [("granted", True), (None, False)]
