@@ -51,7 +51,7 @@ def test_the_bar_gives_each_side_its_own_count():
 
 def test_a_side_says_if_its_names_do_not_match_its_count():
     text = str(Motion(vote={"ayes": side(3, "Ash, A", "Elm, B"), "noes": side(1, "Oak")}))
-    assert "For (3; 2 named) Ash, A; Elm, B Against (1) Oak" in " ".join(text.split())
+    assert "For (3; 2 names read) Ash, A; Elm, B Against (1) Oak" in " ".join(text.split())
 
 
 def test_every_view_of_a_vote_has_its_result_in_sight_and_all_its_names_folded():

@@ -90,7 +90,7 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
             {"text": "The report was noted.", "basis": "narrative", "kind": "noted"},
         ],
     )
-    assert str(Minutes(items=(item,))).partition("Untitled\n")[2].split("\n") == [
+    assert str(Minutes(items=(item,))).partition("No title was read\n")[2].split("\n") == [
         "  Interest · Ash · personal · items 4, 5 · stayed",
         "  Motion · Carried",
         "  [Decided] to buy a boat",

@@ -121,7 +121,7 @@ def _item_text(hits: Sequence[Hit], more: int, *, bold: bool) -> str:
     """The best hit of an item under the name of its meeting, and the others indented below it."""
     best, *others = hits
     meeting = ", ".join(str(part) for part in dict.fromkeys((best.council, best.committee, best.date)) if part)
-    context = (meeting or "No meeting named", f"item {best.agenda_item}" if best.agenda_item else None)
+    context = (meeting or "Meeting not known", f"item {best.agenda_item}" if best.agenda_item else None)
     below = "".join(_hit_text(hit, (), bold=bold) for hit in others)
     if more:
         below += f"{more:,} more in this item\n"

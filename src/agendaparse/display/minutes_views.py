@@ -134,7 +134,7 @@ def _item_entry(item: MinuteItem) -> Entry:
         fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
         *(_brief_action(action, item.resolutions) for action in item.actions),
     ]
-    title = " ".join((item.title or "Untitled", *(f"({mark})" for mark in _marks(item))))
+    title = " ".join((item.title or "No title was read", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
     return Entry(line, body, item.number or "", note=cited(item.where), style="ruled", full_text=_item_text(item))
 

@@ -26,7 +26,8 @@ _TEXT = """
 & .heading h3 { font: 600 1.4em/1.25 Georgia, "Times New Roman", serif; margin: .1em 0 .2em !important; }
 & h4 { font-size: 1em; font-weight: 600; line-height: inherit; margin: 1.2em 0 .4em !important;
   padding-bottom: .15em; border-bottom: 1px solid var(--rule); }
-& summary { cursor: pointer; display: block; position: relative; margin: .25em 0; padding-left: 1.1em; }
+& summary { cursor: pointer; display: block; position: relative; margin: .25em 0; padding-left: 1.1em;
+  color: inherit; }
 & summary::-webkit-details-marker { display: none; }
 & summary::before, & .opener::before { content: ""; position: absolute; left: .1em; top: .4em; width: .5em;
   height: .62em; background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }

@@ -189,7 +189,7 @@ class Tally(NamedTuple):
             elif count == len(names):
                 label = f"{side} ({count})"
             else:
-                label = f"{side} ({count}; {len(names)} named)"
+                label = f"{side} ({count}; {len(names):,} {plural('name', len(names))} read)"
             separator = "; " if any("," in name for name in names) else ", "
             rows.append((label, separator.join(names)))
         return labelled(rows)
