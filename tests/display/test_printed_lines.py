@@ -193,7 +193,7 @@ def test_each_row_of_a_table_starts_a_line():
 
 
 def test_payments_that_were_read_from_one_paragraph_have_a_line_each():
-    expected = ["To pay the Clerk and these: Payee Sum", "Mower 90.00", "Stamps 6.80", "Total 96.80"]
+    expected = ["To pay the Clerk and these: Payee Sum", "Mower 90.00 :", "Stamps 6.80", "Total 96.80"]
     table = {"columns": ["Payee", "Sum"], "rows": [["Clerk", ""], ["Mower", "90.00"], ["Stamps", "6.80"]]}
     text = " ".join(expected)
     assert drawn(lines_of(text, [block(text)], tables=[table])) == expected

@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse import Vote
 from agendaparse import models as m
 from agendaparse.display.columns import columns_of, one_line
 
@@ -110,3 +111,16 @@ def test_text_and_markdown_leave_out_only_what_the_body_repeats(fields, body, co
 
 def test_a_decision_in_the_body_comes_once():
     assert m.Report(decision="To wait.", content=(part("Decision taken", "To wait."),)).text.count("To wait.") == 1
+
+
+@pytest.mark.parametrize(
+    ("sides", "counts"),
+    [
+        ({"ayes": {"count": 3}, "noes": {"count": 0}}, (3, 0, None)),
+        ({"ayes": {"people": [{"name": "Ash"}] * 2}, "noes": {"people": [{"name": "Oak"}]}}, (2, 1, None)),
+        ({"ayes": {"count": 5, "people": [{"name": "Ash"}]}, "noes": {"people": [{"name": "Oak"}]}}, (5, None, None)),
+        ({"noes": {"people": [{"name": "Oak"}]}}, (None, None, None)),
+    ],
+)
+def test_only_a_roll_call_is_counted_by_its_names(sides, counts):
+    assert Vote(**sides).counts == counts

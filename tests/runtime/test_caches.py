@@ -5,6 +5,7 @@ import gc
 import pytest
 
 import agendaparse
+from tests.display import debate
 from tests.runtime.papers import TEXT
 
 pytestmark = pytest.mark.extended
@@ -26,5 +27,14 @@ def is_in_memory(word):
 def test_a_name_is_forgotten():
     agendaparse.parse_text(TEXT.decode().replace("Finch", SURNAME).replace("slipway", SURNAME))
     assert is_in_memory(SURNAME)
+    agendaparse.clear_caches()
+    assert not is_in_memory(SURNAME)
+
+
+def test_a_paper_is_forgotten_after_its_views_and_frames():
+    pack = agendaparse.parse_text(debate.MINUTES.replace("Harbour", SURNAME))
+    assert SURNAME in str(pack) + pack._repr_html_()
+    pack.minutes[0].decisions().to_frame(brief=True)
+    del pack
     agendaparse.clear_caches()
     assert not is_in_memory(SURNAME)

@@ -186,15 +186,16 @@ def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R
     if paper:
         find_line_starts(record, paper)
     inner = None
+    values = vars(record)
     for name in _INNER_LISTS.get(type(record), ()):
-        if children := _records(record, name):
+        if values[name] and (children := _records(record, name)):
             inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
             _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
-            if paper and name == "resolutions" and (tables := vars(record)["tables"]):
+            if paper and name == "resolutions" and values["tables"]:
                 for decision in _records(record, name):
-                    add_line_starts(decision, paper.line_starts([decision.text], tables))
-    if "vote" in vars(record) and isinstance(record, Motion) and isinstance(record.vote, Vote):
+                    add_line_starts(decision, paper.line_starts([decision.text], values["tables"]))
+    if values.get("vote") and isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
         motion = ParentMotion(record.text, record.kind, record.outcome)
         inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)

@@ -126,13 +126,15 @@ class PaperText:
 
 
 def _starts_of_rows(text: str, tables: Sequence[Table]) -> Iterator[LineStart]:
-    """The start of each row that a text has, and of what follows it. A lone cell may only be quoted."""
+    """The start of each row that a text has, and of any word after it. A lone cell may only be quoted."""
     done = 0
     for row in (row for table in tables for row in table.rows if sum(map(bool, row)) > 1):
         line = _row_text(row)
         if (offset := text.find(line, done)) >= 0:
             done = offset + len(line)
-            yield from (LineStart(offset), LineStart(done + 1))
+            yield LineStart(offset)
+            if text[done + 1 : done + 2].isalnum():
+                yield LineStart(done + 1)
 
 
 def _row_text(row: Sequence[str]) -> str:

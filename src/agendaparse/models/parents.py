@@ -54,8 +54,10 @@ class ParentPack(NamedTuple):
     file: str | None = None
 
 
-class Debate:
+class Debate(tuple[object, ...]):
     """Takes the place of the wordings that a motion had in a pickle of 0.20.0, and discards them."""
+
+    __slots__ = ()
 
     def __new__(cls, *_: object) -> Self:
         """Accept the pickled values."""
@@ -120,7 +122,9 @@ class WithParent(Model):
         super().__setstate__(state)
         for name in _PICKLED:
             object.__setattr__(self, name, state.get(name))
-        if (origin := origin_of(self)) and (origin.debate or origin.paper_text):
+        if (stored := origin_of(self)) and len(stored) < len(Origin._fields):  # as in protocols 0 and 1
+            set_origin(self, Origin(*stored))
+        if (origin := origin_of(self)) and (origin.debate is not None or origin.paper_text):
             set_origin(self, origin._replace(debate=None, paper_text=None))
             deferred("find_line_starts")(self, origin.paper_text)
 
