@@ -10,6 +10,7 @@ import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, lru_cache
 from itertools import islice
+from math import floor
 from typing import TYPE_CHECKING, Annotated, Any, Never, Self, TypeVar
 
 from pydantic import (
@@ -32,6 +33,7 @@ from agendaparse.utils.plurals import plural
 
 REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
+_LARGEST_PAGE = 14_400.0  # points, in a PDF
 _NO_BLOCKS: frozenset[int] = frozenset()
 _NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
 _PLACE_FIELDS = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages"})
@@ -64,9 +66,15 @@ def _validate_time(value: dt.time) -> dt.time:
     return value
 
 
+def _rounded(edge: float) -> float:
+    """Round to two decimals. A stored edge has them already, and testing for that is much quicker than `round`."""
+    if 0.0 < edge < _LARGEST_PAGE and floor(edge * 100.0 + 0.5) / 100 == edge:
+        return edge
+    return round(edge, 2) + 0.0
+
+
 def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
-    # Stored edges have two decimals already, and testing for that is much quicker than `round`.
-    x0, top, x1, bottom = [(at if (at * 100 + 0.5) // 1 / 100 == at else round(at, 2)) + 0.0 for at in box]
+    x0, top, x1, bottom = _rounded(box[0]), _rounded(box[1]), _rounded(box[2]), _rounded(box[3])
     if x0 > x1 or top > bottom:
         raise ValueError("a box must be [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
     return x0, top, x1, bottom
