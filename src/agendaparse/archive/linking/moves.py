@@ -51,6 +51,8 @@ class Moves:
         changed = {name for name, value in new.items() if value != row[name]} - _REVIEW_COLUMNS
         if context.council and context.key and key_of_day(row["meeting"] or context.key) == context.key:
             changed.discard("meeting")  # the schedule has set it
+        if not context.council and (pack.meeting or pack.minutes):
+            changed.discard("meeting")  # `UnnamedKeys` sets it. A rebuilt file would lose the items of other meetings
         if not changed:
             return
         # Without a date each report keeps its own meeting, and the date of a RAG table depends on that of the meeting.
