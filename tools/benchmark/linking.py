@@ -1,10 +1,13 @@
 """Time the linking of generated archives of one council, and of one more meeting.
 
-    python -m tools.benchmark.linking [FILES...]
+    python -m tools.benchmark.linking [--unnamed] [FILES...]
 
 Each meeting is a folder of ten files: an agenda, its minutes, the previous minutes, four reports and three appendices.
 The times are CPU seconds. The exit code is 1 if a link is wrong, if 10,000 files take a minute, or if the time grows
 more than half as fast again as the number of files.
+
+With --unnamed, no paper names the council. The same papers are also linked as if `--council` had named it, and the exit
+code is 1 too if the default takes more than 1.5 times as long, or finds other numbers of people or matters.
 """
 
 from __future__ import annotations
@@ -18,6 +21,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 from itertools import islice
+from typing import NamedTuple
 
 import agendaparse
 from agendaparse import models as m
@@ -31,15 +35,22 @@ from tests.archive.small import ELMBURY, store_pack
 FILES_PER_MEETING = 10
 MAX_SECONDS_PER_FILE = 0.006
 MAX_GROWTH = 1.5
+MAX_COST_OF_UNNAMED = 1.5
+ELECTION = dt.date(1999, 5, 6)
+TERM = dt.timedelta(days=4 * 365 + 1)  # after which the members change
+VENUE = "Town Hall, Quay Street, EL1 2AB"
 COMMITTEES = [f"{name} Committee" for name in "Audit Parks Housing Roads Schools Leisure Markets Harbour".split()]
 SYLLABLES = "ba do fe gi ku la mo ne pi ru".split()
 WORDS = [f"{a}{b}{c}n".title() for a in SYLLABLES for b in SYLLABLES for c in SYLLABLES]
 STANDING = ["Apologies for Absence", "Declarations of Interest", "Minutes"]
 
 
+def meeting_date(number: int) -> dt.date:
+    return dt.date(2000, 1, 3) + dt.timedelta(days=5 * number)
+
+
 def meeting_name(number: int) -> dict[str, object]:
-    date = dt.date(2000, 1, 3) + dt.timedelta(days=5 * number)
-    return {"council": ELMBURY, "committee": COMMITTEES[number % len(COMMITTEES)], "date": date}
+    return {"council": ELMBURY, "committee": COMMITTEES[number % len(COMMITTEES)], "date": meeting_date(number)}
 
 
 def titles(number: int) -> list[str]:
@@ -50,7 +61,8 @@ def titles(number: int) -> list[str]:
 
 def minutes(number: int) -> m.Minutes:
     """The minutes of a meeting, without agenda item numbers. Movers are named by surname alone."""
-    first = number % len(COMMITTEES) * 6 + number // 300 * 20  # members change every four years
+    term = (meeting_date(number) - ELECTION) // TERM
+    first = number % len(COMMITTEES) * 6 + term * 20
     surnames = [WORDS[(first + seat) % len(WORDS)] for seat in range(9)]
     mover = m.Person(name=surnames[0], office="Cllr", raw=surnames[0])
     items = [
@@ -90,8 +102,21 @@ def papers(number: int) -> Iterator[tuple[str, m.AgendaPack]]:
             yield paper(f"Appendix A {subject}", "appendix", f"{subject} was made. " * 40)
 
 
-def add_meetings(store: Store, numbers: range) -> None:
-    rows = (store_pack(store, pack, path) | {"council": ELMBURY} for n in numbers for path, pack in papers(n))
+def without_council(pack: m.AgendaPack) -> m.AgendaPack:
+    """The same result with an address in place of the council's name."""
+    change = {"council": None, "venue": VENUE}
+    meeting = pack.meeting and pack.meeting.model_copy(update=change)
+    sets = tuple(one.model_copy(update=change) for one in pack.minutes)
+    return pack.model_copy(update={"meeting": meeting, "minutes": sets})
+
+
+def add_meetings(store: Store, numbers: range, *, is_printed: bool = True, council: str | None = ELMBURY) -> None:
+    """Store the papers of some meetings. `council` is the name that the user gives."""
+    rows = (
+        store_pack(store, pack if is_printed else without_council(pack), path) | {"council": council}
+        for number in numbers
+        for path, pack in papers(number)
+    )
     while chunk := list(islice(rows, FILES_PER_CHUNK)):
         write_chunk(store, new_chunk(), chunk)
 
@@ -103,27 +128,53 @@ def timed_linking(store: Store) -> tuple[float, int]:
     return time.process_time() - start, len(before - set(load_catalogue(store).chunks))
 
 
+class Result(NamedTuple):
+    """The time to link an archive, and what it then has."""
+
+    seconds: float
+    unlinked: int
+    people: int
+    matters: int
+
+
+def measure(files: int, *, is_printed: bool, council: str | None) -> Result:
+    """Link an archive and then one more meeting, and print the times."""
+    meetings = files // FILES_PER_MEETING
+    with tempfile.TemporaryDirectory() as folder:
+        store = open_store(folder, create=True)
+        add_meetings(store, range(meetings), is_printed=is_printed, council=council)
+        seconds, chunks = timed_linking(store)
+        add_meetings(store, range(meetings, meetings + 1), is_printed=is_printed, council=council)
+        more_seconds, more_chunks = timed_linking(store)
+        with agendaparse.open_archive(folder) as archive:
+            tables = archive.tables
+            unlinked = len(tables.files.where(item_id=None)) - 2 * (meetings + 1)  # agendas and minutes
+            nobody = len(tables.people.where(person_id=None))
+            people, matters = len(tables.persons), len({row["matter_id"] for row in tables["items"].rows("matter_id")})
+    print(
+        f"{files:,} files of {council or 'no known council'}: {seconds:.1f} s, {chunks} chunks rewritten; "
+        f"one more meeting: {more_seconds:.1f} s, {more_chunks} chunks; {unlinked} files without their item, "
+        f"{people:,} people, {matters:,} matters"
+    )
+    return Result(seconds, abs(unlinked) + nobody, people, matters)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", type=int, nargs="*", default=[1_000, 10_000], help="the size of each archive")
-    per_file, wrong = [], 0
-    for files in parser.parse_args().files:
-        meetings = files // FILES_PER_MEETING
-        with tempfile.TemporaryDirectory() as folder:
-            store = open_store(folder, create=True)
-            add_meetings(store, range(meetings))
-            seconds, chunks = timed_linking(store)
-            add_meetings(store, range(meetings, meetings + 1))
-            more_seconds, more_chunks = timed_linking(store)
-            with agendaparse.open_archive(folder) as archive:
-                unlinked = len(archive.tables.files.where(item_id=None)) - 2 * (meetings + 1)  # agendas and minutes
-                wrong += abs(unlinked) + len(archive.tables.people.where(person_id=None))
-        per_file.append(seconds / files)
-        print(
-            f"{files:,} files: {seconds:.1f} s, {chunks} chunks rewritten; "
-            f"one more meeting: {more_seconds:.1f} s, {more_chunks} chunks; {unlinked} files without their item"
-        )
-    return 1 if wrong or per_file[-1] > min(MAX_SECONDS_PER_FILE, MAX_GROWTH * per_file[0]) else 0
+    parser.add_argument("--unnamed", action="store_true", help="use papers that name no council")
+    options = parser.parse_args()
+    per_file, has_failed = [], False
+    for files in options.files:
+        result = named = measure(files, is_printed=not options.unnamed, council=ELMBURY)
+        if options.unnamed:
+            result = measure(files, is_printed=False, council=None)
+            print(f"  {result.seconds / named.seconds:.2f} times as long as with the council's name")
+            has_failed |= result.seconds > MAX_COST_OF_UNNAMED * named.seconds
+            has_failed |= (result.people, result.matters) != (named.people, named.matters)
+        has_failed |= result.unlinked > 0
+        per_file.append(result.seconds / files)
+    return 1 if has_failed or per_file[-1] > min(MAX_SECONDS_PER_FILE, MAX_GROWTH * per_file[0]) else 0
 
 
 if __name__ == "__main__":
