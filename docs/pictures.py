@@ -71,7 +71,7 @@ def draw_views() -> None:
         agendaparse.run_batch(folder / "papers", folder / "archive", workers=1)
         with agendaparse.open_archive(folder / "archive") as archive:
             meeting = archive.meeting(committee="Full council", date="2031-02-20")
-            budget = next(meeting.packs()).minutes[0].item(74)
+            budget = meeting.item(74)
             views = {
                 "archive": archive._repr_html_(),
                 "meeting": meeting._repr_html_(),
