@@ -233,7 +233,8 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
         )
         yield (
             f"The council of {_counted(summary.without_council, 'paper')} is not known (in the whole archive). "
-            f"Their people are not linked between meetings. {advice}; nothing is parsed again."
+            "Their people and matters are linked only between meetings that share enough members. "
+            f"{advice}; nothing is parsed again."
         )
 
 

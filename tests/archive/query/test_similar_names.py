@@ -58,7 +58,7 @@ def test_warnings(lists, why):
     ]
     names = dict.fromkeys(row["person_id"] for row in attendance)
     persons = [{"id": name, "name": name, "council": "Elmbury", "warnings": []} for name in names]
-    warnings = [text for row in with_similar_names(persons, attendance) for text in row["warnings"]]
+    warnings = [text for row in with_similar_names(persons, attendance, {}) for text in row["warnings"]]
     assert len(warnings) == (2 if why else 0)
     assert all(why in text for text in warnings)
 

@@ -14,6 +14,7 @@ from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
+from agendaparse.archive.query.people import LISTED_APART
 from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
@@ -71,10 +72,11 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
         for index, person in enumerate(people)
     ]  # fmt: skip
     heading = ("", "name", "council", "committees", "meetings", "first", "last", "attendance")
+    why_apart = Line(LISTED_APART, "flagged") if any(LISTED_APART in person.warnings for person in people) else None
     advice = Line("Take one by its index, such as [0], to see their attendance, motions and votes.", "faint")
     entries = [_brief_entry(index, person) for index, person in enumerate(people[:MAX_ROWS])]
-    printed = [*entries, not_shown(len(people) - MAX_ROWS, "row"), advice]  # the table is too wide for text
-    return DisplayPart("", [DisplayTable(heading, rows), advice], printed)
+    printed = [*entries, not_shown(len(people) - MAX_ROWS, "row"), why_apart, advice]  # the table is too wide for text
+    return DisplayPart("", [DisplayTable(heading, rows), why_apart, advice], printed)
 
 
 def _brief_entry(index: int, person: ArchivedPerson) -> Entry:

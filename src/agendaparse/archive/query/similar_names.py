@@ -57,14 +57,17 @@ class _Person:
         return (min(dates), max(dates)) if dates else None
 
 
-def with_similar_names(persons: Sequence[Row], attendance: Sequence[Row]) -> list[Row]:
-    """Return the rows of `persons`, with a warning for each member who may be a person of another name."""
+def with_similar_names(persons: Sequence[Row], attendance: Sequence[Row], unnamed: Mapping[str, str]) -> list[Row]:
+    """Return the rows of `persons`, with a warning for each member who may be a person of another name.
+
+    `unnamed` has the council of each pack, if that is known only by its members.
+    """
     listed: dict[str, dict[str, dt.date | None]] = defaultdict(dict)
     for row in (row for row in attendance if row["status"] in MEMBER_STATUSES):
         listed[row["person_id"]][row["meeting"]] = row["meeting_date"]
     councils: dict[str, list[_Person]] = defaultdict(list)
     for row in sorted(persons, key=lambda row: (row["name"], row["id"])):
-        councils[fold(row["council"] or row["pack"])].append(_Person(row, listed[row["id"]]))
+        councils[fold(row["council"] or unnamed.get(row["pack"], row["pack"]))].append(_Person(row, listed[row["id"]]))
     warnings: dict[str, list[str]] = defaultdict(list)
     for people in councils.values():
         for person, other in _candidates(people):

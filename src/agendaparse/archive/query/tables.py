@@ -16,6 +16,7 @@ from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.brief import brief_table
@@ -470,7 +471,8 @@ def _interests(readers: Mapping[str, TableReader]) -> pa.Table:
 
 def _persons(stored: TableReader) -> pa.Table:
     attendance = TableReader("attendance", stored.catalogue).rows(*LIST_COLUMNS)
-    return pa.Table.from_pylist(with_similar_names(stored.rows(), attendance), stored.about.schema)
+    unnamed = LinkState.load(stored.catalogue.store).unnamed_packs
+    return pa.Table.from_pylist(with_similar_names(stored.rows(), attendance, unnamed), stored.about.schema)
 
 
 def _meetings(documents: TableReader) -> pa.Table:
