@@ -103,7 +103,7 @@ def _heading(timeline: Timeline, about: Sequence[_Item], *, has_numbers: bool) -
     summary = joined((counted(len(about), "item"), counted(decisions, "decision") or "no decision was read"))
     if not about:
         summary = "No title or decision on this was found, but some items mention it."
-    facts = [Line(summary, "faint"), _latest_decision(about, timeline.title), _MATTERS_KEY if has_numbers else ""]
+    facts = (Line(summary, "faint"), _latest_decision(about, timeline.title), _MATTERS_KEY if has_numbers else "")
     return Heading(joined(("Timeline", _council_of(timeline))), timeline.title or _NO_TITLE, facts)
 
 
