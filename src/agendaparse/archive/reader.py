@@ -247,9 +247,9 @@ class Archive(ArchiveResult):
             self._check_names("paragraphs", council, committee)
         return hits
 
-    def _check_names(self, table: str, council: str | None, committee: str | None = None) -> None:
-        """Warn of a name that neither a meeting nor the searched table has. A paper need not have a meeting."""
-        warn_of_unknown_body([self.tables["all_meetings"], self.tables[table]], council, committee)
+    def _check_names(self, table: str, council: str | None, committee: str | None = None) -> bool:
+        """Warn, and return True, if no meeting and no row of a table has a name. A paper may have no meeting."""
+        return warn_of_unknown_body([self.tables["all_meetings"], self.tables[table]], council, committee)
 
     def _searcher(self) -> Searcher:
         return self._connections.for_thread("words", lambda: Searcher(self.tables))
@@ -276,9 +276,9 @@ class Archive(ArchiveResult):
             self._check_names("paragraphs", council)
             return found
         hits = self._searcher().search(subject, Filters(council), math.inf, near=False)
+        if not hits and self._check_names("paragraphs", council):
+            return None
         found = timeline_of_hits(self.tables, subject, hits)
-        if not hits:
-            self._check_names("paragraphs", council)
         if found is None and is_users_call():  # the command has its own message
             warn_of_no_timeline(subject, has_hits=bool(hits))
         return found

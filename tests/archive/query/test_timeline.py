@@ -65,9 +65,8 @@ def test_every_matching_item_is_listed_by_date(archive):
     assert "Mentioned in passing (2 other items)" in found._repr_html_()
     assert found.left_out > 0
     assert "no item was found for them" in found._repr_html_()
-    with pytest.warns(AgendaParseWarning) as warned:
+    with pytest.warns(AgendaParseWarning, match="No council"):
         assert archive.timeline("bandstand", council="Ashwick") is None
-    assert "No council" in str(warned[0].message)
 
 
 @pytest.mark.parametrize(("words", "remedy"), [("gazebo", "Try fewer words"), ("drawing", "in no item")])

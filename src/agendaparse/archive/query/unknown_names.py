@@ -16,14 +16,17 @@ if TYPE_CHECKING:
 MAX_LISTED: Final = 10
 
 
-def warn_of_unknown_body(tables: Sequence[TableReader], council: str | None, committee: str | None = None) -> None:
-    """Warn if none of the tables has a council, or a committee of that council, with these words in its name."""
+def warn_of_unknown_body(tables: Sequence[TableReader], council: str | None, committee: str | None = None) -> bool:
+    """Warn, and return True, if no table has a council, or a committee of it, with these words in its name."""
     of_council = [table.with_words("council", council) for table in tables]
     if council and not any(map(len, of_council)):
         warn_caller(f"No council in the archive matches {council!r}. {list_names(tables, 'council', council)}")
     elif committee and not any(len(table.with_words("committee", committee)) for table in of_council):
         scope = f"of {council!r}" if council else "in the archive"
         warn_caller(f"No committee {scope} matches {committee!r}. {list_names(of_council, 'committee', committee)}")
+    else:
+        return False
+    return True
 
 
 def list_names(tables: Iterable[TableReader], column: str, typed: str) -> str:
