@@ -57,8 +57,9 @@ def _stands_alone(items: Sequence[Item], at: int, below: Block) -> bool:
     if not isinstance(above, Block) or below.text[0].islower() or not _VOTE_OR_INITIALS.fullmatch(above.text):
         return False
     before = items[at - 1] if at else None
-    # The first word of a sentence may be set apart at the end of a justified line.
-    return not (isinstance(before, Block) and is_finished(before.text) and before.is_left_of(above))
+    # The first word of a sentence may be set apart at the end of a justified line, but it is not in capitals.
+    follows_sentence = isinstance(before, Block) and is_finished(before.text) and before.is_left_of(above)
+    return above.text.isupper() or not follows_sentence
 
 
 def _is_footnote_above(item: Item, block: Block) -> bool:

@@ -234,6 +234,7 @@ def test_only_an_unfinished_paragraph_continues_on_the_next_page():
         (["For"], "many years", 1),
         (["Moved by"], "Ben Elm", 1),
         (["AS"], "Ben Elm", 2),
+        (["The Clerk is to order signs.", "AS"], "Ben Elm", 3),
         (["The"], "Harbour Plan says so.", 1),
         (["It is", "set out in"], "Appendix 2.", 2),
         (["It is late.", "For"], "Orwick it is not.", 2),
