@@ -1,5 +1,7 @@
 """Tables with rules between their columns, but none between their rows."""
 
+from itertools import pairwise
+
 import pytest
 
 from agendaparse.layout.tables.ruled import find_ruled_tables
@@ -65,6 +67,65 @@ def test_a_wrapped_cell_stays_in_its_row_wherever_the_status_is(row, lowered):
 def test_without_space_between_rows_a_title_alone_is_a_wrapped_line(row):
     text = f"Dredge,Pilot,Red; {row}; Paint,,Amber; Light,Clerk,Red"
     assert rows_read(text, padding=0) == cells_in(text.replace("/", " "))
+
+
+@pytest.mark.parametrize(
+    ("text", "padding", "count"),
+    [
+        ("Mend the pier at/Quay Lane,Ann Ash/Harbour Master,Amber/In progress", 0, 1),
+        ("Dredge,Pilot,Amber; Mend,Clerk,In progress", 8, 2),
+        ("Dredge,Pilot,Amber; Mend,Clerk,Green", 0, 2),
+        ("Dredge,Pilot,Complete; Mend,Clerk,In progress", 0, 2),
+        ("Dredge,Pilot,Amber; Mend,,In progress; Paint,Clerk,Complete", 0, 3),
+    ],
+)
+def test_a_colour_directly_above_words_of_progress_is_one_status(text, padding, count):
+    assert len(rows_read(text, padding=padding)) == count
+
+
+def rows_beside_fills(text, *, step=30, ruled=False):
+    """The rows of a table whose last column has only a fill for each row. `ruled` draws lines between those fills."""
+    rows = cells_in(text.replace("/", "\n"))
+    ys = [130 + step * number for number in range(len(rows) + 1)]
+    canvas = Canvas().fill([["Risk", "Control", "Rating"]], XS, [100, 130]).fill(rows, XS[:3], ys)
+    for number, (top, bottom) in enumerate(pairwise(ys)):
+        canvas.area(XS[2], top, XS[3], bottom, 0x00B050 if number % 2 else 0xFF0000)
+        if ruled:
+            canvas.horizontal_rule(top, XS[2], XS[3])
+    [found] = find_ruled_tables(canvas.grid(XS, [100, 130, ys[-1]]).page, canvas.page.runs, wording=MEETING_WORDING)
+    return [[cell.text for cell in row if cell.column < 2] for row in found.table.rows[1:]]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Flood,Pumps; Fire,; Theft,Locks",
+        "Flood,; Fire,Hoses; Theft,",
+        "Flood,Pumps; Fire,",
+        "Flood in the/Old Dock,Pumps; Fire,see above; Theft,",
+        "Water,Flood; ,Storm; Land,Fire",
+    ],
+)
+def test_each_fill_is_a_row(text):
+    assert rows_beside_fills(text) == cells_in(text.replace("/", " "))
+
+
+def test_the_label_of_a_group_keeps_all_the_rows_of_fills():
+    assert rows_beside_fills(",Flood; Water,Storm; ,Drought") == [["Water", "Flood"], ["Storm"], ["Drought"]]
+
+
+@pytest.mark.parametrize(
+    ("text", "options"),
+    [
+        ("Flood in,Pumps; the old,; dock,", {}),
+        ("Flood,Pumps; ,; ,", {}),
+        ("Flood/In/The/Old/Dock,Pumps; ,; ,", {"step": 21}),
+        ("Flood,Pumps; Fire,; Theft,Locks", {"ruled": True}),
+    ],
+    ids=["a sentence", "one entry", "across the edges", "merged beside rules"],
+)
+def test_one_record_beside_several_fills_is_not_divided(text, options):
+    assert not any(rows_beside_fills(text, **options)[1:])
 
 
 def test_a_blank_line_in_a_cell_does_not_end_its_row():

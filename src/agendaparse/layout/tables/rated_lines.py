@@ -18,6 +18,7 @@ from itertools import pairwise
 from agendaparse.document import Box, Run
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.columns import runs_by_line
+from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import group_consecutive
 
 MIN_STATUSES = 3  # in a cell of a table that also has rules between some rows
@@ -30,17 +31,18 @@ MAX_LEADING = 1.4  # of a wrapped text, in font sizes
 _Lines = dict[float, str]  # the text of a cell on each baseline, from the top
 
 
-def row_edges(cells: Sequence[Sequence[Run]], is_status: Callable[[str], bool], *, is_body: bool) -> list[float]:
+def row_edges(cells: Sequence[Sequence[Run]], wording: Wording, *, is_body: bool) -> list[float]:
     """The heights of the edges between the rows inside a drawn row; none if it is one row.
 
     Args:
         cells: The runs of each cell that has any, from left to right.
-        is_status: Whether a text is a status and nothing else.
+        wording: Recognises statuses.
         is_body: Whether the drawn row is most of its table. Then its titles need not be in the first cell.
     """
     needed = MIN_STATUSES_IN_BODY if is_body else MIN_STATUSES
     if sum(len(cell) >= needed for cell in cells) < 2:
         return []
+    is_status = wording.is_status
     printed = [{_baseline(line): text_of(line).strip() for line in runs_by_line(cell)} for cell in cells]
     column = next((n for n, lines in enumerate(printed) if _are_statuses(lines, needed, is_status)), None)
     if column is None:
@@ -64,6 +66,8 @@ def row_edges(cells: Sequence[Sequence[Run]], is_status: Callable[[str], bool], 
     is_padded = row_step > leading
     if not is_padded and details and all(_rows_with_text(lines, starts) < 2 for lines in details):
         return []  # one row with a wrapped title and a list of statuses
+    if not is_padded and len(rated) == 2 and sum(map(wording.is_colour, rated.values())) == 1:
+        return []  # one status, as a colour and in words: "Amber" above "In progress"
     edges = []
     for above, at in pairwise(levels):
         is_apart = steps[at] > row_step - LEVEL_PT and (is_padded or any(_starts_text(lines, at) for lines in details))

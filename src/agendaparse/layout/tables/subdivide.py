@@ -18,12 +18,12 @@ from agendaparse.layout.tables.columns import (
     runs_by_line,
     vertical_edges,
 )
-from agendaparse.layout.tables.edges import Edge
+from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.rated_lines import row_edges
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
 from agendaparse.layout.wording import NO_WORDING, Wording
-from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
 SHARED_BASELINES = 0.6  # share of a cell's numbers that are level with those of the fullest cell
@@ -62,7 +62,7 @@ def _edges_of_rated_lines(
     for row, cells in rows.items():
         if all(grid.regions[index].rowspan == 1 for index in cells):
             is_body = 2 * (grid.ys[row + 1] - grid.ys[row]) > grid.ys[-1] - grid.ys[0]
-            if edges := row_edges([cells[index] for index in sorted(cells)], wording.is_status, is_body=is_body):
+            if edges := row_edges([cells[index] for index in sorted(cells)], wording, is_body=is_body):
                 found[row] = edges
     return found
 
@@ -116,27 +116,38 @@ def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
 
 
 def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
-    """A grid without any rules, with its rows continued through unshaded columns that have an entry in each."""
-    if grid.ruled or any(edge.ruled for edge in grid.horizontal):
-        return grid
-    tall = {n for n, region in enumerate(grid.regions) if region.rowspan >= MIN_STACKED_LINES and grid.fills[n] is None}
+    """A grid with the rows that only fills mark continued through its unshaded columns.
+
+    One of those must have an entry in each row. The others may have empty cells, but no text across two rows. A single
+    text on its left is the label of a group, and keeps all the rows.
+    """
+    needed = MIN_STACKED_LINES if grid.rows > MIN_STACKED_LINES else 2  # or the whole body
+    tall = {n for n, region in enumerate(grid.regions) if region.rowspan >= needed and grid.fills[n] is None}
     if not tall:
         return grid
+    texts = group_pairs((n, run) for run, n in runs_in_cells(grid, runs) if n in tall)
     added: list[Edge] = []
-    for index, inside in group_pairs((n, run) for run, n in runs_in_cells(grid, runs) if n in tall).items():
-        box = grid.box_of(grid.regions[index])
-        ys = [y for y in grid.ys if box.top <= y <= box.bottom]
-        if all(_has_entry(inside, top, bottom) for top, bottom in pairwise(ys)):
-            added += [Edge(y, box.x0, box.x1, False) for y in ys[1:-1]]
+    for (row, rowspan), cells in group_by(tall, lambda n: (grid.regions[n].row, grid.regions[n].rowspan)).items():
+        ys = grid.ys[row : row + rowspan + 1]
+        if any(edge.ruled and ys[0] + SNAP < edge.at < ys[-1] - SNAP for edge in grid.horizontal):
+            continue
+        entries = {n: found for n in sorted(cells) if (found := _entries(texts.get(n, ()), ys)) is not None}
+        full = (n for n, found in entries.items() if sum(not text[:1].islower() for text in found) == rowspan)
+        if (first := next(full, None)) is not None:
+            boxes = (grid.box_of(grid.regions[n]) for n, found in entries.items() if n >= first or len(found) > 1)
+            added += [Edge(y, box.x0, box.x1, False) for box in boxes for y in ys[1:-1]]
     return replace(grid, horizontal=sorted([*grid.horizontal, *added])) if added else grid
 
 
-def _has_entry(runs: Sequence[Run], top: float, bottom: float) -> bool:
-    """Whether a row has text that fits in it, and does not continue a sentence from the row above."""
-    inside = [run for run in runs if top <= run.box.mid_y < bottom]
-    if not inside or inside[0].text[:1].islower():
-        return False
-    return all(top - CELL_OVERHANG <= run.box.top and run.box.bottom <= bottom + CELL_OVERHANG for run in inside)
+def _entries(runs: Sequence[Run], ys: Sequence[float]) -> list[str] | None:
+    """The first words in each row that has any; None if some text does not fit in its row."""
+    entries = []
+    for top, bottom in pairwise(ys):
+        inside = [run for run in runs if top <= run.box.mid_y < bottom]
+        if any(run.box.top < top - CELL_OVERHANG or run.box.bottom > bottom + CELL_OVERHANG for run in inside):
+            return None
+        entries += [run.text for run in inside[:1]]
+    return entries
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
