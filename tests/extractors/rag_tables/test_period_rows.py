@@ -101,3 +101,24 @@ def test_what_a_scorecard_adds_to_each_period_makes_no_milestones(position, name
         [*row[:position], text, *row[position:]] for row, text in zip(rows, [name, *texts.split() * 2], strict=True)
     ]
     assert [row.actual for row in read_one(table(*added)).rows] == ["71", "41"]
+
+
+@pytest.mark.parametrize(
+    ("header", "actuals", "count"),
+    [
+        (["Indicator", "Quarter", "Reason for variance", "Actual", "Status"], ["40", "60"], 2),
+        (["Service", "Quarter", "Cause", "Actual", "Status"], ["£40", "£60"], 2),
+        (["Indicator", "Quarter", "Cause", "Lead", "Status"], ["Clerk", "Clerk"], 2),
+        (["Project", "Quarter", "Stage", "Actual", "Status"], ["4 May", "9 August"], 4),
+        (["Project", "Quarter", "Stage", "Actual", "Status"], ["n/a", "-"], 4),
+        (["Project", "Quarter", "Milestone", "Actual", "Status"], ["40", "60"], 4),
+    ],
+)
+def test_texts_under_an_unknown_header_are_remarks_if_the_rows_are_measured(header, actuals, count):
+    rows = [
+        ["Berths", "Q1 2031/32", "Wet spring", actuals[0], "Red"],
+        ["Berths", "Q2 2031/32", "Regatta week", actuals[1], "Green"],
+        ["Lamps", "Q1 2031/32", "Storm damage", actuals[0], "Amber"],
+        ["Lamps", "Q2 2031/32", "New bulbs", actuals[1], "Green"],
+    ]
+    assert len(read_one(table(header, *rows)).rows) == count
