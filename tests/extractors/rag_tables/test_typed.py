@@ -291,3 +291,45 @@ def test_a_caption_ends_a_recommendation_without_a_full_stop(form):
 def test_priorities_are_a_key_only_beside_responses(actions, count):
     source = "Priority | Action | Status\nHigh | {} | Red\nMedium | {} | Amber\nLow | {} | Green"
     assert len(rated(parse(source.format(*actions)))) == count
+
+
+def under(totals, form="text"):
+    return parse(f"Canal Plan\n\n{totals}\n\n{typed('{} | {} | {}')}", form)
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_totals_between_bars_are_compared_with_the_rows(form):
+    pack = under("Status | Number\nGreen | 2\nAmber | 0\nRed | 1", form)
+    assert [table.summary for table in pack.rag_tables] == [{"green": 2, "amber": 0, "red": 1}]
+    assert pack.quality.reasons == ("rag-summary-mismatch",)
+
+
+@pytest.mark.parametrize(
+    "totals",
+    [
+        "Green | 1\nAmber | 1\nRed | 1",
+        "| Status | Number |\n| On track | 1 (33%) |\n| At risk | 1 (33%) |\n| Off track | 1 (33%) |",
+        "Green | Amber | Red\n1 | 1 | 1",
+        "RAG | Count | %\nGreen | 1 | 33%\nAmber | 1 | 33%\nRed | 1 | 33%\nTotal | 3 | 100%",
+    ],
+)
+def test_right_totals_give_no_warning_and_do_not_join_a_table_that_is_as_wide(totals):
+    pack = under(totals)
+    (table,) = pack.rag_tables
+    assert (table.summary, len(table.rows)) == ({"green": 1, "amber": 1, "red": 1}, 3)
+    assert not pack.needs_review
+
+
+def test_totals_between_tabs_do_not_join_a_table_that_is_as_wide():
+    (table,) = parse("Canal Plan\n\nGreen\tAmber\tRed\n1\t1\t1\n\n" + typed("{}\t{}\t{}")).rag_tables
+    assert table.summary == {"green": 1, "amber": 1, "red": 1}
+
+
+@pytest.mark.parametrize(
+    "lines",
+    ["Rating | Score\nGreen | 1\nRed | 3", "Green | On target\nRed | Late", "Ward | Seats\nGreen | 2\nQuay | 3"],
+)
+def test_other_lines_with_bars_are_no_totals(lines):
+    pack = under(lines)
+    assert pack.rag_tables[-1].summary is None
+    assert sum(block.table is not None for block in pack.sections[0].blocks) == 1

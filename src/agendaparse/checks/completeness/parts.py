@@ -12,6 +12,7 @@ from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
 from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.typed_totals import are_totals
 from agendaparse.grammar.text import contains_any
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, Section, SectionBlock
 
@@ -46,13 +47,13 @@ def check_parts(pack: AgendaPack) -> Iterator[Diagnostic]:
 
 
 def _lines(block: SectionBlock) -> Iterable[str]:
-    """The lines of a block. A coloured table has its own diagnostics, and a profile may ignore a table's ratings."""
+    """The lines of a block. Totals and coloured tables have their own checks, and a profile may ignore ratings."""
     if block.table is None:
         return [block.full_text]
     grades = GRADES.intersection(colour for row in block.table.colours for colour in row)
     if len(grades) > 1 or any(header in IGNORED_COLUMNS for header in block.table.columns):
         return []
-    return lines_of([block])
+    return [] if are_totals([block.table.columns, *block.table.rows]) else lines_of([block])
 
 
 def _is_claimed(mark: PartMark, values: Iterable[str | None]) -> bool:

@@ -39,6 +39,7 @@ from agendaparse.grammar.tables.typed_rows import (
     filled_lines,
     join_cells,
 )
+from agendaparse.grammar.tables.typed_totals import find_typed_totals
 from agendaparse.grammar.text import contains_any
 from agendaparse.limits import check_table_size
 from agendaparse.runtime.deadline import checkpoint
@@ -69,7 +70,7 @@ def mentions_status(text: str) -> bool:
 
 
 def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> list[TypedTable]:
-    """The tables with a column of statuses, and the work plans, in order.
+    """The tables with a column of statuses, their totals, and the work plans, in order.
 
     Args:
         lines: Lines of text. A form feed must be on a line of its own.
@@ -87,9 +88,9 @@ def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> lis
 def _rated_tables(lines: Sequence[str], align: Aligner) -> list[TypedTable]:
     cues = [index for index, line in enumerate(lines) if mentions_status(line)]
     tables = list(_headed_tables(lines, cues, align))
-    for find in (find_rated_lists, find_single_spaced_tables):
+    for found in (find_typed_totals(lines), find_rated_lists(lines, cues), find_single_spaced_tables(lines, cues)):
         taken = {index for table in tables for index in table.lines}
-        tables += (table for table in find(lines, cues) if taken.isdisjoint(table.lines))
+        tables += (table for table in found if taken.isdisjoint(table.lines))
     return tables
 
 

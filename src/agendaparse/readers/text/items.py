@@ -18,11 +18,12 @@ def text_block(text: str) -> Block:
     return Block(text=text, style=PLAIN, capitals=in_capitals(text))
 
 
-def text_table(rows: Sequence[list[str]], method: str = "source") -> Table:
+def text_table(rows: Sequence[list[str]], method: str = "source", *, has_header: bool = False) -> Table:
     """A table with these texts. A row of one text spans all columns."""
     cells = []
     for row, texts in enumerate(rows):
         colspan = len(rows[0]) if len(texts) == 1 else 1
         for column, text in enumerate(map(normalise, texts)):
-            cells.append(Cell(row, column, [text_block(text)] if text else [], colspan=colspan))
+            blocks = [text_block(text)] if text else []
+            cells.append(Cell(row, column, blocks, colspan=colspan, header=has_header and row == 0))
     return Table(cells, method)
