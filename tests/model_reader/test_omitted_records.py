@@ -210,3 +210,15 @@ def test_a_record_that_is_listed_under_another_minute_is_moved_whole(tmp_path, t
     (moved,) = getattr(minutes.item(4), name)
     assert getattr(moved, kept) is not None
     assert getattr(minutes.item(5), name) == ()
+
+
+def test_an_omitted_application_without_a_reference_stays_if_it_has_a_site_and_a_proposal(tmp_path):
+    paper = PAPER.replace("31/0107/F 9 Quay Street, Aslow. Two", "Site: 9 Quay Street, Aslow\n\nProposal: Two")
+    items = [{"title": f"@{title}"} for title in RECORDS]
+    items[-1]["applications"] = [{"reference": "@31/0412/F"}, {"reference": "@30/2210/LB"}]
+    pack = parse(paper, {"kind": "minutes", "items": items}, tmp_path)
+    assert "items" in pack.sections[0].model.parts
+    cases = pack.minutes[0].item(5).applications
+    assert [(case.site, case.proposal) for case in cases if not case.reference] == [
+        ("9 Quay Street, Aslow", "Two dormer windows")
+    ]

@@ -155,3 +155,18 @@ def test_a_motion_with_another_seconder_is_another_motion(tmp_path):
     first, second = FLOATED | {"seconder": "@Oak^floated"}, FELL | {"mover": "@Elm^plan", "seconder": "@Fir^plan"}
     _, item = read(tmp_path, pages, {"motions": [first]}, {"motions": [second]})
     assert results(item) == [("Elm", None), ("Elm", "lost")]
+
+
+def test_where_two_parts_of_a_motion_differ_the_earlier_stands(tmp_path):
+    pages = [["Elm floated a freeze of the dues."], ["There was talk."], ["So the freeze of the dues fell."]]
+    second = FELL | {"text": "@the freeze of the dues"}
+    (motion,) = read(tmp_path, pages, {"motions": [FLOATED]}, {"motions": [second]})[1].motions
+    assert (motion.text, motion.outcome) == ("a freeze of the dues", "lost")
+
+
+@pytest.mark.parametrize(("later", "severity"), [([], "info"), (["@Words that are not printed"], "warning")])
+def test_a_misquotation_in_a_later_part_leaves_a_sentence_in_doubt(tmp_path, later, severity):
+    pages = [["Two cranes were approved for repair."], ["There was talk."], ["Job: sweep the slipway."]]
+    second = {"narrative_decisions": later, "actions": [{"text": "@sweep the slipway."}]}
+    pack, _ = read(tmp_path, pages, {"narrative_decisions": []}, second)
+    assert [note.severity for note in pack.diagnostics if note.code == "decision-unclaimed"] == [severity]

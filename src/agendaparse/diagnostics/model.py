@@ -49,7 +49,7 @@ ENTRIES = (
         "It is `info` unless they contradict each other, or only one has a decision with a cue. "
         "It is also `info` if the rules "
         "flagged that part of the paper or left it empty. A record that was kept although the model denies it "
-        "is always a warning.",
+        "is always a warning, as is a name or an action that the model's list lacks.",
         "Compare both with the cited page. `Section.model.parts` says whose value the result has.",
     ),
     CatalogueEntry(

@@ -72,7 +72,8 @@ ENTRIES = (
     CatalogueEntry(
         "decision-unclaimed",
         "warning",
-        "A minute or report has the wording of a decision or recommendation that was not extracted.",
+        "A minute or report has the wording of a decision or recommendation that was not extracted. "
+        "It is `info` if a model set that sentence aside.",
         "Read the minute's `paragraphs`, or the cited page.",
         parts=("items", "recommendations"),
     ),

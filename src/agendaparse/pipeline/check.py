@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.completeness.findings import about
 from agendaparse.checks.completeness.front_sheet import check_front_sheet
@@ -16,18 +18,22 @@ from agendaparse.checks.readings import check_attendance, check_minute_headings,
 from agendaparse.checks.statuses import check_statuses
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.minute_links import MinutePosition
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
 
-def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerpt: bool) -> AgendaPack:
+def checked(
+    pack: AgendaPack, labelled: LabelledPack, ctx: Context, reread: Collection[MinutePosition], *, is_excerpt: bool
+) -> AgendaPack:
     """Return the pack with its diagnostics and quality.
 
     Args:
         pack: The pack as extracted, with the diagnostics of the earlier stages.
         labelled: The structure it was extracted from.
         ctx: Collects the diagnostics.
+        reread: The minutes whose decisions without a cue a language model chose.
         is_excerpt: Whether only some pages were requested, so that the others are not missing.
     """
     papers = labelled.papers
@@ -42,7 +48,7 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerp
         ctx.guarded(_check_appendices, labelled, ctx)
     found = [
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
-        *(ctx.guarded(check_completeness, pack, ctx.diagnostics) or ()),
+        *(ctx.guarded(check_completeness, pack, ctx.diagnostics, reread) or ()),
     ]
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()

@@ -102,8 +102,7 @@ def merge_model_reading(
     kinds = _other_kinds(rules, answers, starts.uses)
     rules = rules.under(kinds.kinds)
 
-    merged = _merge(rules, answers, kinds.uses, (*starts.diagnostics, *unanswered, *kinds.diagnostics))
-    return rules.unchecked._replace(pack=merged)
+    return _merge(rules, answers, kinds.uses, (*starts.diagnostics, *unanswered, *kinds.diagnostics))
 
 
 def _withheld_pages(rules: _Rules) -> set[int]:
@@ -289,12 +288,13 @@ def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mappin
 
 def _merge(
     rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse], diagnostics: Sequence[Diagnostic]
-) -> AgendaPack:
+) -> Stages:
     """Merge each paper's readings, and note on its section what the model chose."""
     pack = rules.unchecked.pack
     cite = context_of(rules.split.layout).cite_each
     papers: list[AgendaPack] = []
     found = list(diagnostics)
+    reread: set[MinutePosition] = set()
     warnings = by_section(warnings_in(rules.pack.diagnostics), rules.pack)
     by_rules = by_paper(pack)
     for paper, own, own_warnings in zip(rules.split.papers, by_rules, warnings, strict=True):
@@ -307,14 +307,16 @@ def _merge(
             merged = merge_paper(own, answer.reading, answer.text, cite, flagged)
             own = merged.pack
             use = _with_parts(use, answer.model, merged.parts)
-            found += in_minutes(sum(len(earlier.minutes) for earlier in papers), merged.diagnostics)
+            minutes_index = sum(len(earlier.minutes) for earlier in papers)
+            found += in_minutes(minutes_index, merged.diagnostics)
+            reread.update((minutes_index, index) for index in merged.reread)
         papers.append(own.model_copy(update={"sections": (own.sections[0].model_copy(update={"model": use}),)}))
     in_paper_order = [minutes for own in by_rules for minutes in own.minutes]
     of_rules = relinked(pack.diagnostics, new_positions(pack.minutes, in_paper_order))
     of_rules = relinked(of_rules, _merged_positions(by_rules, papers))
     pack = joined(pack, papers)
     kept = (diagnostic for diagnostic in of_rules if not _is_about_replaced_part(diagnostic, pack.sections))
-    return pack.model_copy(update={"diagnostics": (*kept, *found)})
+    return rules.unchecked._replace(pack=pack.model_copy(update={"diagnostics": (*kept, *found)}), reread=reread)
 
 
 def _merged_positions(

@@ -5,10 +5,12 @@ Each returns a value and leaves its input unchanged.
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout
 from agendaparse.models import AgendaPack
+from agendaparse.models.minute_links import MinutePosition
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.extract import build_pack, with_meeting_status
@@ -21,11 +23,15 @@ from agendaparse.pipeline.typed_labels import with_typed_labels
 
 
 class Stages(NamedTuple):
-    """The result of a parse, with the pages and the structure that it was read from."""
+    """The result of a parse, with the pages and the structure that it was read from.
+
+    `reread` has the minutes whose decisions without a cue a language model chose.
+    """
 
     layout: DocumentLayout
     labelled: LabelledPack
     pack: AgendaPack
+    reread: Collection[MinutePosition] = ()
 
 
 def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
@@ -50,7 +56,7 @@ def check_pack(stages: Stages) -> Stages:
 
         pack = ctx.guarded(with_deferrals, pack) or pack
     source = stages.layout.source
-    pack = checked(pack, stages.labelled, ctx, is_excerpt=source.is_excerpt)
+    pack = checked(pack, stages.labelled, ctx, stages.reread, is_excerpt=source.is_excerpt)
     if pack.minutes:  # after the checks, which count what the readers found
         from agendaparse.matching.substantive import with_substantive_wordings
 

@@ -6,7 +6,7 @@ look for the wording of a fact, and report it if no record accounts for it.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from agendaparse.checks.completeness.actions import check_actions
 from agendaparse.checks.completeness.applications import check_forms
@@ -25,15 +25,18 @@ from agendaparse.checks.completeness.reports import check_report
 from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.checks.completeness.tables import check_tables
 from agendaparse.models import AgendaPack, Diagnostic
-from agendaparse.models.minute_links import in_minutes
+from agendaparse.models.minute_links import MinutePosition, in_minutes
 
 
-def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> list[Diagnostic]:
+def check_completeness(
+    pack: AgendaPack, earlier: Sequence[Diagnostic] = (), reread: Collection[MinutePosition] = ()
+) -> list[Diagnostic]:
     """Report text that should have given a record, records that lack a field, and implausible values.
 
     Args:
         pack: The pack as extracted.
         earlier: The findings of other checks. A table that they report is not reported again.
+        reread: The minutes whose decisions without a cue a language model chose.
     """
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
     for index, (minutes, blocks) in enumerate(with_blocks(pack.minutes, pack.sections, "minutes")):
@@ -41,7 +44,7 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
             "minutes",
             check_minutes_outline(minutes, blocks),
             check_attendees(minutes, blocks),
-            check_decisions(minutes, blocks),
+            check_decisions(minutes, blocks, {item for owner, item in reread if owner == index}),
             check_listed_applications(minutes, blocks),
             check_motions(minutes, blocks, is_read_twice=_has_items_of_model(blocks, pack)),
             check_actions(minutes, blocks),

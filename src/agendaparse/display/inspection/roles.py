@@ -73,7 +73,8 @@ class Roles:
         """Parse the document."""
         number_blocks(layout, count(1))
         self._unsplit = layout
-        self._layout, self._labelled, self._pack = run_stages(layout)
+        stages = run_stages(layout)
+        self._layout, self._labelled, self._pack = stages.layout, stages.labelled, stages.pack
         self._reprint = self._layout.source.reprint
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]

@@ -100,7 +100,8 @@ def review(
             shown = pack
             traced = None
             if shown is None:
-                layout, _, shown = run_stages(layout, reader=reader)
+                stages = run_stages(layout, reader=reader)
+                layout, shown = stages.layout, stages.pack
             elif layout.source.has_block_numbers:
                 traced = run_stages(layout).pack
             parts.append(ReviewData(shown, page_blocks(as_printed(layout), shown), images, traced))

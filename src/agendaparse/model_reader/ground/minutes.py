@@ -45,6 +45,7 @@ class ItemDraft:
         records: Its records, for each field that the answer speaks of.
         denied: The fields in which the answer states that it has no record.
         rest: The rest of a decision that started before the text of the request.
+        is_misquoted: Whether the answer quotes words for one of its records that are not printed.
     """
 
     heading: models.MinuteItem | None
@@ -53,6 +54,12 @@ class ItemDraft:
     records: dict[ItemField, list[Placed[Any]]] = field(default_factory=dict)
     denied: frozenset[ItemField] = frozenset()
     rest: Span | None = None
+    is_misquoted: bool = False
+
+    @property
+    def has_all_decisions(self) -> bool:
+        """Whether the answer says which of its sentences are decisions, and none of them can have been lost."""
+        return "narrative_decisions" in self.records and not self.is_misquoted
 
 
 def minute_at(drafts: Sequence[ItemDraft], position: Position) -> int:
@@ -105,10 +112,13 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
     """Yield the minutes of one window."""
     for item in items:
         fields = heading_fields(item, ground)
+        missing = ground.missing
         records = _records(item, ground)
+        is_misquoted = ground.missing > missing
         if fields.spans:
             denied = frozenset(name for name in records if getattr(item, name) == [])
-            yield ItemDraft(*placed_at(fields.build(models.MinuteItem), _in_flow(fields.spans)), records, denied)
+            heading = placed_at(fields.build(models.MinuteItem), _in_flow(fields.spans))
+            yield ItemDraft(*heading, records, denied, is_misquoted=is_misquoted)
             continue
         starts = [placed.start for found in records.values() for placed in found]
         if rest := _rest_of_decision(item, ground):
@@ -116,7 +126,7 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
         if starts:
             # If the heading was not found, its records must not go to the minute before.
             heading_lost = models.MinuteItem() if item.number or item.title else None
-            yield ItemDraft(heading_lost, min(starts), min(starts), records, rest=rest)
+            yield ItemDraft(heading_lost, min(starts), min(starts), records, rest=rest, is_misquoted=is_misquoted)
 
 
 def _in_flow(heading: Sequence[Span]) -> Sequence[Span]:

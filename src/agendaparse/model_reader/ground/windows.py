@@ -81,7 +81,7 @@ def _before(entry: int, draft: ItemDraft) -> ItemDraft:
 def _with_records(draft: ItemDraft, rest: ItemDraft) -> ItemDraft:
     names = draft.records | rest.records
     records = {name: [*draft.records.get(name, ()), *rest.records.get(name, ())] for name in names}
-    return replace(draft, records=records)
+    return replace(draft, records=records, is_misquoted=draft.is_misquoted or rest.is_misquoted)
 
 
 def _without_repeats(later: ItemDraft, earlier: ItemDraft) -> ItemDraft:

@@ -25,11 +25,12 @@ class Restored(NamedTuple):
 
     Attributes:
         drafts: The minutes.
-        denied: Each record that was kept although the answer says that there is none, with the index of its minute.
+        disputed: The records that were kept against the answer, each with the index of its minute. The answer says
+            that there is none or, of an action, it lists only others.
     """
 
     drafts: list[ItemDraft]
-    denied: list[tuple[int, models.Record]]
+    disputed: list[tuple[int, models.Record]]
 
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> Restored:
@@ -47,17 +48,20 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
             settled += accounted_for
     for name in _LISTED_FIELDS:
         _leave_out_moved(name, merged, rules, unchanged)
-    denied = []
+    lists_actions = any(draft.records.get("actions") for draft in drafts)
+    disputed = []
     for name, placed in omitted_records(merged, rules):
         index = minute_at(merged, placed.start)
+        if placed in settled:
+            continue
         records = merged[index].records
         keeps_all = name not in records and index in unchanged  # of the rules' records of that kind
-        if keeps_all or placed in settled:
-            continue
-        records[name] = sorted([*records.get(name, ()), placed], key=lambda record: record.start)
-        if name in merged[index].denied:
-            denied.append((index, placed.record))
-    return Restored(merged, denied)
+        if not keeps_all:
+            records[name] = sorted([*records.get(name, ()), placed], key=lambda record: record.start)
+        is_unlisted_action = name == "actions" and lists_actions and not merged[index].is_misquoted
+        if name in merged[index].denied or is_unlisted_action:
+            disputed.append((index, placed.record))
+    return Restored(merged, disputed)
 
 
 def _leave_out_moved(
