@@ -143,5 +143,7 @@ def test_a_pack_forgets_what_is_removed_from_its_minutes_and_its_section(pack):
         "minutes": (minutes.model_copy(update={"items": minutes.items[:2]}),),
         "sections": (section.model_copy(update={"blocks": section.blocks[:-2]}),),
     }
+    emptied = section.model_copy(update={"blocks": None})
     assert not has(pack.model_copy(update=public), "complained")
     assert not has(pack.model_copy(update=public | {"sections": ()}), "complained")
+    assert not has(pack.model_copy(update=public | {"sections": (emptied,)}).minutes[0], "complained")

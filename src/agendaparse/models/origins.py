@@ -88,7 +88,7 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
                 origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
             paper = None
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
-                paper = PaperText(section.blocks)
+                paper = PaperText(section.blocks or ())
             placed.append(_with_origin(record, origin, paper))
         _set_if_changed(pack, name, placed)
 
