@@ -142,7 +142,7 @@ def _item_entry(item: MinuteItem) -> Entry:
 def _item_text(item: MinuteItem) -> DisplayPart | None:
     """The paragraphs and tables of a minute, under a title that says how much they hold."""
     size = ", ".join(filter(None, (counted(len(item.text.split()), "word"), counted(len(item.tables), "table"))))
-    body = [_paragraphs(item), *(printed_table(table).folded() for table in item.tables)]
+    body: list[Content] = [_paragraphs(item), *(printed_table(table).folded() for table in item.tables)]
     return DisplayPart(size, body, is_folded=True, call="the view of this item alone") if size else None
 
 
@@ -167,7 +167,7 @@ def _motions_before(item: MinuteItem, position: int) -> int:
     own = 0 if decision.motion_index is None else decision.motion_index + 1
     recorded_later = [other.motion_index for other in later if other.motion_index is not None]
     following = item.motions[own : min((index for index in recorded_later if index >= own), default=None)]
-    if decision.basis != "motion" and all(map(_has_position, (decision, *following))):
+    if decision.basis != "motion" and _has_position(decision) and all(map(_has_position, following)):
         start = reading_position(decision.where[0])
         return own + len(list(takewhile(lambda motion: reading_position(motion.where[0]) <= start, following)))
     if decision.motion_index is None:
