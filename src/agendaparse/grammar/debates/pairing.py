@@ -195,7 +195,7 @@ def refers_to_proposal(text: str) -> bool:
 
 def has_all_words(text: str, other: str) -> bool:
     """Return whether a text has every word of another, apart from figures."""
-    return _stems(text).issuperset(filter(str.isalpha, _stems(other)))
+    return _stems(text).issuperset(stem for stem in _stems(other) if stem.isalpha())
 
 
 def has_word(text: str, word: str) -> bool:
