@@ -220,7 +220,7 @@ def test_a_timeline_shows_the_matter_and_folds_passing_mentions(archive):
         words(found, in_sight=True),
         "3 items · 3 decisions", "Latest decision found: taken by Cabinet on 10 Dec 2030",
         "15 Oct 2030", "1 report and what was",
-        "[Resolved]", "5 Nov 2030", "Carried 4–3", "10 Dec 2030", "Mentioned in passing (3 other items)",
+        "[RESOLVED]", "5 Nov 2030", "Carried 4–3", "10 Dec 2030", "Mentioned in passing (3 other items)",
     )  # fmt: skip
     for folded in ("kiosk", "Cabinet is asked to", "Elvin"):
         assert folded in words(found)
@@ -308,7 +308,7 @@ def test_a_result_stands_alone_only_if_it_is_that_of_the_decision(tmp_path, kind
     motion = {"kind": kind, "text": "that the pier be sold", "outcome": outcome}
     item = {"title": "Pier", "motions": [motion], "resolutions": [{"text": "that the pier be sold in ten years"}]}
     shown = lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
-    assert shown[5 : shown.index("[Resolved] that the pier be sold in ten years")] == expected
+    assert shown[5 : shown.index("[RESOLVED] that the pier be sold in ten years")] == expected
 
 
 def test_a_timeline_cites_the_business_rather_than_an_interest_in_it(tmp_path):

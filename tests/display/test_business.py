@@ -72,7 +72,7 @@ def test_a_minute_prints_its_debate_in_order():
         "Full council · 20 Feb 2031 · Minute 74 · line 5",
         "Budget",
         "",
-        "[Resolved] that the budget be approved.",
+        "[RESOLVED] that the budget be approved.",
         "",
         "Debate (3 motions)",
         "Motion · moved by Councillor Oakford, seconded by Councillor Yewley · line 7",
@@ -128,7 +128,7 @@ def test_each_decision_follows_its_own_motion_in_a_meeting():
             {"text": "Paint it.", "motion_index": 1},
         ],
     )
-    expected = "Motion · Ash · Carried[Resolved] Let it.[Resolved] Wait.Motion · Elm · Carried[Resolved] Paint it."
+    expected = "Motion · Ash · Carried[RESOLVED] Let it.[RESOLVED] Wait.Motion · Elm · Carried[RESOLVED] Paint it."
     assert in_sight(Minutes(items=[item])).endswith(expected)
 
 
@@ -314,8 +314,8 @@ def test_the_voters_unfold_below_the_wording_of_their_motion():
 @pytest.mark.parametrize(
     ("printed", "shown"),
     [
-        ("AGREED to receive an update in June.", "[Noted] to receive an update in June."),
-        ("AGREED that the pier be let.", "[Resolved] that the pier be let."),
+        ("AGREED to receive an update in June.", "[NOTED] to receive an update in June."),
+        ("AGREED that the pier be let.", "[RESOLVED] that the pier be let."),
     ],
 )
 def test_the_word_before_a_decision_is_marked_as_a_label(printed, shown):

@@ -72,7 +72,7 @@ def test_minutes_show_attendance_and_decisions() -> None:
         "16  The boat · 46 words",
         "    Motion · Cllr. Ash, seconded by Cllr. Elm · Carried 3–1",
         "      that a boat be bought.",
-        "    [Recommended to Cabinet] That it be recommended to Cabinet that",
+        "    [RECOMMENDED to Cabinet] That it be recommended to Cabinet that",
         "      a) a boat be bought; and",
         "      b) two oars be found.",
         "    Action · Clerk",

@@ -25,13 +25,14 @@ ATTENDED: dict[AttendanceStatus, str] = {
     "present": "Present", "virtual": "Attending remotely", "also_present": "Also present", "officer": "Officers",
     "apologies": "Apologies", "absent": "Absent",
 }  # fmt: skip
-DECISIONS = {"resolved": "Resolved", "recommended": "Recommended", "noted": "Noted"}
+DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
+_WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
 WITHDREW = {True: "left the room", False: "stayed", None: None}
 
 
 def decision_label(kind: str, basis: str | None) -> str:
-    """Our label for a decision, which need not be its printed cue. Only one that has a cue is called resolved."""
-    return "Decided" if kind == "resolved" and basis in ("narrative", "motion") else DECISIONS[kind]
+    """Our label for a decision, which need not be its printed cue. Capitals are kept for one that has a cue."""
+    return (_WITHOUT_CUE if basis in ("narrative", "motion") else DECISIONS)[kind]
 
 
 def declarer(declaration: Declaration) -> str:

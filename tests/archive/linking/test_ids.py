@@ -171,7 +171,7 @@ def test_the_timeline_of_a_hit_in_an_appendix(archive):
 
 
 def test_the_timeline_on_the_command_line(archive):
-    assert "  [Resolved] that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
+    assert "  [RESOLVED] that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
     assert "Mentioned in passing" in run("timeline", archive.store.url, "cracked").stdout  # a word of the report's text
     events = json.loads(run("timeline", archive.store.url, f"{JULY}|3", "--format", "json").stdout)
     assert [event["citation"] for event in events][:2] == ["june/agenda.md, line 11", "report.md, lines 1-19"]
