@@ -88,9 +88,9 @@ def papers(number: int) -> Iterator[tuple[str, m.AgendaPack]]:
 
     name, business = meeting_name(number), titles(number)
     agenda = tuple(m.AgendaItem(number=str(n), title=title) for n, title in enumerate([*STANDING, *business], 1))
-    yield paper("Agenda", "front_sheet", "Agenda", meeting=m.Meeting(**name), agenda=agenda)
-    yield paper("Printed minutes", "minutes", "Minutes", minutes=(minutes(number),))
-    yield paper("Previous minutes", "minutes", "Minutes", minutes=(minutes(number - len(COMMITTEES)),))
+    yield paper("Agenda", "front_sheet", f"Agenda for {name['date']}", meeting=m.Meeting(**name), agenda=agenda)
+    for file, own in (("Printed minutes", minutes(number)), ("Previous minutes", minutes(number - len(COMMITTEES)))):
+        yield paper(file, "minutes", f"Minutes of {own.date}", minutes=(own,))
     for index, title in enumerate(business):
         subject = f"Survey of {WORDS[(number + index) % len(WORDS)]}"
         report = m.Report(
