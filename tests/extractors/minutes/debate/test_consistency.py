@@ -80,6 +80,7 @@ def test_only_a_decision_beside_the_movers_in_their_paragraph_may_have_other_wor
         "The motion was carried.\nRESOLVED that £200 be spent on a toll booth.",
         f"RESOLVED {ELSEWHERE}\nThe motion was then agreed.",
         f"RESOLVED {ELSEWHERE}\nCarried.",
+        f"The motion was carried.\nRESOLVED {ELSEWHERE}\nAll were in favour.",
         f"RESOLVED {ELSEWHERE}\nOn being put to the vote, all were in favour.",
         "RESOLVED that £200 be spent on a toll booth.\nRESOLVED that the toll be £3.",
         "RESOLVED unanimously that the toll be £3.",
@@ -108,6 +109,12 @@ def test_a_motion_that_may_be_the_lost_amendment_must_be_resolved_in_full(speech
     assert ("motion-unclaimed" in warnings) is not is_carried
 
 
+def test_a_carried_amendment_may_differ_from_the_final_decision():
+    amendment = "Cllr Fir moved an amendment, seconded by Cllr Oak, that the toll be £2.\nThe amendment was carried.\n"
+    item, _ = typed_minute(f"{TOLL}{amendment}RESOLVED that the toll be £2.50.")
+    assert summaries(item) == "original Ash; amendment Fir carried"
+
+
 def applications(*paragraphs, council="District"):
     head = f"Wickmere {council} Council\n\nMinutes of the Planning Committee held on 7 May 2031\n\nPresent: Cllr Ash"
     parts = [head, "1. Apologies", "None.", "2. Planning Applications", *paragraphs, "3. Close", "9 pm"]
@@ -119,6 +126,7 @@ PORCH = "31/0412/FUL - 4 Mill Lane, Wickmere - Erection of a porch"
 BARN = "31/0413/FUL - Hill Farm, Wickmere - Erection of a barn"
 GRANT = "It was proposed by Councillor Ash and seconded by Councillor Elm that planning permission be granted."
 OUTVOTED = "For: 2, Against: 5"
+RESOLVED = "RESOLVED that planning permission be granted."
 
 
 @pytest.mark.parametrize("result", [OUTVOTED, "The motion was withdrawn.", "Councillor Ash withdrew the motion."])
@@ -128,6 +136,7 @@ OUTVOTED = "For: 2, Against: 5"
         GRANT,
         "Councillor Ash moved, seconded by Councillor Elm, that the application be refused.",
         "Councillor Ash moved, seconded by Councillor Elm:\n\nThat the application be refused.",
+        "Motion\n\nThat the application be refused.\n\nProposed by Councillor Ash, seconded by Councillor Elm.",
     ],
 )
 def test_a_lost_or_withdrawn_motion_gives_an_application_no_outcome(motion, result):
@@ -142,7 +151,7 @@ def test_a_lost_motion_is_not_the_comment_of_a_parish():
 @pytest.mark.parametrize(
     "ending",
     [
-        "RESOLVED that planning permission be granted.",
+        RESOLVED,
         "After more debate the Committee agreed that planning permission be granted.",
         f"{GRANT.replace('Ash', 'Oak')}\n\nFor: 4, Against: 3",
     ],
@@ -155,3 +164,14 @@ def test_a_later_decision_in_the_words_of_a_lost_motion_stands(ending):
 def test_each_application_has_the_result_of_its_own_motion():
     found = applications(PORCH, GRANT, "For: 5, Against: 2", BARN, GRANT, OUTVOTED)
     assert found == [("granted", True), (None, False)]
+
+
+@pytest.mark.parametrize(
+    ("debate", "expected"),
+    [
+        (["Cllr Ash moved refusal, seconded by Cllr Elm.", OUTVOTED, "A further vote was carried by 5 to 2."], None),
+        ([GRANT.replace("granted.", "granted; (b) That no terms apply."), OUTVOTED, RESOLVED], "granted"),
+    ],
+)
+def test_the_sentence_that_decides_is_compared_with_the_lost_motion(debate, expected):
+    assert [outcome for outcome, _ in applications(PORCH, *debate)] == [expected]
