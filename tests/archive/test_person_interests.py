@@ -30,6 +30,13 @@ def interests(person):
         ("Councillor Elm abstained.", True),
         ("Councillor Elm had a dispensation to speak.", True),
         ("Councillor Elm returned to the room.", True),
+        ("Councillor Elm did not speak or vote.", True),
+        ("Councillor Elm did not take any part.", True),
+        ("Councillor Elm refrained from voting.", True),
+        ("Councillor Elm sat in the public gallery.", True),
+        ("Councillor Elm stepped out for this item.", True),
+        ("Councillor Elm left at noon.", True),
+        ("Elm Road residents did not vote in the poll.", False),
         ("Councillor Elm asked about the rent.", False),
         ("Councillor Elm withdrew her question.", False),
         ("Councillor Elm spoke of the mud left by the tide.", False),
@@ -52,6 +59,14 @@ def test_what_the_member_did_at_the_item_is_quoted(tmp_path, business, quoted):
         (" The Clerk had granted a dispensation.", True),
         ("\n\nThe Clerk had granted a dispensation.", False),
         (" Councillor Oak had a dispensation.", False),
+        (" Having done so, she left.", True),
+        (" Both agreed to take no part.", True),
+        (" Left the room.", True),
+        (" The interest was in the register.", True),
+        (" The Chair declared an interest as a neighbour and took no part.", False),
+        (" Oak took no part.", False),
+        (" Like Councillor Oak, she is a tenant.", False),
+        ("\n\nThey were reminded of the register.", False),
         (" The register was signed.", False),
     ],
 )
@@ -97,6 +112,19 @@ def test_each_of_two_interests_has_only_its_own_sentence(tmp_path):
 
 def test_interests_that_are_declared_at_different_items_stay_apart(tmp_path):
     assert interests(person_of(tmp_path, SECOND, "Councillor Elm declared an interest as a tenant."))[0] == "(2)"
+
+
+@pytest.mark.parametrize(("first", "count"), [("pecuniary", "(2)"), ("prejudicial", "(1)")])
+def test_a_pecuniary_interest_is_not_joined_to_one_of_another_class(tmp_path, first, count):
+    again = "Councillor Elm declared a personal interest as her brother was the surveyor."
+    assert interests(person_of(tmp_path, DECLARED.replace("pecuniary", first), again))[0] == count
+
+
+def test_the_row_of_a_table_of_interests_is_quoted_after_its_fields(tmp_path):
+    row = "Cllr Elm | 3 | Pecuniary, as a tenant | Took no part"
+    table = f"| Member | Item | Interest | Action |\n|---|---|---|---|\n| {row} |\n| Cllr Oak | 3 | Personal | Left |"
+    shown = interests(person_of(tmp_path, table))
+    assert shown[2 : shown.index("What was decided")] == ["Pecuniary, as a tenant", row]
 
 
 def test_a_copy_shows_the_fields_of_the_declaration(tmp_path):

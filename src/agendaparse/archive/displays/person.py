@@ -189,9 +189,13 @@ def _interest(account: InterestAccount, council: str | None, sources: Sources) -
 
 
 def _words_of(account: InterestAccount) -> list[str]:
-    """The minutes' sentences, after the fields of any declaration that they do not quote, such as a row of a table."""
+    """The minutes' sentences, after the fields of any declaration that they do not quote.
+
+    A row of a table needs the fields too, because it lacks the headings of its columns.
+    """
     quoted = list(dict.fromkeys(sentence.text for sentence in account.sentences))
-    unquoted = (row for row in account.rows if not quoted or not contains_wording(" ".join(quoted), row.interest))
+    prose = " ".join(text for text in quoted if " | " not in text)
+    unquoted = (row for row in account.rows if not prose or not contains_wording(prose, row.interest))
     return [*dict.fromkeys(map(_fields_of, unquoted)), *quoted]
 
 

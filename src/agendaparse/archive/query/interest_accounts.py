@@ -26,17 +26,19 @@ OPENING_CHARS: Final = 40  # of an interest, by which its sentence is found
 _CONDUCT: Final = regex.compile(
     r"""(?ix) \b (?:
       (?: an | his | her | their | of | declared | personal | pecuniary | prejudicial ) \ interests? | dispensation
-    | no \ (?: further\  )? part                                                    # took no part
-    | (?: not | \w+n['’]t | neither | nor ) \ (?: be\  | to\  )? (?: tak\w+\ part | participat\w+ | vot\w+ | present )
+    | (?: no | not | \w+n['’]t | neither | nor | without | from )                   # did not take any part
+      (?: \ \w+ ){0,3} \ (?: part | role | participat\w+ | vot\w+ | present | join\w* | involve\w+ | attend\w* )
     | (?: and | but | s?he | they | to | (?-i:\p{Lu})\w+ ) \ (?-i:abstain)\w*    # not "two abstained", or a roll call
-    | (?-i:absent)\w* | recused
-    | (?: left | leave | withdr[ae]w | returned | re-?joined | remained | stayed )  # not "withdrew her amendment"
-      (?= \W*$ | [,;] | \ (?: for | during | while | whilst | before | from | and ) \b
-        | (?: \ to | \ in )? \ the\ (?: \w+\  )? (?: room | meeting | chamber | hall | table ) )
+    | (?-i:absent)\w* | recused | the\ (?: \w+\  )? (?: room | chamber | gallery )
+    | (?: left | leave | withdr[ae]w | returned | re-?joined | remained | stayed | (?: stepped | stood | sat )\ \w+ )
+      (?= \W*$ | [,;] | \ (?: at | for | during | while | whilst | before | from | and ) \b  # not "withdrew her motion"
+        | (?: \ to | \ in )? \ the\ (?: \w+\  )? (?: room | chamber | meeting | hall | table ) )
     ) \b"""
 )
-_LIST_ITEM: Final = regex.compile(r"(?<= )(?=•)|(?<=[.;:] )(?=\(?(?:[ivx]{1,4}|[a-z]|\d\d?)\) )")  # in one paragraph
-_PRONOUN: Final = regex.compile(r"(?:(?:As|Although|However|Therefore)\b,? )?(?i:he|she|they|his|her)\b")
+_LIST_ITEM: Final = regex.compile(r"(?<=\n)|(?<= )(?=•)|(?<=[.;:] )(?=\(?(?:[ivx]{1,4}|[a-z]|\d\d?)\) )")
+_PRONOUN: Final = regex.compile(r"(?:\w+ |[^,]{1,60}, )??(?i:s?he|they|his|her|both|neither)\b")
+_SAME_INTEREST: Final = regex.compile(r"(?i)\b(?:dispensation|(?:the|this) (?:\S+ )?interest)\b")
+_END_OF_NAME: Final = r"(?![\w-])(?! \p{Lu})"  # not "Elm Road"
 _SOMEBODY: Final = regex.compile(rf"\b{ANY_TITLE}\.? \p{{Lu}}")
 
 
@@ -68,21 +70,21 @@ def minute_id(record: str) -> str:
 
 def distinct_interests(interests: Sequence[DeclaredInterest]) -> list[InterestAccount]:
     """Group rows by interest. One that is minuted at the start of a meeting, and again at its item, is one."""
-    found: list[list[DeclaredInterest]] = []
-    for of_meeting in grouped(interests, lambda row: row.declaration.partition("/items/")[0]).values():
-        distinct: list[list[DeclaredInterest]] = []
-        for rows in grouped(of_meeting, lambda row: row.declaration).values():
-            if earlier := next((others for others in distinct if _repeats(rows, others)), None):
-                earlier += rows
-            else:
-                distinct.append(list(rows))
-        found += distinct
-    return [InterestAccount(rows, (), {}) for rows in found]
+    by_meeting: dict[str, list[list[DeclaredInterest]]] = {}
+    for declaration, rows in grouped(interests, lambda row: row.declaration).items():
+        distinct = by_meeting.setdefault(declaration.partition("/items/")[0], [])
+        if earlier := next((others for others in distinct if _repeats(rows, others)), None):
+            earlier += rows
+        else:
+            distinct.append(list(rows))
+    return [InterestAccount(rows, (), {}) for distinct in by_meeting.values() for rows in distinct]
 
 
 def _repeats(rows: Sequence[DeclaredInterest], earlier: Sequence[DeclaredInterest]) -> bool:
-    """Whether a declaration is in another minute than an earlier one, and has its business or else its words."""
+    """Whether a declaration is in another minute than an earlier one, with its class and its business or words."""
     if minute_id(rows[0].declaration) in {minute_id(row.declaration) for row in earlier}:
+        return False
+    if {rows[0].kind, earlier[0].kind} - {None} > {"pecuniary"}:  # the other classes overlap
         return False
     own, others = ({(row.number, row.title) for row in some} - {(None, None)} for some in (rows, earlier))
     if own and others:
@@ -96,18 +98,18 @@ def with_sentences(tables: Tables, accounts: Sequence[InterestAccount], name: st
     declarations = {row["id"]: row for row in tables["all_declarations"].filter(wanted).rows()}
     minutes = {key for row in declarations.values() for key in _minutes_of(row)}
     texts = tables["all_paragraphs"].filter(is_in("record", minutes)).rows()
-    paragraphs = grouped((row for row in texts if "/paragraphs/" in row["id"]), "record")
+    by_minute = grouped(declarations.values(), "minute")
+    listing = (row for row in texts if row["kind"] == "table" and row["record"] in by_minute)
+    paragraphs = grouped((*(row for row in texts if "/paragraphs/" in row["id"]), *listing), "record")
     decisions = tables["all_resolutions"].filter(is_in("minute", minutes)).rows("text", "clauses")
     clauses = {row["text"]: [(one["label"], one["text"]) for one in row["clauses"] or ()] for row in decisions}
-    by_minute = grouped(declarations.values(), "minute")
     completed = []
     for account in accounts:
         own = [declarations[key] for key in dict.fromkeys(row.declaration for row in account.rows)]
         found: list[Sentence] = []
         for minute in dict.fromkeys(key for row in own for key in _minutes_of(row)):
             others = [row for row in by_minute[minute] if row not in own]
-            subject = _Subject((own[0]["name"], name), own[0]["who"], _openings(own), _openings(others))
-            found += _sentences_about(subject, paragraphs[minute], account.rows[0].citation)
+            found += _sentences_about(name, own, others, paragraphs[minute], account.rows[0].citation)
         completed.append(InterestAccount(account.rows, found, clauses))
     return completed
 
@@ -116,54 +118,42 @@ def _minutes_of(declaration: Row) -> tuple[str, ...]:
     return declaration["minute"], *(declaration["concerns"] or ())
 
 
-def _openings(declarations: Sequence[Row]) -> list[str]:
-    return [row["interest"][:OPENING_CHARS] for row in declarations if row["interest"]]
+def _sentences_about(
+    name: str, own: Sequence[Row], others: Sequence[Row], paragraphs: Sequence[Row], cited: Citation
+) -> Iterator[Sentence]:
+    """The sentences that name a member with an interest, and those that go on about them: "He took no part".
 
-
-class _Subject(NamedTuple):
-    """A member and one of their interests.
-
-    Attributes:
-        names: Their name in the declaration, and in full.
-        who: The declaration's own words for them, such as "The Chair".
-        openings: The first words of the interest, wherever it is minuted.
-        other_openings: Those of their other interests in the same minute.
+    `own` are the declarations of this interest, and `others` the member's other declarations in the same minute.
     """
-
-    names: tuple[str, str]
-    who: str | None
-    openings: Sequence[str]
-    other_openings: Sequence[str]
-
-    def is_named_in(self, sentence: str) -> bool:
-        """Whether a sentence has those words, or their surname other than as that of a namesake."""
-        if self.who and regex.search(rf"{regex.escape(self.who)}(?![\w-])(?! \p{{Lu}})", sentence):
-            return True
-        surname = regex.escape(self.names[0].partition(",")[0].split()[-1])
-        named = regex.findall(rf"\b(?:(?!{ANY_CLLR}\b)\p{{Lu}}[\w.'’-]*+ ){{0,3}}(?i:{surname})(?![\w-])", sentence)
-        return any(found == self.names[0] or all(same_person(found, own) for own in self.names) for found in named)
-
-    def is_in(self, sentence: str) -> bool:
-        """Whether a sentence that names them is about this interest."""
-        if any(opening in sentence for opening in self.openings):
-            return True
-        return bool(_CONDUCT.search(sentence)) and not any(opening in sentence for opening in self.other_openings)
-
-
-def _sentences_about(subject: _Subject, paragraphs: Sequence[Row], cited: Citation) -> Iterator[Sentence]:
-    """The sentences that name a member with their interest, and those that go on about them: "He took no part"."""
     is_about = False
     for paragraph in paragraphs:
         previous = ""
         for start, text in _statements(paragraph["text"]):
-            is_about = subject.is_in(text) if subject.is_named_in(text) else (is_about and _continues(previous, text))
+            if _names_declarer(text, own[0], name):
+                is_about = _quotes(text, own) or (bool(_CONDUCT.search(text)) and not _quotes(text, others))
+            else:
+                is_about = is_about and _continues(previous, text)
             if is_about:
                 yield Sentence(text, _citation_at(paragraph, start, cited))
             previous = text
 
 
+def _names_declarer(sentence: str, declaration: Row, full_name: str) -> bool:
+    """Whether a sentence has a declaration's words for a member, or their surname other than as that of a namesake."""
+    who, name = declaration["who"], declaration["name"]
+    if who and regex.search(rf"{regex.escape(who)}{_END_OF_NAME}", sentence):
+        return True
+    surname = regex.escape(name.partition(",")[0].split()[-1])
+    named = regex.findall(rf"\b(?:(?!{ANY_CLLR}\b)\p{{Lu}}[\w.'’-]*+ ){{0,3}}(?i:{surname}){_END_OF_NAME}", sentence)
+    return any(found == name or (same_person(found, name) and same_person(found, full_name)) for found in named)
+
+
+def _quotes(sentence: str, declarations: Sequence[Row]) -> bool:
+    return any(row["interest"] and row["interest"][:OPENING_CHARS] in sentence for row in declarations)
+
+
 def _statements(paragraph: str) -> Iterator[tuple[int, str]]:
-    """The offset and text of each sentence or list item."""
+    """The offset and text of each sentence, list item or row of a table."""
     offset = 0
     for item in _LIST_ITEM.split(paragraph):
         yield from ((offset + start, text.strip()) for start, text in sentences(item))
@@ -172,9 +162,13 @@ def _statements(paragraph: str) -> Iterator[tuple[int, str]]:
 
 def _continues(previous: str, sentence: str) -> bool:
     """Whether a sentence goes on about the member. `previous` is empty at the start of a paragraph."""
-    if _PRONOUN.match(sentence) or has_open_bracket(previous):
+    if has_open_bracket(previous):
         return True
-    return bool(previous and _CONDUCT.search(sentence)) and not _SOMEBODY.search(sentence)
+    if pronoun := _PRONOUN.match(sentence):
+        return bool(previous or _CONDUCT.search(sentence)) and not _SOMEBODY.search(pronoun[0])
+    return bool(previous and (_CONDUCT.match(sentence) or _SAME_INTEREST.search(sentence))) and not _SOMEBODY.search(
+        sentence
+    )
 
 
 def _citation_at(paragraph: Row, offset: int, in_file: Citation) -> Citation:
