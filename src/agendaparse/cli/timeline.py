@@ -71,7 +71,9 @@ def timeline(
             with target.open_single("timeline.txt", styled=True) as stream:
                 stream.write(f"{to_text(timeline_view(found, is_whole=True))}\n" if found else "")
         if found and found.left_out:
-            print_message(f"Matches left out because they belong to no item: {found.left_out:,}. `search` lists them.")
+            print_message(
+                f"Matches left out because no item was found for them: {found.left_out:,}. `search` lists them."
+            )
 
 
 def _explain_nothing(archive: Archive, words: str, council: str | None, hit: int | None) -> None:
@@ -79,7 +81,7 @@ def _explain_nothing(archive: Archive, words: str, council: str | None, hit: int
     if hits and hit and hit > len(hits.by_item):
         print_message(f"there is no hit {hit}. Give --hit a number from 1 to {len(hits.by_item)}.")
     elif hits:
-        print_message("no match belongs to an item of a meeting. `search` lists the matches.")
+        print_message("no item of a meeting was found for any match. `search` lists the matches.")
     else:
         report_no_matches(hits)
 

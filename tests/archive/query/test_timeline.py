@@ -81,7 +81,7 @@ def test_the_command_numbers_the_matters_and_can_follow_one(archive):
     assert "matter 1  Bandstand Roof · 3 items · 4 Mar 2030 to 4 Jul 2030\n" in printed.stdout
     assert printed.stdout.count("  Bandstand Roof · Full council · matter 1\n") == 3
     assert "Footpaths" in printed.stdout.partition("Mentioned in passing")[2]
-    assert "belong to no item" in printed.stderr
+    assert "no item was found for them" in printed.stderr
     events = json.loads(run("timeline", archive.store.url, "leaks", "--hit", "1", "-f", "json").stdout)
     assert [event["date"] for event in events if event["kind"] == "item"] == ["2030-03-04", "2030-04-04", "2030-07-04"]
 

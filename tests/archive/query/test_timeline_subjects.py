@@ -40,6 +40,16 @@ def latest(timeline):
         ("Office", "Elm Ltd has finished the Harbour Wall Plan. RESOLVED that its invoice be paid.", True),
         ("Office", "RESOLVED that the invoice of £40 for the Harbour Wall Plan be paid.", True),
         ("Office", "RESOLVED to spend £90 on the Harbour Wall Plan, in two payments: £40 and £50.", True),
+        ("Office", f"RESOLVED to pay the following: {ROWS}", False),
+        ("Office", f"RESOLVED that the following accounts be approved: {ROWS}", False),
+        ("Office", f"RESOLVED to approve the payment schedule: {ROWS}", False),
+        ("Office", f"RESOLVED that these direct debits be approved: {ROWS}", False),
+        ("Finance", "The Harbour Wall Plan is late. RESOLVED that the invoice be withheld.", True),
+        ("Finance", f"RESOLVED to set the budget, with payments to Oak £1.50, Yew £2.50, Fir £3.50, {ROWS}", True),
+        ("Office", "RESOLVED (a) that these bills be paid: Ash £12.50; (b) that the Harbour Wall Plan be sold.", True),
+        ("Minutes", "RESOLVED that they be signed as a true record, and that the Harbour Wall Plan be sold.", True),
+        ("Office", "The Harbour Wall Plan was checked. RESOLVED that the survey be accepted as accurate.", True),
+        ("Harbour Wall", "RESOLVED that a surveyor be paid £900 from the reserves to draw up a plan.", True),
         ("Office", f"RESOLVED to make these grant payments: {ROWS}", True),
         ("Office", "RESOLVED to pay these invoices for the Harbour Wall Plan: Ash Ltd £12.50; Elm Ltd £40.00.", True),
     ],
@@ -57,17 +67,24 @@ def test_words_that_no_paper_has_side_by_side_may_be_far_apart(tmp_path):
 @pytest.mark.parametrize(
     ("title", "text", "outcome", "verb"),
     [
-        ("Harbour Wall Plan", "RESOLVED that the plan be deferred to July.", "deferred", "deferred"),
+        ("Harbour Wall Plan", "RESOLVED that the plan be deferred to July.", "resolved", "deferred"),
+        (
+            "Harbour Wall Plan",
+            "RESOLVED that ink be bought and a decision on the map be deferred.",
+            "resolved",
+            "taken",
+        ),
+        ("Harbour Wall Plan", "RECOMMENDED to Council that the matter be deferred.", "recommended", "recommended"),
         ("Harbour Wall Plan", "RESOLVED that the plan be approved and the launch deferred.", "resolved", "taken"),
         (
             "Matters Arising",
             "Ink – It was agreed to buy some.\n\nHarbour Wall Plan – It was agreed to defer this item.",
-            "deferred",
+            "resolved",
             "deferred",
         ),
     ],
 )
-def test_a_deferral_is_called_one(tmp_path, title, text, outcome, verb):
+def test_a_deferral_is_called_one_and_keeps_its_kind(tmp_path, title, text, outcome, verb):
     found = timeline_of(tmp_path, title, text)
     assert found.events[-1].outcome == outcome
     assert latest(found).startswith(f"{verb} by Cabinet on 4 Jun 2030")

@@ -11,7 +11,13 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions.sentences import up_to_true_record
 from agendaparse.grammar.sentences import refers_below, sentences
-from agendaparse.grammar.tables.payments import has_money, is_about_finance, money_in, reference_to_list_above
+from agendaparse.grammar.tables.payments import (
+    has_money,
+    is_about_finance,
+    money_in,
+    reference_to_list_above,
+    subject_of,
+)
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, terms_of, words_only
 
 MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
@@ -20,8 +26,11 @@ MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headi
 
 _AFTER_TOPIC = regex.compile(r" [-–—] |[:.] | \(")
 _PAYMENTS = regex.compile(  # a list of grants or quotations is no routine, and does decide about its rows
-    r"(?i)(?<!\b(?:grant|donation)s? )\b(?:cheques|invoices?|bills|payments|for payment|accounts be paid)\b"
+    r"""(?ix) (?<! \b(?: grant | donation )s?\  )
+    \b(?: cheques | invoices | bills | payments | debits | for\ payment | (?: payment | cheque )\ (?: schedule | list )
+        | accounts\ be\ paid | pay\ the\ following | following\ (?: accounts | expenditure | invoice | be\ paid ) )\b"""
 )
+_FURTHER_DECISION = regex.compile(r"(?i)(?:\band|[;.]|\(?\b\w{1,3}\)) (?=that\b)")
 
 
 def add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]], query: Query) -> None:
@@ -94,23 +103,28 @@ def _is_other_subject(part: MinutePart, with_words: Sequence[MinutePart], title:
     return bool(heading) and heading < terms_of(title)
 
 
-def routine_approval(decision: str, title: str | None) -> str | None:
+def routine_approval(decision: str, title: str) -> str | None:
     """The words with which a decision approves earlier minutes or a list of payments; None for any other decision.
 
-    It settles nothing about what those minutes or rows name, so only these words can show its subject.
+    It settles nothing about what those minutes or rows name, so only these words, and any further decision that it
+    takes, can show its subject.
     """
-    return up_to_true_record(decision) or _without_payments(decision, title)
+    parts = _FURTHER_DECISION.split(decision)
+    is_on_minutes = "minutes" in f"{title} {decision}".lower()
+    approvals = [(is_on_minutes and up_to_true_record(part)) or _without_payments(part, title) for part in parts]
+    kept = (approval or part for approval, part in zip(approvals, parts, strict=True))
+    return "\n".join(kept) if any(approvals) else None
 
 
-def _without_payments(decision: str, title: str | None) -> str | None:
+def _without_payments(decision: str, title: str) -> str | None:
     """A decision that approves a list of payments, without the rows, which may come before or after its words."""
     found = _PAYMENTS.search(decision)
-    if found is None:
+    if found is None or subject_of(decision[: found.start()]) == "other":  # such as a budget
         return None
     if above := money_in(decision[: found.start()]):
         return decision[found.start() :] if len(above) > MAX_LEAD_AMOUNTS else None
     if not has_money(decision):  # its rows may be in the sentences that lead up to it
-        is_routine = reference_to_list_above(decision) or is_about_finance(title or "")
+        is_routine = reference_to_list_above(decision) or is_about_finance(title)
         return decision if is_routine else None
     start, sentence = next(pair for pair in sentences(decision) if pair[0] + len(pair[1]) >= found.end())
     lead_in, colon, _ = decision[found.end() : start + len(sentence)].partition(":")

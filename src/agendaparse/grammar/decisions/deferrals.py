@@ -167,6 +167,12 @@ def defers_the_item(text: str) -> bool:
     return False
 
 
+def only_defers(decision: str, *, is_deferred: bool) -> bool:
+    """Whether a decision puts business off and settles nothing. `is_deferred` says that its whole item was put off."""
+    defers = mentions_deferral(decision) if is_deferred else defers_the_item(decision) and not settles_a_part(decision)
+    return defers and deferred_after_decision(decision) is None
+
+
 def without_terms(deferral: str) -> str:
     """Return the words that say what is put off, without those that say until when or why."""
     terms = _TERMS_OF_DEFERRAL.search(deferral)
