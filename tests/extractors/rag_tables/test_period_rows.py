@@ -107,14 +107,14 @@ def test_what_a_scorecard_adds_to_each_period_makes_no_milestones(position, name
     ("header", "actuals", "count"),
     [
         (["Indicator", "Quarter", "Reason for variance", "Actual", "Status"], ["40", "60"], 2),
-        (["Service", "Quarter", "Cause", "Actual", "Status"], ["£40", "£60"], 2),
+        (["Project", "Quarter", "Stage", "Actual", "Status"], ["£40", "£60"], 4),
         (["Indicator", "Quarter", "Cause", "Lead", "Status"], ["Clerk", "Clerk"], 2),
         (["Project", "Quarter", "Stage", "Actual", "Status"], ["4 May", "9 August"], 4),
         (["Project", "Quarter", "Stage", "Actual", "Status"], ["n/a", "-"], 4),
         (["Project", "Quarter", "Milestone", "Actual", "Status"], ["40", "60"], 4),
     ],
 )
-def test_texts_under_an_unknown_header_are_remarks_if_the_rows_are_measured(header, actuals, count):
+def test_texts_under_an_unknown_header_are_remarks_if_the_rows_are_indicators(header, actuals, count):
     rows = [
         ["Berths", "Q1 2031/32", "Wet spring", actuals[0], "Red"],
         ["Berths", "Q2 2031/32", "Regatta week", actuals[1], "Green"],
@@ -122,3 +122,23 @@ def test_texts_under_an_unknown_header_are_remarks_if_the_rows_are_measured(head
         ["Lamps", "Q2 2031/32", "New bulbs", actuals[1], "Green"],
     ]
     assert len(read_one(table(header, *rows)).rows) == count
+
+
+@pytest.mark.parametrize(
+    ("subject", "header", "figures", "titles"),
+    [
+        ("Description", "Cause", ["50", "40"], ["Berths", "Lamps"]),
+        ("Indicator", "Issue", ["50", "40"], ["Berths", "Lamps"]),
+        ("Project", "Milestone", ["50", "40"], ["Wet spring", "Regatta week", "Storm damage", "New bulbs"]),
+        ("Project", "Stage", ["1 May", "4 May"], ["Wet spring", "Regatta week", "Storm damage", "New bulbs"]),
+    ],
+)
+def test_texts_beside_figures_against_a_target_are_remarks(subject, header, figures, titles):
+    rows = [
+        ["Berths", "Q1 2031/32", "Wet spring", *figures, "Red"],
+        ["Berths", "Q2 2031/32", "Regatta week", *figures, "Green"],
+        ["Lamps", "Q1 2031/32", "Storm damage", *figures, "Amber"],
+        ["Lamps", "Q2 2031/32", "New bulbs", *figures, "Green"],
+    ]
+    found = read_one(table([subject, "Quarter", header, "Target", "Actual", "Status"], *rows))
+    assert [row.title for row in found.rows] == titles

@@ -42,7 +42,7 @@ def _are_milestones(header: TableHeader, rows: Sequence[BodyRow], period: int) -
     """Whether the rows of one name each have their own title after the period: "Pier | Q1 | Survey the piles | Red".
 
     A text that follows the results of a period, such as "Action", only comments on them. So does one under an unknown
-    header, if the rows are measured: "Berths let | Q1 | Wet weather | 40 | Red".
+    header, if the rows are indicators or have figures against a target. If both hold, so does one under any header.
     """
     roles = list(map(column_role, header.columns))
     results = (n for n in range(period, len(roles)) if roles[n] in ("actual", "status"))
@@ -50,7 +50,10 @@ def _are_milestones(header: TableHeader, rows: Sequence[BodyRow], period: int) -
     is_indicator = any(map(names_indicators, header.columns[:period]))
     has_figures = is_indicator or "actual" in roles
     actuals = (row.text(roles.index("actual")) for row in rows if "actual" in roles)
-    is_measured = is_indicator or any(has_digits(text) and FIGURE.fullmatch(text) for text in actuals)
+    is_scored = "target" in roles and any(has_digits(text) and FIGURE.fullmatch(text) for text in actuals)
+    if is_indicator and is_scored:
+        return False
+    is_measured = is_indicator or is_scored
     for column in range(period + 1, first_result if has_figures else len(roles)):
         may_name_row = roles[column] == "title" or (roles[column] is None and column < first_result and not is_measured)
         texts = {row.text(column) for row in rows}
