@@ -193,7 +193,7 @@ class RagTable(MarkdownMixin, Record, WithParent, WithRecordTuples):
     )
     rows: Records[RagRow] = Field(default=EMPTY, description="Its rows in printed order.")
     summary: CountMap | None = Field(
-        default=None, description="The printed total for each status or direction; null when none are printed."
+        default=None, description="The total printed above it for each status or direction; null without any."
     )
     where: Evidence = ()
 

@@ -310,11 +310,13 @@ def test_totals_between_bars_are_compared_with_the_rows(form):
         "Green | 1\nAmber | 1\nRed | 1",
         "| Status | Number |\n| On track | 1 (33%) |\n| At risk | 1 (33%) |\n| Off track | 1 (33%) |",
         "Green | Amber | Red\n1 | 1 | 1",
+        "| Green | Amber | Red |\n|---|---|---|\n| 1 | 1 | 1 |",
         "RAG | Count | %\nGreen | 1 | 33%\nAmber | 1 | 33%\nRed | 1 | 33%\nTotal | 3 | 100%",
     ],
 )
-def test_right_totals_give_no_warning_and_do_not_join_a_table_that_is_as_wide(totals):
-    pack = under(totals)
+@pytest.mark.parametrize("form", ["text", "markdown"])
+def test_right_totals_give_no_warning_and_do_not_join_a_table_that_is_as_wide(totals, form):
+    pack = under(totals, form)
     (table,) = pack.rag_tables
     assert (table.summary, len(table.rows)) == ({"green": 1, "amber": 1, "red": 1}, 3)
     assert not pack.needs_review
@@ -333,3 +335,28 @@ def test_other_lines_with_bars_are_no_totals(lines):
     pack = under(lines)
     assert pack.rag_tables[-1].summary is None
     assert sum(block.table is not None for block in pack.sections[0].blocks) == 1
+
+
+def test_totals_may_be_directly_above_a_table_that_is_as_wide():
+    (table,) = parse("Canal Plan\n\nGreen | Amber | Red\n1 | 1 | 1\n" + typed("{} | {} | {}")).rag_tables
+    assert (table.summary, len(table.rows)) == ({"green": 1, "amber": 1, "red": 1}, 3)
+
+
+def test_totals_below_a_table_that_is_as_wide_give_it_no_rows():
+    (table,) = parse(f"Canal Plan\n\n{typed('{} | {} | {}')}\n\nGreen | Amber | Red\n1 | 1 | 1").rag_tables
+    assert len(table.rows) == 3
+
+
+def test_totals_with_a_count_in_words_are_whole():
+    (table,) = under("Status | Number\nGreen | 2\nRed | 1\nAmber | None").rag_tables
+    assert table.summary == {"green": 2, "red": 1, "amber": 0}
+
+
+def test_rows_of_a_dashboard_are_no_totals():
+    source = "Canal Plan\n\nProject | Cost | Time\n\nPier | Red | Green\nLido | - | -\n\nWeir | Amber | Red"
+    assert [row.title for row in parse(source).rag_tables[0].rows] == ["Pier", "Lido", "Weir"]
+
+
+def test_totals_may_have_a_rule_under_their_header():
+    (table,) = under("Status | Number\n--- | ---\nGreen | 2\nRed | 1").rag_tables
+    assert table.summary == {"green": 2, "red": 1}

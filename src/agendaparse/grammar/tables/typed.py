@@ -87,8 +87,10 @@ def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> lis
 
 def _rated_tables(lines: Sequence[str], align: Aligner) -> list[TypedTable]:
     cues = [index for index, line in enumerate(lines) if mentions_status(line)]
-    tables = list(_headed_tables(lines, cues, align))
-    for found in (find_typed_totals(lines), find_rated_lists(lines, cues), find_single_spaced_tables(lines, cues)):
+    totals = list(find_typed_totals(lines))
+    counted = {index for table in totals for index in table.lines}  # which a table that is as wide must not continue
+    tables = list(_headed_tables(["" if index in counted else line for index, line in enumerate(lines)], cues, align))
+    for found in (totals, find_rated_lists(lines, cues), find_single_spaced_tables(lines, cues)):
         taken = {index for table in tables for index in table.lines}
         tables += (table for table in found if taken.isdisjoint(table.lines))
     return tables

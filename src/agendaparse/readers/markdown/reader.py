@@ -41,6 +41,7 @@ from agendaparse.readers.markdown.tables import (
     pipe_rows,
     pipes_end,
     tab_rows,
+    typed_rows,
 )
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
@@ -83,7 +84,13 @@ _FALSE_BULLET = regex.compile(r"^ {0,3}[-*+] +(?=\*\*\(?\d{1,3}(?:\.\d{1,3})*[.)
 _PAGE_BREAK = "<!-- page break -->"
 _WRAP = f'<br class="{WRAPPED}">'
 _TABLE_ENDS = {"borderless": borderless_end, "pipes": pipes_end, "drawn": drawn_end}
-_TABLE_ROWS = {"borderless": borderless_rows, "tabs": tab_rows, "pipes": pipe_rows, "drawn": drawn_rows}
+_TABLE_ROWS = {
+    "borderless": borderless_rows,
+    "tabs": tab_rows,
+    "typed": typed_rows,
+    "pipes": pipe_rows,
+    "drawn": drawn_rows,
+}
 
 
 def read_markdown(text: str) -> Document:
@@ -186,19 +193,20 @@ class _Renderer(RendererHTML):
         return f'<li data-label="{label}">'
 
 
-def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, TabTable], set[int]]:
+def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, tuple[str, TabTable]], set[int]]:
     """The tables that Markdown would read as prose, by their first line, and the lines that must start a paragraph.
 
-    Those are the entries of a rated list and the line after it. Layout makes a table of them, as in any other format.
+    Each table follows its kind. The lines are the entries of a rated list and the line after it. Layout makes a table
+    of them, as in any other format.
     """
-    tables = {table.lines.start: table for table in find_tab_tables(lines)}
+    tables = {table.lines.start: ("tabs", table) for table in find_tab_tables(lines)}
     for span, rows in find_lists_side_by_side(lines):
-        tables.setdefault(span.start, TabTable(span, rows))
+        tables.setdefault(span.start, ("tabs", TabTable(span, rows)))
     listed: set[int] = set()
     for typed in find_typed_tables(lines):
         if typed.has_header:
             rows = [row if len(row) > 1 else [f"<b>{row[0].lstrip('# ')}</b>"] for row in typed.texts]
-            tables.setdefault(typed.lines.start, TabTable(typed.lines, rows))
+            tables.setdefault(typed.lines.start, ("typed", TabTable(typed.lines, rows)))
         else:
             listed.update(map(min, typed.rows), [typed.lines.stop])
     return tables, listed
@@ -219,8 +227,8 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             continue
         kind, end = next(((kind, end) for kind, ends in _TABLE_ENDS.items() if (end := ends(lines, at)) > at), ("", at))
         rows = list(lines[at:end])
-        if not kind and (table := tabbed.get(at)):
-            kind = "tabs"
+        if not kind and at in tabbed:
+            kind, table = tabbed[at]
             end = table.lines.stop
             rows = list(map("\t".join, table.rows))
         if kind:

@@ -113,6 +113,12 @@ def borderless_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
     return _with_header_flag([_PIPE.split(line) for line in joined])
 
 
+def typed_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
+    """The rows of a table with tabs that was recognised by its header."""
+    rows, _ = tab_rows(lines)
+    return rows, True
+
+
 def pipe_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
     """The rows of a pipe table, wherever its rules are."""
     joined = join_consecutive(
