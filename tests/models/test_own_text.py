@@ -8,6 +8,7 @@ import weakref
 import pytest
 
 from agendaparse import AgendaPack, parse_text
+from agendaparse.models import RagPeriod, RagRow
 
 MINUTES = """# Elmbury Town Council
 
@@ -147,3 +148,12 @@ def test_a_pack_forgets_what_is_removed_from_its_minutes_and_its_section(pack):
     assert not has(pack.model_copy(update=public), "complained")
     assert not has(pack.model_copy(update=public | {"sections": ()}), "complained")
     assert not has(pack.model_copy(update=public | {"sections": (emptied,)}).minutes[0], "complained")
+
+
+def test_the_periods_of_a_row_forget_its_old_cells():
+    cells = {"Q1 £000": "5", "Notes": "The harbour master is unwell."}
+    row = RagRow(title="Fees", cells=cells, history=[RagPeriod(period="Q1", actual="5")])
+    edited = row.model_copy(update={"cells": {"Q1 £m": "5"}})
+    assert (has(row, "unwell"), has(edited, "unwell")) == (True, False)
+    restored = pickle.loads(pickle.dumps(edited))
+    assert [one.history[0].actual_value.number for one in (row, edited, restored)] == [5e3, 5e6, 5e6]

@@ -6,14 +6,14 @@ import datetime as dt
 import json
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
+from typing import TYPE_CHECKING, Annotated, Literal, Self, get_args
 
 from pydantic import AfterValidator, Field
 
 from agendaparse.errors import UsageError
 from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
-from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
+from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.parents import WithParent
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.utils.column_order import frame_in_released_order
@@ -96,6 +96,12 @@ class RagPeriod(Record, WithParent):
         """`actual` as a number, as for `RagRow.target_value`."""
         return figure(self.actual, "actual", vars(self).get(_ROW_CELLS, {}))
 
+    def _in_row(self, cells: Mapping[str, str]) -> Self:
+        """Take the cells of a row. A period that has others is copied, so that its own row is not changed."""
+        period = self if vars(self).get(_ROW_CELLS, cells) == cells else self.model_copy()
+        vars(period)[_ROW_CELLS] = cells
+        return period
+
 
 class RagRow(Record, WithParent, WithRecordTuples):
     """One action, measure or indicator and its status."""
@@ -134,16 +140,11 @@ class RagRow(Record, WithParent, WithRecordTuples):
     )
     where: Evidence = ()
 
-    def model_post_init(self, context: Any, /) -> None:
+    def _prepare_records(self) -> None:
         """Give each period the row's cells, whose headers scale its figures. They are not stored or compared there."""
-        super().model_post_init(context)
-        for period in self.history:
-            vars(period)[_ROW_CELLS] = self.cells
-
-    def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Unpickle the row. The periods in an earlier version's pickle lack its cells."""
-        super().__setstate__(state)
-        self.model_post_init(None)
+        super()._prepare_records()
+        if self.history and all(isinstance(period, RagPeriod) for period in self.history):
+            vars(self)["history"] = RecordTuple(period._in_row(self.cells) for period in self.history)
 
     @property
     def due_date(self) -> dt.date | None:
