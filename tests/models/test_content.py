@@ -32,6 +32,12 @@ def test_a_paper_that_has_only_moved_has_the_same_content():
         assert before.same_content(after)
 
 
+def test_a_copy_that_was_given_a_list_has_the_same_content():
+    old, new = parse_text(PAPER).minutes[0], parse_text("\n\n" + PAPER).minutes[0]
+    assert old.model_copy(update={"items": list(old.items)}).same_content(new)
+    assert not old.model_copy(update={"items": []}).same_content(new)
+
+
 def test_the_pages_of_a_section_and_its_blocks_are_not_content():
     first, second = (
         m.Section(

@@ -319,7 +319,7 @@ def _same_content(first: object, second: object) -> bool:
         return type(first) is type(second) and all(
             _same_content(getattr(first, name), getattr(second, name)) for name in names
         )
-    if isinstance(first, tuple) and isinstance(second, tuple):
+    if isinstance(first, tuple | list) and isinstance(second, tuple | list):
         return len(first) == len(second) and all(map(_same_content, first, second))
     return first == second
 
