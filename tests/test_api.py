@@ -119,6 +119,20 @@ def test_the_state_of_the_garbage_collector_is_restored(enabled: bool) -> None:
         (gc.enable if was_enabled else gc.disable)()
 
 
+def test_the_collector_is_paused_only_while_a_result_loads() -> None:
+    states = []
+
+    class Watched(agendaparse.AgendaPack):
+        def model_post_init(self, context: object, /) -> None:
+            states.append(gc.isenabled())
+
+    Watched.from_json(agendaparse.parse_text("Agenda\n1. Minutes\n2. Fees").to_json())
+    with pytest.raises(ValueError, match="Invalid JSON"):
+        Watched.from_json("{")
+    assert states == [False]
+    assert gc.isenabled()
+
+
 def test_the_pages_are_freed_before_the_collector_resumes(monkeypatch: pytest.MonkeyPatch) -> None:
     def count_layouts() -> int:
         return sum(type(thing).__name__ == "DocumentLayout" for thing in gc.get_objects())

@@ -283,16 +283,11 @@ def _record_lists(kind: type) -> dict[str, RecordTuple[Any]]:
     return lists
 
 
-def _convert_tuples(result: object) -> None:
-    kind: type = type(result)
-    for name, empty in _record_lists(kind).items():
-        records = getattr(result, name)
-        if records == ():
-            object.__setattr__(result, name, empty)
-        elif type(records) is tuple:
-            object.__setattr__(result, name, RecordTuple(records))
-        elif type(records) is list:  # given to `model_copy`, which keeps it a list
-            object.__setattr__(result, name, RecordList.of(empty._record_type, records))
+def _converted(records: Any, empty: RecordTuple[Any]) -> Any:
+    """The value of a field that lists records. `model_copy` accepts any value, and keeps a list a list."""
+    if type(records) is tuple:
+        return RecordTuple(records)
+    return RecordList.of(empty._record_type, records) if type(records) is list else records
 
 
 class WithRecordTuples(Model):
@@ -315,7 +310,9 @@ class WithRecordTuples(Model):
 
     def _prepare_records(self) -> None:
         """Convert the tuples. A subclass may also give its records their parent."""
-        _convert_tuples(self)
+        values = vars(self)
+        for name, empty in _record_lists(type(self)).items():
+            values[name] = empty if values[name] == () else _converted(values[name], empty)
 
 
 class Result(Displayed):
@@ -325,7 +322,10 @@ class Result(Displayed):
 
     def __post_init__(self) -> None:
         """Convert the tuples."""
-        _convert_tuples(self)
+        kind: type = type(self)
+        for name, empty in _record_lists(kind).items():
+            records = getattr(self, name)
+            object.__setattr__(self, name, empty if records == () else _converted(records, empty))
 
 
 class _Default(int):
