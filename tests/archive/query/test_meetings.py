@@ -127,6 +127,13 @@ def test_a_named_meeting_is_preferred(tmp_path):
     assert archive.meeting(committee="Cabinet", date="2030-06-04").council == ELMBURY
 
 
+@pytest.mark.parametrize("lacking", ["council", "date"])
+def test_a_complete_meeting_is_preferred_to_another_with_the_exact_name(tmp_path, lacking):
+    other = decided("Ferry", body="Harbour Board", present=OTHERS, **{lacking: ""})
+    archive = archive_of(tmp_path, {"a/0.md": decided("Pier", body="Outer Harbour Board"), "b/1.md": other})
+    assert archive.meeting(committee="Harbour Board").item(2).title == "Pier"
+
+
 @pytest.mark.parametrize("names", [["a/0.md"], ["a/0.md", "b/1.md"], ["c/2.md"], ["d/3.md"]], ids=str)
 def test_the_calls_that_the_view_suggests_give_a_result(tmp_path, names):
     archive = archive_of(tmp_path, {name: UNNAMED[name] for name in names})
