@@ -34,8 +34,8 @@ def held(members, body="Cabinet", month="June", postcode=None, *, year=2030, cou
     return minutes(item, date=date, council=council, body=body, present=", ".join(names))
 
 
-def surnames(members, month):
-    return held(members, "Parish Council", month, by_surname=True)
+def surnames(members, month, postcode=None):
+    return held(members, "Parish Council", month, postcode, by_surname=True)
 
 
 def numbered(papers):
@@ -59,6 +59,8 @@ CASES = {
     "two members": ([held("abc"), held("abd", month="July")], "0 1"),
     "a minority of each": ([held("abcdef"), held("abcghi", month="July")], "0 1"),
     "the same surnames": ([surnames("abcde", "June"), surnames("abcde", "July")], "01"),
+    "the same surnames at one address": ([surnames("abcde", "June", HALL), surnames("abcde", "July", HALL)], "01"),
+    "the same surnames at two addresses": ([surnames("abcde", "June", HALL), surnames("abcde", "July", ANNEXE)], "0 1"),
     "nearly the same surnames": ([surnames("abcdef", "June"), surnames("abcdeg", "July")], "0 1"),
     "a few surnames": ([surnames("abcd", "June"), surnames("abcd", "July")], "0 1"),
     "most members of another committee": ([held("abcdefg"), held("abch", PLANNING, "July")], "01"),
