@@ -38,6 +38,11 @@ def surnames(members, month, postcode=None):
     return held(members, "Parish Council", month, postcode, by_surname=True)
 
 
+def renamed(*given_names):
+    """A later meeting, at which Ash, Elm and Oak have other given names."""
+    return held("abc", month="July").replace("Ann Ash, Bo Elm, Cy Oak", "{} Ash, {} Elm, {} Oak".format(*given_names))
+
+
 def numbered(papers):
     return {f"/papers/{number}.md": text for number, text in enumerate(papers)}
 
@@ -56,6 +61,9 @@ TWO_SIDES = [held("abcde", postcode=HALL), held("fghij", PLANNING, "July", HALL)
 CASES = {
     "one committee": ([held("abcd"), held("abce", month="July")], "01"),
     "members change over time": ([held("abcd"), held("bcde", month="July"), held("cdef", month="August")], "012"),
+    "initials for given names": ([held("abc"), renamed("A", "B", "C")], "01"),
+    "given names for initials": ([held("abc", month="August"), renamed("A", "B", "C")], "01"),
+    "other given names with those initials": ([held("abc"), renamed("Amy", "Ben", "Col")], "0 1"),
     "two members": ([held("abc"), held("abd", month="July")], "0 1"),
     "a minority of each": ([held("abcdef"), held("abcghi", month="July")], "0 1"),
     "the same surnames": ([surnames("abcde", "June"), surnames("abcde", "July")], "01"),
