@@ -44,6 +44,16 @@ def test_a_meeting_has_its_own_minutes_in_the_current_edition(archive):
     assert archive.meeting(date="2030-05-07").item(2).title == "Moorings"
 
 
+def test_what_is_left_of_a_longer_draft_is_not_the_minutes(tmp_path):
+    titles = ("Pier", "Ferry", "Lamp", "Quay", "Market", "Buoys", "Nets", "Dredger", "Crane")
+    text = "The officer explained at length the state of the {0} and its costs. RESOLVED that the {0} be inspected."
+    items = [(title, text.format(title.lower())) for title in titles]
+    archive = archive_of(tmp_path, {"draft minutes.md": "DRAFT\n\n" + minutes(*items), "minutes.md": minutes(items[0])})
+    meeting = archive.meeting(date="2030-06-04")
+    assert meeting.minutes.item(2).title == "Pier"
+    assert meeting.item(10).title == "Crane"
+
+
 def test_the_agenda_and_the_reports_are_in_the_order_of_the_items(archive):
     meeting = archive.meeting(date="2030-06-04")
     assert [item.number for item in meeting.agenda] == ["1", "2", "3", "4", "5"]

@@ -29,12 +29,16 @@ def load_pack(tables: Tables, pack: str) -> AgendaPack:
 
 
 def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
-    """Yield each set of minutes in a meeting's tables, the longest first. Later ones have only what no other has."""
+    """Yield each set of minutes in a meeting's tables, the longest first.
+
+    A superseded edition has only what no other has. That is seldom its attendance, so sets without any come last.
+    """
     rows = [row for name in ("minutes", "attendance") for row in tables[name].rows("id", "pack")]
     sets = Counter(sorted((row["pack"], re.sub(RECORD_ID, r"\1", row["id"])) for row in rows))
     current = {row["id"] for row in rows}
     files = cited_files(tables.catalogue, {pack for pack, _ in sets})
-    for (pack, key), _ in sets.most_common():
+    with_attendance = {row["id"].partition("/attendance/")[0] for row in rows if "/attendance/" in row["id"]}
+    for pack, key in sorted(sets, key=lambda found: (found[1] not in with_attendance, -sets[found])):
         result = with_substantive_wordings(load_pack(tables, pack))  # it may be from before 0.20
         stored = result.minutes[_index_in(key)]
         own = {
