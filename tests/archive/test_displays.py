@@ -282,6 +282,10 @@ def test_a_copy_is_equal_and_shows_its_fields(archive, copied):
     assert has_in_order(words(copied(lido)), "motion carried, 4 for, 3 against", "two stages")
 
 
+def test_attendance_says_which_meetings_it_counts(archive):
+    assert "Attendance (at the meetings that list them)" in str(archive.person("Quill"))
+
+
 def test_results_still_show_their_fields_when_the_archive_is_gone(archive, tmp_path):
     folder = shutil.copytree(archive.store.local, tmp_path / "copy")
     with agendaparse.open_archive(folder) as copied:
@@ -309,6 +313,21 @@ def test_a_result_stands_alone_only_if_it_is_that_of_the_decision(tmp_path, kind
     item = {"title": "Pier", "motions": [motion], "resolutions": [{"text": "that the pier be sold in ten years"}]}
     shown = lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
     assert shown[5 : shown.index("[RESOLVED] that the pier be sold in ten years")] == expected
+
+
+@pytest.mark.parametrize(
+    ("pages", "expected"),
+    [
+        ((2,), ["Lost", "that the pier be painted"]),
+        ((2, 4), ["that the pier be painted", "Lost", "that the pier be lit"]),
+    ],
+)
+def test_a_vote_stands_between_the_decisions_that_it_is_printed_between(tmp_path, pages, expected):
+    motion = {"kind": "original", "text": "that the pier be sold", "outcome": "lost", "where": [{"page": 3}]}
+    texts = ("that the pier be painted", "that the pier be lit")
+    decisions = [{"text": text, "where": [{"page": page}]} for text, page in zip(texts, pages, strict=False)]
+    item = {"title": "Pier", "motions": [motion], "resolutions": decisions}
+    assert has_in_order(str(archive_of_packs(tmp_path, paper(1, item)).timeline("pier")), *expected)
 
 
 def test_a_timeline_cites_the_business_rather_than_an_interest_in_it(tmp_path):

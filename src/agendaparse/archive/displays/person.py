@@ -140,7 +140,8 @@ def _attendance(bodies: Sequence[BodyAttendance], council: str | None) -> Displa
     rows = [_attendance_row(attendance, council) for attendance in bodies]
     marked = [(body, count, [Line(marks), Line(away, "faint")]) for body, count, marks, away in rows]
     printed = [(body, count, away) for body, count, _, away in rows]
-    return section("Attendance", [DisplayPart("", [DisplayTable((), marked)], [DisplayTable((), printed)])])
+    table = DisplayPart("", [DisplayTable((), marked)], [DisplayTable((), printed)])
+    return section("Attendance", [table], "at the meetings that list them")
 
 
 def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[str, str, str, str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import heapq
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import groupby
@@ -43,7 +44,8 @@ from agendaparse.display.wording import (
 from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.matching.titles import terms_of
-from agendaparse.models import AgendaPack, Recommendation, Resolution
+from agendaparse.models import AgendaPack, Recommendation, Resolution, Where
+from agendaparse.models.overlap import reading_position
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
@@ -95,7 +97,22 @@ def events_view(events: Sequence[TimelineEvent]) -> DisplayPart:
 
 
 def _items(events: Iterable[TimelineEvent]) -> list[_Item]:
-    return [list(own) for _, own in groupby(events, key=lambda event: event.item_id)]
+    return [_in_printed_order(list(own)) for _, own in groupby(events, key=lambda event: event.item_id)]
+
+
+def _in_printed_order(item: list[TimelineEvent]) -> _Item:
+    """Put the votes of an item among its decisions if it has several, so that none stands above the wrong one."""
+    votes = [event for event in item if event.kind == "vote"]
+    decisions = [event for event in item if event.kind == "decision"]
+    if len(decisions) < 2 or len({event.citation.pack for event in (*votes, *decisions)}) > 1:
+        return item
+    business = heapq.merge(votes, decisions, key=_position)
+    return [next(business) if event.kind in ("vote", "decision") else event for event in item]
+
+
+def _position(event: TimelineEvent) -> tuple[int, float]:
+    cited = event.citation
+    return reading_position(Where(page=cited.page, bbox=cited.bbox, lines=cited.lines))
 
 
 def _heading(timeline: Timeline, about: Sequence[_Item], *, has_numbers: bool) -> Heading:
