@@ -120,6 +120,12 @@ def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> b
     return _leaves_undecided(item, text, [decision.text for decision in decisions])
 
 
+def only_defers(decision: str, *, is_deferred: bool) -> bool:
+    """Whether a decision puts business off and settles nothing. `is_deferred` says that its whole item was put off."""
+    defers = mentions_deferral(decision) if is_deferred else defers_the_item(decision) and not settles_a_part(decision)
+    return defers and deferred_after_decision(decision) is None
+
+
 def _leaves_undecided(item: MinuteItem, deferral: str, decisions: Sequence[str]) -> bool:
     """Whether a deferral is of all the business. It may only move an event, or be of a part whose rest is settled."""
     if defers_the_item(deferral):

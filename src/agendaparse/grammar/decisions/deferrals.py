@@ -120,14 +120,19 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
 )
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
+_SETTLES = regex.compile(  # whatever their object is
+    r"""(?: giv(?:e|en) | grant | offer | appoint | buy | bought | purchas | order | pay | paid | sell | sold
+          | cut | fell | mend | paint | repair | replac | install ) (?:e|ed)? $""",
+    regex.IX,
+)
 _DECIDES_NOTHING = regex.compile(  # verbs of putting off, taking note, finding out and leaving things as they are
     r"""defer | postpon | adjourn | withdr | not(?:e|ed)$ | receiv | thank | ask | request | invit | instruct | seek
       | obtain | get$ | investigat | check | consult | contact | writ | circulat | review | consider | discuss | refer
       | wait | await | look | find | prepar | arrang | visit | inspect | research | explor | monitor | keep | leave""",
     regex.IX,
 )
-_ACTS_ON_NOTHING = regex.compile(  # "to accept the report", "to allow more time", "that no action be taken"
-    rf"\b (?: to\ \w+ | that ) \  (?: (?! the\ application ) {_THE_ITEM} | no | nothing | more ) \b", regex.IX
+_ACTS_ON_SOMETHING = regex.compile(  # "to accept the tender", but not "to accept the report" or "to take advice"
+    rf"(?: ^ | \b (?: to\ \w+ | that ) \  ) (?! (?! the\ application ) {_THE_ITEM} \b ) the \b", regex.IX
 )
 _OTHER_MATTER = regex.compile(
     rf"""(?! (?i: {_BUSINESS} | {ANY_CLLR} | proposed | seconded | all | outcome | action | note )\b )
@@ -167,12 +172,6 @@ def defers_the_item(text: str) -> bool:
     return False
 
 
-def only_defers(decision: str, *, is_deferred: bool) -> bool:
-    """Whether a decision puts business off and settles nothing. `is_deferred` says that its whole item was put off."""
-    defers = mentions_deferral(decision) if is_deferred else defers_the_item(decision) and not settles_a_part(decision)
-    return defers and deferred_after_decision(decision) is None
-
-
 def without_terms(deferral: str) -> str:
     """Return the words that say what is put off, without those that say until when or why."""
     terms = _TERMS_OF_DEFERRAL.search(deferral)
@@ -206,8 +205,10 @@ def deferred_after_decision(deferral: str) -> str | None:
     first = _DECIDES_FIRST.search(deferral)
     if first is None or mentions_deferral(deferral[: first.start()]):
         return None
-    decided = deferral[: first.end("rest")]
-    if _DECIDES_NOTHING.match(first["verb"]) or _INTERIM_STEP.search(decided) or _ACTS_ON_NOTHING.search(decided):
+    acts = _ACTS_ON_SOMETHING.search(deferral)
+    has_object = acts is not None and acts.start() < first.start("verb")
+    decides = _SETTLES.match(first["verb"]) or (has_object and not _DECIDES_NOTHING.match(first["verb"]))
+    if not decides or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
         return None
     if first["deferral"].lower().endswith("ed"):
         return first["subject"]
