@@ -248,6 +248,11 @@ def test_an_application_that_the_council_answers_is_listed_under_any_title(parag
     assert [found.outcome_raw for found in item.applications] == comments
 
 
+@pytest.mark.parametrize(("between", "count"), [([], 1), (["The Scouts asked to use the green."], 0)])
+def test_a_remark_that_is_no_resolution_must_follow_the_application(between, count):
+    assert len(minute_with("Correspondence", CONSIDERED, *between, "There were no objections.").applications) == count
+
+
 def test_a_passing_mention_costs_no_decision():
     decision = "The purchase of a bench was approved."
     assert [found.text for found in minute_with("Chair's Report", MENTION, decision).resolutions] == [decision]

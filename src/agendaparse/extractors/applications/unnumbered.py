@@ -30,6 +30,7 @@ MAX_UNUSUAL_WORDS = 4  # of works that start with none of the usual words; a lon
 MAX_SUBHEADING_WORDS = 4
 MIN_NOUN_CHARS = 4  # a shorter word that two phrases share may be "the" or "for"
 NEARBY_REMARKS = 3  # at the start of a minute on other business, or above a comment
+_APPLICATION_FOR = regex.compile(r"\bapplication(?::|,? (?:\S+ ){0,4}for\b)", regex.IGNORECASE)
 _WAS_APPROVED = regex.compile(r"(?:The|An?) (?P<matter>[^,;:]{1,80}?) (?:was|were|ha[sd] been) approved$")
 _SUPPORTS = regex.compile(r"\b(?:support(?:ed)?|no objections? to) (?:the|an?) (?P<matter>.+)")
 _NAMES_CASE = regex.compile(r"\b(?:applica|propos|scheme|plans|develop|permission|consent|works)", regex.IGNORECASE)
@@ -140,18 +141,21 @@ def is_passing_mention(draft: Draft, comment: str, *, has_planning_title: bool) 
         return False
     if _is_on_other_matter(_SUPPORTS.search(comment), draft):
         return True
-    if not _is_under_discussion(draft, comment):
+    is_resolved = any(line.decision is not None and comment in line.text for line in draft.remarks)
+    if not _is_under_discussion(draft, comment, is_resolved=is_resolved):
         return True
     is_verdict = not split_remark(comment)[0]
-    is_resolved = any(line.decision is not None and comment in line.text for line in draft.remarks)
     return not (is_verdict or concludes_on_application(comment, is_resolved=is_resolved))
 
 
-def _is_under_discussion(draft: Draft, comment: str) -> bool:
-    """Whether an application opens its minute, or is named shortly before a comment."""
+def _is_under_discussion(draft: Draft, comment: str, *, is_resolved: bool) -> bool:
+    """Whether an application opens its minute, or is named shortly before a comment. A resolution may be further."""
+    opening = draft.remarks[:NEARBY_REMARKS]
+    if any(_APPLICATION_FOR.search(line.text) for line in opening):
+        return True
     at = next((index for index, line in enumerate(draft.remarks) if comment in line.text), 0)
-    nearby = [*draft.remarks[:NEARBY_REMARKS], *draft.remarks[max(0, at - NEARBY_REMARKS) : at + 1]]
-    return any(is_about_application(line.text) for line in nearby)
+    above = draft.remarks[max(0, at - (NEARBY_REMARKS if is_resolved else 1)) : at + 1]
+    return any(is_about_application(line.text) for line in ([*opening, *above] if is_resolved else above))
 
 
 def _is_on_other_matter(comment: regex.Match[str] | None, draft: Draft) -> bool:
