@@ -131,6 +131,20 @@ def test_a_motion_that_is_put_as_amended_does_not_inherit_the_earlier_wording(ca
     assert (final.kind, final.text) == ("substantive", decision)
 
 
+@pytest.mark.parametrize(
+    ("debate", "decision"),
+    [
+        ("Cllr Elm was content with £35,000.", "that the dredging budget be set at £35,000."),
+        ("Cllr Elm accepted a friendly amendment from Cllr Yew.", None),
+        ("The report recommended less.\n\nThe amendment was put to the vote and lost.", None),
+    ],
+)
+def test_a_substantive_motion_does_not_inherit_a_wording_that_may_not_have_been_put(debate, decision):
+    text = f"{MINUTES.partition('Cllr Yew')[0]}{debate}\n\nThe substantive motion was carried by 5 votes to 2."
+    final = final_motion(agendaparse.parse_text(f"{text}\n\nRESOLVED {decision}" if decision else text))
+    assert (final.kind, final.text) == ("substantive", decision)
+
+
 def test_a_wording_may_cite_an_act_as_amended():
     wording = "that the channel be dredged under the Harbours Act as amended."
     assert final_motion(agendaparse.parse_text(MINUTES.replace(WORDING, wording))).text == wording

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.grammar.debates.questions import says_amended
+from agendaparse.grammar.numbers.sums import have_other_sums
+from agendaparse.grammar.text import folded_words
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
 from agendaparse.models.common import by_page
 
@@ -39,7 +41,10 @@ def source_of_wording(item: MinuteItem, index: int) -> Motion | Resolution | Non
     """The record that words a substantive motion: the original if that is unamended, or else the motion's decision."""
     if item.motions[index].kind != "substantive":
         return None
-    return _unamended_original(item, index) or own_decision(item, index)
+    original, decision = _unamended_original(item, index), own_decision(item, index)
+    if original is None or (decision is not None and have_other_sums(original.text or "", decision.text)):
+        return decision
+    return original
 
 
 def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
@@ -48,16 +53,25 @@ def _unamended_original(item: MinuteItem, index: int) -> Motion | None:
         has_failed = motion.kind == "amendment" and motion.outcome in ("lost", "withdrawn")
         if not has_failed and motion.kind != "procedural":
             is_open = motion.kind == "original" and motion.text and motion.outcome is None
-            return motion if is_open and not _is_put_as_amended(item) else None
+            return motion if is_open and not _may_have_changed(item) else None
     return None
 
 
-def _is_put_as_amended(item: MinuteItem) -> bool:
-    """Whether a minute speaks of the motion "as amended". A change that its mover accepts may not be listed."""
+def _may_have_changed(item: MinuteItem) -> bool:
+    """Whether something other than the original motion may have been put, although no amendment was carried.
+
+    A change that the mover accepts may not be listed. And if nobody moved "the amendment" that was lost, it may be
+    the motion itself, which would have changed what officers recommend.
+    """
     printed = " ".join(paragraph.text for paragraph in item.paragraphs)
     for motion in item.motions:  # a wording may cite an Act "as amended"
         printed = printed.replace(motion.text or "", "")
-    return says_amended(printed)
+    if says_amended(printed):
+        return True
+    amendments = [motion for motion in item.motions if motion.kind == "amendment"]
+    if not amendments:
+        return "amendment" in folded_words(printed)
+    return "recommend" in printed.lower() and not any(motion.text or motion.proposer for motion in amendments)
 
 
 def own_decision(item: MinuteItem, index: int) -> Resolution | None:
