@@ -10,7 +10,6 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import aim_of
 from agendaparse.grammar.decisions.kinds import decision_kind
-from agendaparse.grammar.reports.appendices import cited_appendices
 from agendaparse.grammar.text import fold, words_in
 
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
@@ -25,7 +24,8 @@ STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
 _ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
 _REFERS_TO_PROPOSAL = regex.compile(
-    r"""\b(?: recommend | motion | propos | resolution | amend | accordingly | above
+    r"""\b(?: (?<! \b(?: an? | to )\  ) (?: recommend | motion | propos | resolution | amend )  # not "a proposal"
+            | accordingly | above
             | the\ (?:\S+\ ){0,2} (?: report | advice | option | request | quot ) )  # not "to get a quote" """,
     regex.IX,
 )
@@ -190,7 +190,7 @@ def are_unrelated(motion: str, decision: str) -> bool:
 
 def refers_to_proposal(text: str) -> bool:
     """Return whether a text may adopt words that are printed elsewhere: "that the recommendations be agreed"."""
-    return _REFERS_TO_PROPOSAL.search(text) is not None or bool(cited_appendices([text]))
+    return _REFERS_TO_PROPOSAL.search(text) is not None
 
 
 def has_all_words(text: str, other: str) -> bool:

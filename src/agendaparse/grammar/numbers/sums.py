@@ -24,7 +24,8 @@ _SUM = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?%)")
+_PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
+_PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
 _RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
 
 
@@ -47,7 +48,7 @@ def sums_in(text: str | None) -> list[float]:
 
 def have_other_sums(text: str, other: str) -> bool:
     """Return whether each of two texts has a sum of money, or each a percentage, that the other lacks."""
-    sums = [set(sums_in(each)) for each in (text, other)]
+    sums = [{*sums_in(each), *(int(pence) / 100 for pence in _PENCE.findall(each))} for each in (text, other)]
     percentages = [set(map(parse_float, _PERCENTAGE.findall(each))) for each in (text, other)]
     return any(first - second and second - first for first, second in (sums, percentages))
 

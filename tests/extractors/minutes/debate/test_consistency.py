@@ -50,7 +50,15 @@ def test_a_motion_is_not_carried_by_a_decision_that_differs(ending):
         ("this Council close the pier", "the Clerk write to the police", None),
         ("the pier be let", "the proposal be referred to the Harbour Board", None),
         ("the pier be let", "the lower quote be accepted", "carried"),
-        ("the pier be let", "the terms in Appendix B apply", "carried"),
+        ("the pier be let", "the terms in Appendix B be sent to residents", None),
+        ("the pier be let", "the Clerk prepare a proposal", None),
+        ("the pier be let", "the Board be asked to recommend a use", None),
+        ("a proposal for a lido be drawn up", "the Clerk write to the police", None),
+        ("the toll rise by 4%", "the toll rise by 3 per cent", None),
+        ("the toll be 50p", "the toll be 80 pence", None),
+        ("the toll be £2", "the toll be 80p", None),
+        ("the toll be £0.80 or £2", "the toll be 80p", "carried"),
+        ("the toll be £2", "the toll apply until 6p.m.", "carried"),
     ],
 )
 def test_the_sums_and_words_that_are_compared(wording, decision, outcome):
@@ -63,11 +71,11 @@ def test_the_sums_and_words_that_are_compared(wording, decision, outcome):
     [
         (f"{TOLL}{ADVICE}RESOLVED {ELSEWHERE}", False),
         (f"{TOLL}RESOLVED that the toll be £2.", False),
-        (f"{TOLL}RESOLVED that walkers pay more.", True),
+        (f"{TOLL}RESOLVED that walkers pay more.", False),
         (f"It was agreed that walkers pay more. {TOLL}", True),
     ],
 )
-def test_only_a_decision_beside_the_movers_in_their_paragraph_may_have_other_words(paragraph, is_carried):
+def test_only_a_decision_that_its_movers_follow_may_have_other_words(paragraph, is_carried):
     item, warnings = typed_minute(paragraph.replace("\n", " "))
     assert summaries(item) == ("original Ash carried" if is_carried else "original Ash")
     assert warnings == (set() if is_carried else {"motion-unclaimed"})
@@ -115,6 +123,20 @@ def test_a_carried_amendment_may_differ_from_the_final_decision():
     assert summaries(item) == "original Ash; amendment Fir carried"
 
 
+@pytest.mark.parametrize(
+    ("advice", "result", "expected"),
+    [
+        ("", ORIGINAL, "original Ash carried 5-2; amendment lost"),
+        ("The report recommended £2.\n", ORIGINAL, "original Ash; amendment lost"),
+        ("The report recommended £2.\n", "", "original Ash; amendment lost"),
+    ],
+)
+def test_without_a_decision_the_original_motion_may_be_what_a_report_recommends(advice, result, expected):
+    item, warnings = typed_minute(f"{advice}{TOLL}{LOST}{result}")
+    assert summaries(item) == expected
+    assert ("motion-unclaimed" in warnings) is bool(advice)
+
+
 def applications(*paragraphs, council="District"):
     head = f"Wickmere {council} Council\n\nMinutes of the Planning Committee held on 7 May 2031\n\nPresent: Cllr Ash"
     parts = [head, "1. Apologies", "None.", "2. Planning Applications", *paragraphs, "3. Close", "9 pm"]
@@ -141,6 +163,13 @@ RESOLVED = "RESOLVED that planning permission be granted."
 )
 def test_a_lost_or_withdrawn_motion_gives_an_application_no_outcome(motion, result):
     assert applications(PORCH, motion, result) == [(None, False)]
+
+
+@pytest.mark.parametrize(
+    "result", ["The motion was carried by 2 votes for and 5 against.", "The motion was carried. The motion was lost."]
+)
+def test_a_motion_whose_results_conflict_gives_an_application_no_outcome(result):
+    assert applications(PORCH, GRANT, result) == [(None, False)]
 
 
 def test_a_lost_motion_is_not_the_comment_of_a_parish():

@@ -96,6 +96,8 @@ def test_a_result_goes_to_its_own_question(text, expected):
     ("wording", "decision", "outcome"),
     [
         ("the pier be let", "It was AGREED that the Clerk write to the police.", None),
+        ("the application be deferred for a month", "It was AGREED that the Clerk write to the police.", None),
+        ("the application be deferred", "RESOLVED to wait until June.", None),
         ("the pier be let", "RESOLVED that the public be excluded.", None),
         ("£500 be given towards the kitchen", "RESOLVED to make the donation under section 137.", None),
         ("£500 be given towards the kitchen", "Members liked the hall. RESOLVED to make the donation at once.", None),

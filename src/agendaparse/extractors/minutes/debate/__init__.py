@@ -16,7 +16,7 @@ from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.debate.ballots import join_ballots
-from agendaparse.extractors.minutes.debate.consistency import check_applications
+from agendaparse.extractors.minutes.debate.consistency import check_applications, check_motions
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.machine import Debate
 from agendaparse.extractors.minutes.debate.reader import EventReader
@@ -55,4 +55,6 @@ def label_debate(
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
     for event in join_ballots(events):
         debate.apply(event)
-    return debate.finish()
+    motions = debate.finish()
+    check_motions(motions, body)
+    return motions

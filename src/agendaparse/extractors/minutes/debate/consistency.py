@@ -17,33 +17,32 @@ from agendaparse.grammar.debates.questions import aim_of
 from agendaparse.grammar.numbers.sums import have_other_sums
 
 
-def may_record(decision: str, motion: Question, *, is_beside_movers: bool = False) -> bool:
-    """Return whether a decision can be a motion in other words: it has a word or the aim of it, and no other sum.
-
-    One that is printed beside the movers, in their paragraph, may have any words.
-    """
+def may_record(decision: str, motion: Question, *, movers_follow: bool = False) -> bool:
+    """Return whether a decision can be a motion in other words: it has a word or the aim of it, and no other sum."""
     if motion.text is None:
         return True
     has_same_aim = motion.aim is not None and motion.aim == aim_of(decision)
-    is_related = is_beside_movers or has_same_aim or not are_unrelated(motion.text, decision)
+    is_related = movers_follow or has_same_aim or not are_unrelated(motion.text, decision)
     return is_related and not have_other_sums(motion.text, decision)
 
 
-def check_motions(motions: Sequence[Question]) -> None:
-    """Take the outcome and the vote from each motion that its decision shows to be in doubt."""
+def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> None:
+    """Take the outcome and the vote from each motion that the rest of its minute shows to be in doubt."""
+    has_advice = any("recommend" in block.text.lower() for block in body)
     for motion in motions:
-        if motion.outcome == "carried" and motion.kind != "amendment" and not _agrees_with_decision(motion):
+        may_have_won = motion.outcome == "carried" or (motion.outcome is None and motion.may_be_amendment)
+        if may_have_won and motion.kind != "amendment" and not _agrees_with_decision(motion, has_advice=has_advice):
             motion.outcome = None
             motion.tally = Tally()
             motion.in_doubt += motion.sources
 
 
-def _agrees_with_decision(motion: Question) -> bool:
+def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
     """Return whether a carried motion fits its decision. The less sure its result is, the closer the fit must be."""
     wording, decision = motion.text or "", motion.decision
     if motion.may_be_amendment:  # then "the original motion" is what the officers recommend
         if not decision:
-            return "recommendation" not in text_of_blocks(motion.sources).lower()
+            return not has_advice
         return adopts_motion(decision) or (has_all_words(decision, wording) and may_record(decision, motion))
     if motion.has_vote_of_decision:
         return may_record(decision, motion)
@@ -55,7 +54,7 @@ def _agrees_with_decision(motion: Question) -> bool:
 def check_applications(
     applications: Sequence[ApplicationText], motions: Sequence[Question], decisions: Sequence[str]
 ) -> list[ApplicationText]:
-    """Return the applications without any outcome or comment that only a lost or withdrawn motion states."""
+    """Return the applications without any outcome or comment that only a failed motion states."""
     if not any(map(_has_failed, motions)):
         return list(applications)
     return [
@@ -79,7 +78,8 @@ def _rests_on_failed_motion(
 
 
 def _has_failed(motion: Question) -> bool:
-    return motion.outcome in ("lost", "withdrawn")
+    """Return whether a motion was lost or withdrawn, or one of its printed results says that it may have been."""
+    return motion.outcome in ("lost", "withdrawn") or motion.contradicted is not None
 
 
 def _states(sentence: str, motion: Question) -> bool:

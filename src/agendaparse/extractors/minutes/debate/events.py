@@ -230,14 +230,14 @@ class Resolved:
     Attributes:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
-        is_beside_movers: Whether no other sentence stands between it and the movers in its paragraph.
+        movers_follow: Whether its paragraph goes on to name movers, whose motion may have quite other words.
     """
 
     text: str
     with_movers: bool = False
     index: int | None = None
     sources: list[Block] = field(default_factory=list)
-    is_beside_movers: bool = False
+    movers_follow: bool = False
 
 
 @dataclass(slots=True)

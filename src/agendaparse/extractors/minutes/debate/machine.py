@@ -47,7 +47,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     words_of,
 )
 from agendaparse.extractors.minutes.debate.announced import AnnouncedWordings
-from agendaparse.extractors.minutes.debate.consistency import check_motions, may_record
+from agendaparse.extractors.minutes.debate.consistency import may_record
 from agendaparse.extractors.minutes.debate.elections import (
     count_round,
     declare_winner,
@@ -112,7 +112,6 @@ class Debate:
                 motion.outcome = None
             elif motion.in_doubt:
                 motion.outcome = None
-        check_motions(motions)
         return motions
 
     def apply(self, event: Event) -> None:
@@ -358,7 +357,7 @@ class Debate:
             return
         if self._only_governs_debate(event.text, question):
             return
-        if not may_record(event.text, question, is_beside_movers=event.is_beside_movers):
+        if not may_record(event.text, question, movers_follow=event.movers_follow):
             question.unrelated += event.sources  # it stays open, as its own result may follow
             return
         self._end_debate_on(question)

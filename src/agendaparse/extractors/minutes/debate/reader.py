@@ -59,7 +59,7 @@ from agendaparse.grammar.debates.announcements import (
 )
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
-from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.debates.motions import Move, find_moves, has_move, is_procedural, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
@@ -315,14 +315,8 @@ class EventReader:
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             sources = list(sources_of(self._body[max(0, index - 1) : index + 1]))
             is_joined = runs_in and not decision.cue.in_text
-            is_beside_movers = is_joined and (not with_movers or self._is_beside_movers(decision, index))
-            self._events.append(Resolved(decision.text, is_joined, index, sources, is_beside_movers))
-
-    def _is_beside_movers(self, decision: Decision, index: int) -> bool:
-        """Return whether the sentence of a decision, or one next to it in the same block, names movers."""
-        found = list(sentences(self._body[index].text))
-        at = sum(start <= decision.cue.start for start, _ in found) - 1
-        return any(find_moves(sentence, self._attending) for _, sentence in found[max(0, at - 1) : at + 2])
+            movers_follow = is_joined and has_move(self._body[index].text[decision.cue.start :])
+            self._events.append(Resolved(decision.text, is_joined, index, sources, movers_follow))
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
@@ -363,9 +357,7 @@ class EventReader:
         unread = self._unread[index]
         while unread and not following.is_appended and unread[0].cue.end <= following.start:
             if (decision := unread.popleft()).cue.start >= move.start:
-                is_joined = not decision.cue.in_text
-                is_beside_movers = is_joined and self._is_beside_movers(decision, index)
-                self._events.append(Resolved(decision.text, is_joined, index, is_beside_movers=is_beside_movers))
+                self._events.append(Resolved(decision.text, not decision.cue.in_text, index))
 
     def _add_move(self, move: Move, index: int, before: str, *, is_last: bool, voted: bool) -> int:
         """Add the event for a move that follows the words `before`, and return the index after its wording."""
