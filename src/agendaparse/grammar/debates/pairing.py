@@ -10,6 +10,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import aim_of
 from agendaparse.grammar.decisions.kinds import decision_kind
+from agendaparse.grammar.reports.appendices import cited_appendices
 from agendaparse.grammar.text import fold, words_in
 
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
@@ -190,7 +191,7 @@ def are_unrelated(motion: str, decision: str) -> bool:
 
 def refers_to_proposal(text: str) -> bool:
     """Return whether a text may adopt words that are printed elsewhere: "that the recommendations be agreed"."""
-    return _REFERS_TO_PROPOSAL.search(text) is not None
+    return _REFERS_TO_PROPOSAL.search(text) is not None or bool(cited_appendices([text]))
 
 
 def has_all_words(text: str, other: str) -> bool:

@@ -50,7 +50,7 @@ def test_a_motion_is_not_carried_by_a_decision_that_differs(ending):
         ("this Council close the pier", "the Clerk write to the police", None),
         ("the pier be let", "the proposal be referred to the Harbour Board", None),
         ("the pier be let", "the lower quote be accepted", "carried"),
-        ("the pier be let", "the terms in Appendix B be sent to residents", None),
+        ("the pier be let", "the terms in Appendix B apply", "carried"),
         ("the pier be let", "the Clerk prepare a proposal", None),
         ("the pier be let", "the Board be asked to recommend a use", None),
         ("a proposal for a lido be drawn up", "the Clerk write to the police", None),
@@ -73,9 +73,10 @@ def test_the_sums_and_words_that_are_compared(wording, decision, outcome):
         (f"{TOLL}RESOLVED that the toll be £2.", False),
         (f"{TOLL}RESOLVED that walkers pay more.", False),
         (f"It was agreed that walkers pay more. {TOLL}", True),
+        (f"{TOLL}Resolved: 1) That walkers pay more. 2) That the toll rise.", True),
     ],
 )
-def test_only_a_decision_that_its_movers_follow_may_have_other_words(paragraph, is_carried):
+def test_a_decision_in_the_movers_paragraph_needs_a_word_of_the_motion_after_its_cue(paragraph, is_carried):
     item, warnings = typed_minute(paragraph.replace("\n", " "))
     assert summaries(item) == ("original Ash carried" if is_carried else "original Ash")
     assert warnings == (set() if is_carried else {"motion-unclaimed"})

@@ -17,12 +17,12 @@ from agendaparse.grammar.debates.questions import aim_of
 from agendaparse.grammar.numbers.sums import have_other_sums
 
 
-def may_record(decision: str, motion: Question, *, movers_follow: bool = False) -> bool:
+def may_record(decision: str, motion: Question, rest: str = "") -> bool:
     """Return whether a decision can be a motion in other words: it has a word or the aim of it, and no other sum."""
     if motion.text is None:
         return True
     has_same_aim = motion.aim is not None and motion.aim == aim_of(decision)
-    is_related = movers_follow or has_same_aim or not are_unrelated(motion.text, decision)
+    is_related = has_same_aim or not are_unrelated(motion.text, f"{decision} {rest}")
     return is_related and not have_other_sums(motion.text, decision)
 
 

@@ -230,14 +230,14 @@ class Resolved:
     Attributes:
         with_movers: Whether it completes the sentence that names the movers.
         sources: Its first block and the one above, in which a result is surely about the same business.
-        movers_follow: Whether its paragraph goes on to name movers, whose motion may have quite other words.
+        rest: If it is with the movers, its paragraph after the cue, with any further clauses or later movers.
     """
 
     text: str
     with_movers: bool = False
     index: int | None = None
     sources: list[Block] = field(default_factory=list)
-    movers_follow: bool = False
+    rest: str = ""
 
 
 @dataclass(slots=True)

@@ -357,7 +357,7 @@ class Debate:
             return
         if self._only_governs_debate(event.text, question):
             return
-        if not may_record(event.text, question, movers_follow=event.movers_follow):
+        if not may_record(event.text, question, event.rest):
             question.unrelated += event.sources  # it stays open, as its own result may follow
             return
         self._end_debate_on(question)

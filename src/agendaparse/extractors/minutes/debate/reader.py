@@ -59,7 +59,7 @@ from agendaparse.grammar.debates.announcements import (
 )
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
-from agendaparse.grammar.debates.motions import Move, find_moves, has_move, is_procedural, strip_quotes
+from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
@@ -315,8 +315,8 @@ class EventReader:
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             sources = list(sources_of(self._body[max(0, index - 1) : index + 1]))
             is_joined = runs_in and not decision.cue.in_text
-            movers_follow = is_joined and has_move(self._body[index].text[decision.cue.start :])
-            self._events.append(Resolved(decision.text, is_joined, index, sources, movers_follow))
+            rest = self._body[index].text[decision.cue.end :] if is_joined else ""
+            self._events.append(Resolved(decision.text, is_joined, index, sources, rest))
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
