@@ -123,7 +123,8 @@ def _rank_pairs(
     for index in deciding:
         motion = motions[index]
         words = _stems(motion.text or "")
-        debated = _debate_before(index, motions) if motion.kind == "substantive" and not motion.text else None
+        above = motions[max(0, index - MAX_DEBATE_MOTIONS) : index] if motion.kind == "substantive" else []
+        debated = "" if motion.text else " ".join(earlier.text for earlier in above if earlier.text)
         nearest = min(bisect_left(starts, motion.last) + seen[motion.last], bisect_right(starts, motion.last))
         seen[motion.last] += 1
         for at in range(max(0, nearest - nearby), min(len(starts), nearest + nearby)):
@@ -134,10 +135,6 @@ def _rank_pairs(
             if (rank := _rank(motion, resolution, share, ends)) is not None:
                 ranks[_Pair(index, at)] = rank
     return ranks
-
-
-def _debate_before(index: int, motions: Sequence[PrintedMotion]) -> str:
-    return " ".join(motion.text for motion in motions[max(0, index - MAX_DEBATE_MOTIONS) : index] if motion.text)
 
 
 def _unambiguous(tied: Sequence[_Pair]) -> list[_Pair]:

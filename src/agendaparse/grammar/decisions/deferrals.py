@@ -205,8 +205,7 @@ def deferred_after_decision(deferral: str) -> str | None:
     first = _DECIDES_FIRST.search(deferral)
     if first is None or mentions_deferral(deferral[: first.start()]):
         return None
-    acts = _ACTS_ON_SOMETHING.search(deferral)
-    has_object = acts is not None and acts.start() < first.start("verb")
+    has_object = (acts := _ACTS_ON_SOMETHING.search(deferral)) is not None and acts.start() < first.start("verb")
     decides = _SETTLES.match(first["verb"]) or (has_object and not _DECIDES_NOTHING.match(first["verb"]))
     if not decides or _INTERIM_STEP.search(deferral, 0, first.end("rest")):
         return None

@@ -55,6 +55,4 @@ def label_debate(
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
     for event in join_ballots(events):
         debate.apply(event)
-    motions = debate.finish()
-    check_motions(motions, body)
-    return motions
+    return check_motions(debate.finish(), body)

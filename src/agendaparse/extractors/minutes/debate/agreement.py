@@ -300,10 +300,6 @@ def decides_otherwise(decision: str, question: Question) -> bool:
     return declines(decision, question.text) or (aim == "defer" and question.aim is None)
 
 
-def _is_directly_below(decision: Resolved, question: Question) -> bool:
-    return any(own is other for own in question.sources for other in decision.sources)
-
-
 def changes_motion(question: Question, pending: Sequence[Question]) -> bool:
     """Return whether a motion is an amendment in all but name: "that recommendation 2 be deleted"."""
     if question.kind != "original" or not pending or not pending[0].formal or pending[0].kind == "procedural":
@@ -322,7 +318,8 @@ def contradicts_outcome(resolution: Resolved, question: Question) -> bool:
     resolved = set(folded_words(resolution.text))
     if question.outcome == "lost":
         return resolved == words_of(question)
-    if question.outcome != "carried" or not _is_directly_below(resolution, question):
+    is_directly_below = any(own is other for own in question.sources for other in resolution.sources)
+    if question.outcome != "carried" or not is_directly_below:
         return False
     if question.adopts_advice or not decides_otherwise(resolution.text, question):
         return False

@@ -26,8 +26,8 @@ def may_record(decision: str, motion: Question, rest: str = "") -> bool:
     return is_related and not have_other_sums(motion.text, decision)
 
 
-def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> None:
-    """Take the outcome and the vote from each motion that the rest of its minute shows to be in doubt."""
+def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> list[Question]:
+    """Return the motions without any outcome or vote that the rest of their minute shows to be in doubt."""
     has_advice = any("recommend" in block.text.lower() for block in body)
     for motion in motions:
         may_have_won = motion.outcome == "carried" or (motion.outcome is None and motion.may_be_amendment)
@@ -35,6 +35,7 @@ def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> None:
             motion.outcome = None
             motion.tally = Tally()
             motion.in_doubt += motion.sources
+    return list(motions)
 
 
 def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
