@@ -4,9 +4,10 @@ import re
 
 import pytest
 
-from agendaparse import Minutes
+from agendaparse import MinuteItem, Minutes
 from tests.display import debate
 from tests.display.pages import in_pack, in_sight, page
+from tests.models import example
 
 
 def test_every_item_unfolds_to_its_text():
@@ -93,3 +94,58 @@ def test_an_action_does_not_repeat_the_decision_above_it(decision, action, shown
     item = in_pack(resolutions=[{"text": decision}], actions=[{"text": action}])
     for result in (Minutes(items=[item]), item):
         assert " ".join(str(result).split("Action")[1].split()).removeprefix("· ") == shown
+
+
+@pytest.mark.parametrize(
+    ("fields", "heading"),
+    [
+        ({"number": "7", "title": "Pier"}, ["Minute 7", "Pier", ""]),
+        ({"number": "7"}, ["Minute 7", "Minute 7", ""]),
+        ({"title": "Pier"}, ["Pier", ""]),
+        ({}, []),
+    ],
+)
+def test_a_decision_is_shown_under_what_is_known_of_its_minute(fields, heading):
+    (decision,) = MinuteItem(**fields, resolutions=[{"text": "Mend it."}]).resolutions
+    assert str(decision).split("\n") == [*heading, "[RESOLVED] Mend it."]
+
+
+@pytest.mark.parametrize("name", ["resolutions", "motions"])
+def test_business_cites_its_place_once(name):
+    records = getattr(in_pack(**{name: [{"text": "Mend it.", "where": on_line(4)}]}), name)
+    assert (str(records).count("line 4"), str(records[0]).count("line 4")) == (1, 1)
+
+
+@pytest.mark.parametrize(
+    ("fields", "heading"),
+    [
+        ({}, ["Minutes", "Meeting"]),
+        ({"draft": True, "committee": "Cabinet", "commenced": "19:00"}, ["Draft minutes", "Cabinet", "19:00"]),
+        ({"commenced": "19:00", "concluded": "21:14"}, ["Minutes", "Meeting", "19:00–21:14"]),
+        (
+            {"items": [{"motions": [{"vote": {"unanimous": True}}, {}, {}]}]},
+            ["Minutes", "Meeting", "1 item · 1 vote"],
+        ),
+    ],
+)
+def test_a_meeting_starts_with_what_is_known_of_it(fields, heading):
+    assert str(Minutes(**fields)).split("\n\n")[0].split("\n") == heading
+
+
+def test_a_meeting_ends_with_its_next_date_its_actions_its_coloured_tables_and_its_file():
+    end = str(example.pack().minutes[0]).partition("Next meeting: ")[2].split("\n")
+    assert end[:4] == ["Tuesday 6 May 2031", "Actions (1)", "", "Table 1: Grants · p. 1"]
+    assert end[-1] == "pack.pdf"
+
+
+@pytest.mark.parametrize(
+    ("fields", "titles"),
+    [
+        ({}, ["7  No title was read", "Minute 7"]),
+        ({"title": "Pier", "exempt": True}, ["7  Pier (exempt)", "Pier · exempt"]),
+        ({"title": "Pier", "deferred": True}, ["7  Pier (deferred)", "Pier · deferred"]),
+    ],
+)
+def test_the_title_of_a_minute_says_if_it_was_exempt_or_deferred(fields, titles):
+    items = Minutes(items=[MinuteItem(number="7", **fields)]).items
+    assert [str(items), str(items[0]).split("\n")[1]] == titles

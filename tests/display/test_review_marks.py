@@ -52,6 +52,10 @@ def show(browser, folder, source, **options):
     browser.get((folder / "review.html").as_uri())
 
 
+def data_of(page):
+    return json.JSONDecoder().raw_decode(page, page.index('{"version":'))[0]
+
+
 def marks_of(browser, path):
     browser.execute_script("select(parsePath(arguments[0]))", path)
     return browser.find_elements("css selector", ".mark")
@@ -132,9 +136,24 @@ def test_the_files_of_a_merged_pack_keep_their_own_blocks(browser, tmp_path):
 
 @pytest.mark.parametrize("write", [joining.text, joining.word])
 def test_the_page_has_the_same_result_as_a_parse(write):
-    page = agendaparse.review(write(MINUTES))
-    data, _ = json.JSONDecoder().raw_decode(page, page.index('{"version":'))
+    data = data_of(agendaparse.review(write(MINUTES)))
     assert data["pack"]["minutes"] == agendaparse.parse(write(MINUTES)).model_dump(mode="json")["minutes"]
+
+
+def test_the_page_has_each_block_with_its_label():
+    blocks = data_of(agendaparse.review(b"# Works\n\nWe need:\n\n1. oars\n2. sails\n", form="markdown"))["pages"][0][
+        "blocks"
+    ]
+    assert [text for _, text, *_ in blocks] == ["Works", "We need:", "1. oars", "2. sails"]
+
+
+@pytest.mark.parametrize("write", [joining.word, joining.markdown])
+def test_a_corrected_record_keeps_its_block(write):
+    paper = write(MINUTES)
+    stored = agendaparse.parse(paper).model_dump(mode="json")
+    stored["minutes"][0]["items"][1]["title"] = "Ferry fares"
+    corrected = agendaparse.review(paper, pack=agendaparse.AgendaPack.model_validate(stored))
+    assert data_of(corrected)["blocks"] == data_of(agendaparse.review(paper))["blocks"] != {}
 
 
 @pytest.mark.parametrize("field", [".text", ""])

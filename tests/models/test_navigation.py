@@ -86,3 +86,58 @@ def test_a_sub_item_does_not_get_the_papers_of_the_next():
         reports=(m.Report(agenda_item="7a", title="Budget"), m.Report(agenda_item="7b", title="Fees")),
     )
     assert [paper.title for paper in pack.papers_for("7a").reports] == ["Budget"]
+
+
+def sections_of_reports(sections, reports):
+    """The index of the section that each report is from."""
+    pack = m.AgendaPack(source=m.Source(sha256="0" * 64), sections=sections, reports=reports)
+    return [section and pack.sections.index(section) for section in map(pack.section_of, pack.reports)]
+
+
+def report_section(text="", pages=(None, None), **fields):
+    blocks = [{"kind": "paragraph", "text": text}]
+    return {"kind": "report", "first_page": pages[0], "last_page": pages[1], "blocks": blocks} | fields
+
+
+SHARED = {
+    "one ends on the page where the next starts": (
+        [report_section(pages=(1, 2)), report_section(pages=(2, 3))],
+        [{"where": at(1)}, {"where": at(2)}],
+        [0, 1],
+    ),
+    "two start on one page": (
+        [report_section(pages=(1, 1)), report_section(pages=(1, 2))],
+        [{"title": "Pier", "where": at(1)}, {"title": "Quay", "where": at(1)}],
+        [0, 1],
+    ),
+    "none starts on the page": (
+        [report_section(pages=(1, 2), kind="appendix"), report_section(pages=(1, 3))],
+        [{"where": at(2)}],
+        [1],
+    ),
+    "no section has the page": ([report_section(pages=(1, 1))], [{"where": at(2)}], [None]),
+    "by order": ([report_section("Quay"), report_section("Pier")], [{"title": "Pier"}, {"title": "Quay"}], [0, 1]),
+    "by item": ([report_section(agenda_item="4"), report_section(agenda_item="5")], [{"agenda_item": "5"}], [1]),
+    "by title": ([report_section("Quay"), report_section("Pier")], [{"title": "Pier", "agenda_item": "5"}], [1]),
+    "by nothing": ([report_section("Quay"), report_section("Pier")], [{}], [None]),
+}
+
+
+@pytest.mark.parametrize(("sections", "reports", "expected"), SHARED.values(), ids=SHARED)
+def test_a_report_without_a_box_is_found_among_the_sections_of_its_page(sections, reports, expected):
+    assert sections_of_reports(sections, reports) == expected
+
+
+@pytest.mark.parametrize(("top", "expected"), [(100, 0), (400, 1), (500, 1)])
+def test_a_report_with_a_box_is_in_the_last_section_that_starts_above_it(top, expected):
+    def box(top):
+        return [{"page": 1, "bbox": (72, top, 500, top + 12)}]
+
+    blocks = [[{"kind": "heading", "text": "Report", "where": box(start)}] for start in (90, 400)]
+    sections = [report_section(pages=(1, 1), blocks=own) for own in blocks]
+    assert sections_of_reports(sections, [{"where": box(top)}]) == [expected]
+
+
+def test_a_work_plan_without_a_page_is_from_the_section_of_its_kind():
+    pack = PACK.model_copy(update={"work_plans": (m.WorkPlan(),)})
+    assert pack.section_of(pack.work_plans[0]).kind == "work_plan"

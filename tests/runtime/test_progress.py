@@ -65,6 +65,15 @@ def test_a_command_mentions_no_ocr_once_before_a_long_wait(scans, mentions, caps
     assert capsys.readouterr().err.count("--no-ocr") == mentions
 
 
+def test_the_bar_of_a_short_file_counts_pages_again_after_ocr(capsys, monkeypatch):
+    monkeypatch.setattr("sys.stderr.isatty", lambda: True)
+    with PageBar("pack.pdf") as bar:
+        for done in (1, 2):
+            bar.on_ocr(OcrProgress("picture", done, 2))
+        bar.step(3, 5)
+        assert "3/5 pages" in capsys.readouterr().err
+
+
 @pytest.mark.parametrize(("has_model", "last"), [(False, "processing"), (True, None)])
 def test_the_bar_counts_ocr_and_stays_unless_a_model_needs_its_line(has_model, last, capsys, monkeypatch):
     def status():
