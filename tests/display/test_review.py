@@ -68,6 +68,11 @@ def test_nothing_is_loaded_from_elsewhere(page: Path) -> None:
     assert not re.search(r"<(?:link|iframe|script[^>]* src)", text)
 
 
+def test_each_page_of_a_pdf_has_its_picture(page: Path) -> None:
+    pictured = re.findall(r'id="picture-(\d+)">data:image/', page.read_text("utf-8"))
+    assert sorted(map(int, pictured)) == list(range(1, parsed(PACK).source.page_count + 1))
+
+
 def test_a_fact_highlights_its_source_and_a_click_shows_its_facts(browser: Any, page: Path) -> None:
     browser.get(page.as_uri())
     fact(browser, "meeting.venue").click()
