@@ -44,6 +44,13 @@ def test_the_display_has_a_column_for_each_aspect(pack):
     assert "no grade" not in shown
 
 
+def test_counting_an_unknown_aspect_is_an_error_that_names_the_others(pack):
+    for table, remedy in ((pack.rag_tables[0], "Use one of: Cost, Time."), (agendaparse.RagTable(), "Call counts()")):
+        with pytest.raises(agendaparse.UsageError, match="'Scope'") as caught:
+            table.counts("Scope")
+        assert caught.value.remedy.startswith(remedy)
+
+
 def test_frames_end_with_the_aspects(pack):
     pytest.importorskip("pandas")
     frame = pack.rag_frame()

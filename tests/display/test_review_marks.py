@@ -147,6 +147,34 @@ def test_the_page_has_each_block_with_its_label():
     assert [text for _, text, *_ in blocks] == ["Works", "We need:", "1. oars", "2. sails"]
 
 
+def test_the_page_has_the_look_of_each_heading_and_cell():
+    paper = b"<html><h1>Works</h1><table><tr><th colspan=2>Costs</th></tr><tr><td>Pier</td><td>40</td></tr></table>"
+    looks = {text: look for _, text, *_, look in data_of(agendaparse.review(paper))["pages"][0]["blocks"]}
+    assert looks.pop("Works")["heading"]
+    assert {text: (look["area"], look["bold"]) for text, look in looks.items()} == {
+        "Costs": ("1 / 1 / span 1 / span 2", True),
+        "Pier": ("2 / 1 / span 1 / span 1", False),
+        "40": ("2 / 2 / span 1 / span 1", False),
+    }
+
+
+def test_the_pages_of_several_files_are_numbered_in_turn(tmp_path):
+    files = {
+        "front.pdf": joining.pdf(PAPERS[0]),
+        "minutes.pdf": joining.pdf(MINUTES),
+        "a.md": joining.markdown(PAPERS[2]),
+    }
+    for name, content in files.items():
+        (tmp_path / name).write_bytes(content)
+    page = agendaparse.review([tmp_path / name for name in files])
+    data = data_of(page)
+    numbers = [(shown["number"], shown["label"]) for shown in data["pages"]]
+    assert numbers == [(1, "1 of front.pdf"), (2, "1 of minutes.pdf"), (None, None)]
+    assert re.findall(r'id="picture-(\d+)"', page) == ["1", "2"]
+    (where,) = data["pack"]["minutes"][0]["items"][0]["where"]
+    assert (where["page"], where["label"]) == (2, "1 of minutes.pdf")
+
+
 @pytest.mark.parametrize("write", [joining.word, joining.markdown])
 def test_a_corrected_record_keeps_its_block(write):
     paper = write(MINUTES)

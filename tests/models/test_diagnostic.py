@@ -7,9 +7,10 @@ import re
 import pytest
 from pydantic import ValidationError
 
+from agendaparse import AgendaParseWarning
 from agendaparse.diagnostics import CATALOGUE, entry_for, explain
 from agendaparse.errors import UsageError
-from agendaparse.models import Diagnostic
+from agendaparse.models import AgendaPack, Diagnostic, Minutes
 
 # The codes that users rely on.
 REQUIRED = [
@@ -70,3 +71,17 @@ def test_explain_lists_all_codes_when_none_is_near() -> None:
     with pytest.raises(UsageError) as caught:
         entry_for("zzz")
     assert all(code in caught.value.remedy for code in CATALOGUE)
+
+
+@pytest.mark.parametrize(("severities", "expected"), [([], False), (["info"], False), (["info", "warning"], True)])
+def test_a_pack_without_a_quality_needs_review_if_it_has_a_warning(severities, expected):
+    found = [Diagnostic(code="field-missing", severity=severity, message="No date.") for severity in severities]
+    assert AgendaPack(source={"sha256": "0" * 64}, diagnostics=found).needs_review == expected
+
+
+def test_minutes_without_their_pack_say_that_their_diagnostics_are_not_known():
+    minutes = Minutes(items=[{"number": "7"}])
+    with pytest.warns(AgendaParseWarning, match="in no pack"):
+        assert minutes.diagnostics_for(7) == ()
+    with pytest.raises(ValueError, match="no item 8"):
+        minutes.diagnostics_for(8)

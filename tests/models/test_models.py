@@ -184,6 +184,11 @@ class TestRefusals:
         with pytest.raises(ValidationError, match="or neither"):
             m.Section(kind="other", first_page=6)
 
+    @pytest.mark.parametrize("lines", [(0, 1), (3, 2)])
+    def test_lines_from_zero_or_backwards(self, lines: tuple[int, int]) -> None:
+        with pytest.raises(ValidationError, match="1 <= first <= last"):
+            m.Where(lines=lines)
+
     def test_page_zero(self) -> None:
         with pytest.raises(ValidationError):
             m.Where(page=0)
