@@ -14,6 +14,7 @@ from agendaparse.archive.displays import overview, person, timeline
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.display.plain import to_text
 from fixtures import wexmere
+from tests.archive import small
 from tests.archive.query.text_archive import archive_of
 
 
@@ -466,3 +467,200 @@ def test_a_stored_vote_gets_no_wording_that_the_parser_refused(tmp_path):
     page = words(archive_of_packs(tmp_path, paper(1, item)).person("Ash"))
     assert "wording was not read" in page
     assert first not in page
+
+
+def decided_item(title="Pier", *kinds):
+    return {
+        "title": title,
+        "resolutions": [{"text": f"that {kind} it be.", "kind": kind} for kind in kinds or ["resolved"]],
+    }
+
+
+@pytest.mark.parametrize(
+    ("count", "title"),
+    [
+        (2, "Ash Town Council, Box Town Council"),
+        (3, "Ash Town Council, Box Town Council, Fir Town Council"),
+        (4, "4 councils"),
+    ],
+)
+def test_an_archive_names_a_few_councils_and_counts_more(tmp_path, count, title):
+    places = ("Ash", "Box", "Fir", "Yew")[:count]
+    packs = (paper(day, council=f"{place} Town Council", date=f"2030-05-0{day}") for day, place in enumerate(places, 1))
+    archive = archive_of_packs(tmp_path, *packs)
+    assert lines(archive)[1] == title
+    assert "2 May 2030 Cabinet Box Town Council minutes" in words(archive)
+
+
+def test_an_archive_of_one_council_lists_its_latest_meetings_without_it(archive, monkeypatch):
+    monkeypatch.setattr(overview, "MAX_ROWS", 1)
+    listed = words(archive).partition("Meetings by date (16)")[2]
+    assert has_in_order(listed, "15 more earlier meetings not shown", "11 Mar 2031 Cabinet agenda, no minutes read")
+
+
+def test_an_archive_says_what_was_flagged_or_not_read_only_if_anything_was(tmp_path):
+    assert "1 file not read. See archive.check()." in str(
+        agendaparse.open_archive(small.write(tmp_path / "failed").url)
+    )
+    shown = str(archive_of_packs(tmp_path, paper(1)))
+    assert not any(remark in shown for remark in ("See archive.check()", "no date was read", "listed apart"))
+
+
+@pytest.mark.parametrize(
+    ("last", "heading"),
+    [("2031-04-01", "Jun Jul Aug Sep Oct Nov Dec Jan 2031 Feb Mar Apr"), ("2031-05-06", "May 2031")],
+)
+def test_a_calendar_has_every_month_for_up_to_a_year(tmp_path, last, heading):
+    archive = archive_of_packs(tmp_path, paper(1), paper(2, date=last, committee="Audit Committee"))
+    assert f"May 2030 {heading}" in lines(archive)
+
+
+@pytest.mark.parametrize(("committee", "latest"), [("Cabinet", "2033 4"), ("Audit Committee", "Audit Committee 1")])
+def test_a_calendar_of_too_many_years_keeps_the_latest(tmp_path, monkeypatch, committee, latest):
+    monkeypatch.setattr(overview, "MAX_PERIODS", 2)
+    monkeypatch.setattr(overview, "MAX_BODIES", 2)
+    packs = paper(1), paper(2, date="2031-05-06"), paper(3, date="2033-01-04", committee=committee)
+    archive = archive_of_packs(tmp_path, *packs)
+    assert latest in lines(archive)
+    assert "1 more earlier year not shown" in str(archive)
+
+
+@pytest.mark.parametrize(
+    ("title", "subjects"),
+    [
+        ("Pier OR quay (lease)", ['archive.timeline("Pier Or quay lease")']),
+        ("LEASE OF PIER", ['archive.timeline("Lease Of Pier")']),
+        ("Lease of the pier and of its two kiosks", []),
+        ("Apologies for absence", []),
+    ],
+)
+def test_a_timeline_is_suggested_only_for_a_short_title_of_business(tmp_path, title, subjects):
+    calls = suggested_calls(archive_of_packs(tmp_path, paper(1, decided_item(title))))
+    assert [call for call in calls if "timeline" in call] == subjects
+
+
+def test_a_meeting_without_a_body_is_suggested_by_its_id(tmp_path):
+    archive = archive_of_packs(tmp_path, paper(1, committee=None))
+    call = suggested_calls(archive)[0]
+    assert call.startswith("archive.meeting(id=")
+    assert eval(call, {"archive": archive}).date == dt.date(2030, 5, 7)
+
+
+def test_an_agenda_is_shown_in_order_and_counts_what_it_leaves_out(tmp_path, monkeypatch):
+    monkeypatch.setattr("agendaparse.archive.displays.meeting.MAX_ROWS", 2)
+    heading = {
+        "council": "Elmbury District Council",
+        "committee": "Cabinet",
+        "date": "2030-05-07",
+        "venue": "Town Hall",
+    }
+    agenda = [{"number": "1", "title": "Pier"}, {"number": "2", "title": ""}, {"number": "3", "title": "Lido"}]
+    pack = m.AgendaPack(source={"sha256": "0" * 64}, meeting=heading, agenda=agenda)
+    shown = words(archive_of_packs(tmp_path, pack).meeting(), in_sight=True)
+    assert has_in_order(shown, "Town Hall", "3 items", "1 Pier", "2 No title was read", "1 more item not shown", "0.md")
+    assert "Lido" not in shown
+
+
+def attended(folder, *statuses):
+    """The page of a member with these statuses at monthly meetings."""
+    packs = []
+    for month, status in enumerate(statuses, 1):
+        members = {"Ann Ash": status, "Bo Elm": "present", "Cy Fir": "present", "Di Oak": "present"}
+        attendance = [{"person": {"name": name, "office": "Cllr"}, "status": own} for name, own in members.items()]
+        minutes = {
+            "council": small.ELMBURY,
+            "committee": "Cabinet",
+            "date": dt.date(2030, month, 1),
+            "attendance": attendance,
+        }
+        packs.append(m.AgendaPack(source={"sha256": str(month) * 64}, minutes=[minutes]))
+    return archive_of_packs(folder, *packs).person("Ash")
+
+
+@pytest.mark.parametrize(
+    ("statuses", "expected"),
+    [
+        (("present", "present"), "Cabinet 2 of 2 ●● Not found"),
+        (("absent", "present"), "Cabinet 1 of 2 ○● away 1 Jan 2030 Not found"),
+        (("absent", "present", "apologies"), "Cabinet 1 of 3 …●○ away 1 Mar 2030 and 1 earlier Not found"),
+    ],
+)
+def test_attendance_shows_the_latest_meetings_and_absences(tmp_path, monkeypatch, statuses, expected):
+    monkeypatch.setattr(person, "MAX_MARKS", 2)
+    monkeypatch.setattr(person, "MAX_ABSENCES", 1)
+    assert expected in words(attended(tmp_path, *statuses))
+
+
+def test_a_persons_meetings_are_folded_with_the_latest_first(tmp_path):
+    page = attended(tmp_path, "present", "apologies")
+    assert has_in_order(words(page), "Meetings and sources (2)", "1 Feb 2030 Cabinet", "1 Jan 2030 Cabinet present")
+    assert "Cabinet present" not in words(page, in_sight=True)
+    assert "Spellings" not in words(page)
+
+
+@pytest.mark.parametrize(("number", "title"), [("7", "Minute 7"), (None, "Title not read")])
+def test_a_motion_without_a_title_or_an_outcome_says_so(tmp_path, number, title):
+    item = {"number": number, "motions": [{"text": "Let it.", "proposer": {"name": "Ash"}}]}
+    shown = words(archive_of_packs(tmp_path, paper(1, item)).person("Ash"), in_sight=True)
+    assert has_in_order(
+        shown, "Motions (1)", title, "no outcome was read", "Let it.", "Meetings and sources", "Cabinet moved"
+    )
+    assert "Only a recorded vote" not in shown
+
+
+def test_a_persons_motions_at_one_meeting_are_in_printed_order(tmp_path):
+    items = (
+        {"title": f"Kiosk {letter}", "motions": [{"text": "Let it.", "proposer": {"name": "Ash"}}]}
+        for letter in "ABCDEFGHIJK"
+    )
+    assert has_in_order(
+        str(archive_of_packs(tmp_path, paper(1, *items)).person("Ash")), "Kiosk A", "Kiosk J", "Kiosk K"
+    )
+
+
+@pytest.mark.parametrize(
+    ("item", "fields", "expected"),
+    [
+        (decided_item("Pier", "recommended", "noted"), {}, "recommended by Cabinet on 7 May 2030"),
+        (decided_item("Pier", "recommended", "resolved"), {}, "taken by Cabinet on 7 May 2030"),
+        (decided_item(), {"committee": None}, "taken on 7 May 2030"),
+        (decided_item(), {"date": None}, "taken by Cabinet on a date that was not read"),
+        (
+            {"title": "Repairs", "resolutions": [{"text": "that the pier be lit."}]},
+            {},
+            "taken by Cabinet on 7 May 2030, under “Repairs”",
+        ),
+    ],
+)
+def test_the_latest_decision_says_only_what_was_read(tmp_path, item, fields, expected):
+    shown = words(archive_of_packs(tmp_path, paper(1, item, **fields)).timeline("pier"), in_sight=True)
+    assert shown.partition("Latest decision found: ")[2].startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("second", "expected"),
+    [("Cabinet", "7 May 2030 Pier · Cabinet"), ("Audit Committee", "7 May 2030 Cabinet · Pier")],
+)
+def test_a_timeline_leads_with_the_body_only_if_it_has_several(tmp_path, second, expected):
+    packs = paper(1, decided_item()), paper(2, decided_item(), date="2030-06-04", committee=second)
+    assert expected in lines(archive_of_packs(tmp_path, *packs).timeline("pier"))
+
+
+@pytest.mark.parametrize(
+    ("decision", "cue"),
+    [
+        ({"kind": "recommended", "to": "Council"}, "[RECOMMENDED to Council]"),
+        ({"basis": "narrative"}, "[Decided]"),
+    ],
+)
+def test_a_decision_in_a_timeline_has_its_own_cue(tmp_path, decision, cue):
+    item = {"title": "Pier", "resolutions": [{"text": "that it be let."} | decision]}
+    assert f"{cue} that it be let." in lines(archive_of_packs(tmp_path, paper(1, item)).timeline("pier"))
+
+
+def test_a_review_line_has_the_first_warning_of_a_code_and_no_information(tmp_path):
+    place = {"code": "vote-count-mismatch", "minutes_index": 0, "item_index": 0}
+    found = [("info", "A remark."), ("warning", "The first."), ("warning", "The second.")]
+    diagnostics = tuple(m.Diagnostic(severity=severity, message=message, **place) for severity, message in found)
+    archive = archive_of_packs(tmp_path, paper(1, decided_item()).model_copy(update={"diagnostics": diagnostics}))
+    assert "Needs review: The first (vote-count-mismatch)" in lines(archive.timeline("pier"))

@@ -4,7 +4,10 @@ import copy
 
 import pytest
 
+from agendaparse import AgendaPack
 from tests.archive.papers import archive_of, minutes
+from tests.archive.query import text_archive
+from tests.archive.small import ELMBURY
 
 DECLARED = "Councillor Elm declared a pecuniary interest in Item 3 as a tenant."
 SECOND = "Councillor Elm declared a personal interest in Item 4 as an angler."
@@ -153,3 +156,46 @@ def test_printed_people_fit_a_windows_code_page_and_have_no_field_names(tmp_path
     archive = archive_of(tmp_path, {"a.md": minutes(present="Ann Ash, Bob Ash and Bo Elm")})
     assert b"1 of 1" in str(archive.person("Elm")).encode("cp1252")
     assert "[1]  Bob Ash · Elmbury" in str(archive.person("Ash"))
+
+
+def page_of_tenant(folder, *, interest=None, motion=None, decisions=()):
+    """The lines of the interest of a member who is a tenant of the pier, between its title and its source."""
+    ash = {"name": "Ann Ash", "office": "Cllr"}
+    declaration = {"person": ash, "who": "Cllr Ann Ash", "interest": "a tenant", "items": ["2"]} | (interest or {})
+    motions = [] if motion is None else [{"vote": {"noes": {"people": [ash]}}} | motion]
+    pier = {"number": "2", "title": "Pier", "motions": motions, "resolutions": decisions}
+    items = [{"number": "1", "declarations": [declaration]}, pier]
+    paper = {"council": ELMBURY, "committee": "Cabinet", "date": "2030-05-07", "items": items}
+    pack = AgendaPack(source={"sha256": "0" * 64}, minutes=[paper])
+    return interests(text_archive.archive_of(folder, {"a.md": pack}).person("Ash"))[2:-1]
+
+
+@pytest.mark.parametrize(
+    ("motion", "decisions", "expected"),
+    [
+        ({"text": "Sell it.", "outcome": "lost"}, [], ["What was put", "Voted against · motion lost", "Sell it."]),
+        ({}, [], ["What was put", "Voted against", "Its wording was not read."]),
+        (
+            {"text": "Sell it.", "outcome": "carried"},
+            [{"text": "that it be sold.", "motion_index": 0}],
+            ["What was decided", "Voted against · motion carried", "that it be sold."],
+        ),
+    ],
+    ids=["a motion", "no wording", "a decision"],
+)
+def test_a_vote_on_declared_business_has_the_decision_or_else_the_motion(tmp_path, motion, decisions, expected):
+    shown = page_of_tenant(tmp_path, motion=motion, decisions=decisions)
+    assert shown == ["a tenant", "In named votes on this business: voted against.", *expected]
+
+
+@pytest.mark.parametrize(
+    ("interest", "expected"),
+    [
+        ({}, "a tenant"),
+        ({"kind": "non_pecuniary"}, "a tenant (non-pecuniary)"),
+        ({"kind": "personal", "interest": "Personal, as a tenant"}, "Personal, as a tenant"),
+        ({"interest": None}, "The nature of the interest was not read."),
+    ],
+)
+def test_an_interest_without_a_sentence_or_a_result_has_only_its_fields(tmp_path, interest, expected):
+    assert page_of_tenant(tmp_path, interest=interest) == [expected]

@@ -408,6 +408,13 @@ def test_a_record_cites_the_values_that_it_keeps():
     assert merged.where[0].lines == (3, 9)
 
 
+LONG_LEASE = "Let the pier to the anglers for ten years from next April"
+
+
+def voted(ayes):
+    return Motion(proposer=ELM, vote=Vote(ayes=VoteSide(count=ayes)))
+
+
 @pytest.mark.parametrize(
     ("ours", "rules", "expected"),
     [
@@ -415,6 +422,8 @@ def test_a_record_cites_the_values_that_it_keeps():
         ([Motion(where=at(4))], [Motion(where=at(1)), Motion(where=at(7))], {}),
         ([Motion(proposer=ELM, where=at(4))], [Motion(where=at(4)), Motion(proposer=ELM, where=at(7))], {0: 1}),
         ([Motion(text="Let the pier")], [Motion(text="Close the lido"), Motion(text="to let the pier")], {0: 1}),
+        ([Motion(text="Let the pier")], [Motion(text="Close the lido"), Motion(text=LONG_LEASE)], {0: 1}),
+        ([Motion(text=LONG_LEASE)], [Motion(text="Close the lido"), Motion(text="Let the pier")], {0: 1}),
         ([Motion(text="Councillor Bo Elm")], [Motion(text="Cllr Ash"), Motion(text="Cllr Elm")], {0: 1}),
         ([Motion(outcome="lost")], [Motion(outcome="carried"), Motion(outcome="lost")], {0: 1}),
         ([Motion(outcome="lost")], [Motion(outcome="lost"), Motion(outcome="lost")], {}),
@@ -431,6 +440,12 @@ def test_a_record_cites_the_values_that_it_keeps():
         ([Motion(proposer=ELM)], [Motion(proposer=ASH)], {}),
         ([Motion(proposer=ELM)], [Motion(proposer=ASH, seconder=ELM)], {0: 0}),
         ([Motion(kind="amendment")], [Motion(kind="original", seconder=OAK)], {}),
+        ([Motion(kind="substantive")], [Motion(kind="original")], {0: 0}),
+        ([Motion(kind="amendment", proposer=ELM)], [Motion(kind="original", proposer=ELM)], {0: 0}),
+        ([Motion(proposer=ELM, where=at(4))], [Motion(proposer=ASH, where=at(4))], {}),
+        ([Motion(proposer=ELM, seconder=OAK, where=at(4))], [Motion(proposer=ASH, seconder=OAK, where=at(4))], {0: 0}),
+        ([Motion(proposer=ELM, seconder=OAK)], [Motion(proposer=ELM), Motion(proposer=ELM, seconder=OAK)], {0: 1}),
+        ([voted(5)], [voted(3), voted(5)], {0: 1}),
     ],
 )
 def test_a_motion_is_matched_only_to_itself(ours, rules, expected):
@@ -459,3 +474,29 @@ def test_an_application_needs_a_reference_or_a_site_from_either_reader():
     ours = [Application(proposal="Porch", where=at(2)), Application(proposal="Shed", where=at(8))]
     found = completed_applications(ours, [Application(site="Quay", where=at(1, 3))])
     assert [(case.site, case.proposal) for case in found] == [("Quay", "Porch")]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "business", "is_taken"),
+    [
+        ((1, 5, 9), "Members spoke.", True),
+        ((1, 2, 3), "Members spoke.", False),
+        ((1, 9), "Members spoke.", False),
+        ((1, 5, 9), "RESOLVED that it be painted.", False),
+    ],
+    ids=["an outline", "only the start", "too few for an outline", "without the decisions"],
+)
+def test_few_items_are_taken_only_if_they_span_the_paper_and_hold_its_decisions(tmp_path, numbers, business, is_taken):
+    titles = dict(enumerate(["Pier", "Lake", "Quay", "Hall", "Pond", "Lido", "Gates", "Signs", "Seats"], 1))
+    items = "".join(f"## {number}. {title}\n\n{business}\n\n" for number, title in titles.items())
+    answer = [{"number": f"@{number}^{titles[number]}", "title": f"@{titles[number]}"} for number in numbers]
+    pack = parse(MINUTES.partition("## 1.")[0] + items, MINUTES_ANSWER | {"items": answer}, tmp_path)
+    assert ("items" in pack.sections[0].model.parts) is is_taken
+
+
+@pytest.mark.parametrize(("last", "is_taken"), [("lido", True), ("pier", False)])
+def test_one_recommendation_is_taken_for_several_only_if_it_holds_them(tmp_path, last, is_taken):
+    asked = "".join(f"Recommendation: That the Cabinet repair the {what}.\n\n" for what in ("pier", "hall", "lido"))
+    paper = f"Report to: Cabinet\n\nDate: 4 March 2031\n\nSubject: Works\n\n{asked}"
+    pack = parse(paper, {"kind": "report", "recommendations": [f"@That the Cabinet ... @{last}."]}, tmp_path)
+    assert ("recommendations" in pack.sections[0].model.parts) is is_taken

@@ -166,6 +166,46 @@ def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
 
 
+@pytest.mark.parametrize(
+    ("note", "expected"),
+    [
+        ("CANCELLED", "was cancelled."),
+        ("This meeting has been postponed to 11 June 2030.", "was moved to 11 Jun 2030."),
+    ],
+)
+def test_the_view_of_a_meeting_that_was_not_held_says_so(tmp_path, note, expected):
+    add(tmp_path, {"/agenda.md": agenda("Pier Lease", note=note)})
+    with agendaparse.open_archive(tmp_path) as archive:
+        assert f"This meeting {expected}" in str(archive.meeting(date="2030-06-04"))
+        assert "The meeting was" in str(archive.timeline("pier"))
+
+
+@pytest.mark.parametrize(
+    ("path", "notice", "held"),
+    [
+        ("/n.md", "The Cabinet meeting on 4 June 2030 has been cancelled.", []),
+        ("/n.md", "The Cabinet meeting on 11 June 2030 has been cancelled.", [JUNE_4]),
+        ("/m/n.md", "This meeting has been cancelled.", []),
+        ("/m/n.md", "The Audit Panel meeting on 4 June 2030 has been cancelled.", [JUNE_4]),
+    ],
+    ids=["its body and date", "another date", "its folder", "another body"],
+)
+def test_a_notice_without_a_heading_cancels_only_the_meeting_that_it_fits(query, path, notice, held):
+    rows = query({"/m/agenda.md": agenda("Pier Lease"), path: f"# Elmbury District Council\n\n{notice}\n"})
+    assert rows("select id from meetings") == held
+
+
+def test_a_report_follows_a_meeting_that_was_moved_twice(query):
+    moved = "This meeting has been postponed to {} June 2030."
+    papers = {
+        "/a/agenda.md": agenda("Pier Lease", note=moved.format(6)),
+        "/a/report.md": report("Pier Lease", "it be let"),
+        "/b/agenda.md": agenda("Pier Lease", day=6, note=moved.format(11)),
+        "/c/minutes.md": DECIDED,
+    }
+    assert query(papers)("select meeting from reports") == [JUNE_11]
+
+
 @pytest.mark.parametrize(("day", "held"), [(4, JUNE_4), (11, JUNE_11)])
 def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, held):
     add(tmp_path, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})

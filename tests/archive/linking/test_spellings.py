@@ -4,7 +4,9 @@ import pytest
 
 from agendaparse.archive.names import canonical_name, committee_name, essential_name
 from agendaparse.matching.titles import same_body
+from tests.archive import small
 from tests.archive.papers import archive_of, minutes
+from tests.archive.query import text_archive
 from tests.archive.small import ELMBURY
 
 pytestmark = pytest.mark.extended
@@ -108,3 +110,17 @@ def test_two_bodies_with_similar_names_keep_their_keys(tmp_path):
     other = agenda(ELMBURY, "Elmbury Area Committee").replace("7.00", "2.00") + "3. Bus Shelter\n4. Play Area\n"
     keys = {row["id"].partition("|")[2] for row in archive_of(tmp_path, {"b.md": other}).tables.meetings.rows()}
     assert keys == {"area committee|2030-06-04", "elmbury area committee|2030-06-04"}
+
+
+def test_a_new_spelling_of_a_files_council_leaves_the_minutes_of_another_in_it(tmp_path):
+    spring, summer, autumn, _ = small.DAYS
+    earlier = small.minutes("Harbour Board", spring, ["Di Fir"], "The tide was high.", council=small.ASHWICK)
+    names = "King's Elm Town Council", "Kings Elm Town Council"
+    packs = {
+        "a.pdf": small.pack("a.pdf", "Cabinet", autumn, council=names[0]),
+        "b.pdf": small.pack("b.pdf", "Cabinet", summer, council=names[1], earlier_minutes=(earlier,)),
+    }
+    tables = text_archive.archive_of(tmp_path, packs).tables
+    for table in ("meetings", "items"):
+        councils = {row["meeting_date"]: row["council"] for row in tables[table].rows()}
+        assert councils == {spring: small.ASHWICK, summer: names[0], autumn: names[0]}
