@@ -6,11 +6,11 @@ from copy import deepcopy
 import pytest
 
 import agendaparse
-from agendaparse import Application, Declaration, Motion, Person, Vote, VoteSide, Where
+from agendaparse import Action, Application, Declaration, Motion, Person, Recommendation, Vote, VoteSide, Where
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.interests import merged_declarations
 from agendaparse.model_reader.merge.motions import same_motions
-from agendaparse.model_reader.merge.records import completed_applications
+from agendaparse.model_reader.merge.records import completed_actions, completed_applications, completed_recommendations
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, codes, parse, with_minute
 
 BUSINESS = """\
@@ -500,3 +500,49 @@ def test_one_recommendation_is_taken_for_several_only_if_it_holds_them(tmp_path,
     paper = f"Report to: Cabinet\n\nDate: 4 March 2031\n\nSubject: Works\n\n{asked}"
     pack = parse(paper, {"kind": "report", "recommendations": [f"@That the Cabinet ... @{last}."]}, tmp_path)
     assert ("recommendations" in pack.sections[0].model.parts) is is_taken
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "owner"),
+    [
+        ("That signs be ordered", 9, "Clerk"),
+        ("2. Signs be ordered", 9, "Clerk"),
+        ("Signs be ordered by May", 9, "Clerk"),
+        ("Signs be removed", 9, None),
+        ("Order them", 1, "Clerk"),
+    ],
+)
+def test_an_action_keeps_its_owner_if_its_first_words_or_its_place_agree(text, line, owner):
+    rules = Action(text="Signs be ordered", owner="Clerk", where=at(1))
+    (action,) = completed_actions([Action(text=text, where=at(line))], [rules])
+    assert action.owner == owner
+
+
+@pytest.mark.parametrize(
+    ("fields", "copies", "expected"),
+    [
+        ({}, 1, ("Cabinet", "Cabinet is asked to")),
+        ({"to": "Council"}, 1, ("Council", "Cabinet is asked to")),
+        ({"lead_in": "Members may"}, 1, (None, "Members may")),
+        ({}, 2, (None, None)),
+    ],
+)
+def test_a_clause_gets_the_lead_in_of_the_only_list_that_has_it(fields, copies, expected):
+    listed = Recommendation(text="(a) let the pier; (b) light it", to="Cabinet", lead_in="Cabinet is asked to")
+    (clause,) = completed_recommendations([Recommendation(text="light it", **fields)], [listed] * copies)
+    assert (clause.to, clause.lead_in) == expected
+
+
+@pytest.mark.parametrize(
+    ("parts", "committee", "venue"),
+    [
+        (("attendance", "items"), "Allotment", "bandstand"),
+        (("attendance",), "Parks Committee", "bandstand"),
+        ((), "Parks Committee", None),
+    ],
+    ids=["with the items", "without the items", "alone"],
+)
+def test_a_heading_is_trusted_as_far_as_the_rest_of_the_answer(tmp_path, parts, committee, venue):
+    answer = {"kind": "minutes", "committee": "@Allotment", "venue": "@bandstand"}
+    (minutes,) = parse(MINUTES, answer | {part: MINUTES_ANSWER[part] for part in parts}, tmp_path).minutes
+    assert (minutes.committee, minutes.venue) == (committee, venue)
