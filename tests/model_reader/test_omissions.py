@@ -56,6 +56,13 @@ def test_an_omitted_record_is_kept_in_its_place(tmp_path, path):
     assert any("were kept" in one.message for one in assert_unharmed(answer, tmp_path).diagnostics)
 
 
+def test_a_title_without_a_number_below_an_omitted_minute_starts_its_own(tmp_path):
+    paper = f"{MINUTES}\nSeafront - the Clerk said that the rail was loose.\n"
+    items = [*MINUTES_ANSWER["items"][:2], {"title": "@Seafront"}]
+    (minutes,) = parse(paper, MINUTES_ANSWER | {"items": items}, tmp_path).minutes
+    assert [item.title for item in minutes.items[2:]] == ["The bandstand", "Seafront"]
+
+
 def test_printed_cues_decide_who_moved(tmp_path):
     answer = deepcopy(MINUTES_ANSWER)
     motion = answer["items"][1]["motions"][0]

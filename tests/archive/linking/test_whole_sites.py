@@ -106,6 +106,19 @@ def test_minutes_beside_the_papers_of_another_council(tmp_path, case):
     assert column(archive_of(tmp_path, papers), "council")[-1] == expected
 
 
+def test_minutes_of_new_members_join_their_agenda_beside_the_minutes_of_the_old(tmp_path):
+    papers = {
+        "a/0.md": held(1, HARNWELL),
+        "b/1.md": held(1, HARNWELL, OTHERS, year=2029),
+        "b/2.md": agenda("3 May 2030"),
+        "b/3.md": held(3, body="quayside folk"),
+    }
+    archive = archive_of(tmp_path, papers)
+    assert column(archive, "council_from")[-1] == "members"
+    listed = {row["item_id"] for row in archive.tables.agenda_items.where(committee=HARNWELL).rows()}
+    assert listed == {row["item_id"] for row in archive.tables.minutes.rows() if not row["committee"]}
+
+
 DISTRICT = "Elmbury District Council"
 PIER = "Pier Committee"
 FILED_WITH = {
