@@ -72,6 +72,15 @@ def test_an_archive_shows_when_each_body_met(archive, opened_packs):
     assert not opened_packs
 
 
+@pytest.mark.parametrize(
+    ("periods", "expected"), [(12, ["17", "15", "10", "14"]), (6, ["3", "1 (1)"])], ids=["days", "years"]
+)
+def test_only_the_periods_with_minutes_are_bold_in_the_calendar(archive, monkeypatch, periods, expected):
+    monkeypatch.setattr(overview, "MAX_PERIODS", periods)
+    row = html.fromstring(archive._repr_html_()).xpath("//tr[normalize-space(*[1]) = 'Cabinet']")[0]
+    assert [cell.text_content() for cell in row.find_class("strong")] == expected
+
+
 def suggested_calls(archive):
     return html.fromstring(archive._repr_html_()).xpath("//code/text()")
 

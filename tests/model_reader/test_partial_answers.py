@@ -546,3 +546,22 @@ def test_a_heading_is_trusted_as_far_as_the_rest_of_the_answer(tmp_path, parts, 
     answer = {"kind": "minutes", "committee": "@Allotment", "venue": "@bandstand"}
     (minutes,) = parse(MINUTES, answer | {part: MINUTES_ANSWER[part] for part in parts}, tmp_path).minutes
     assert (minutes.committee, minutes.venue) == (committee, venue)
+
+
+@pytest.mark.parametrize(("second", "kind"), [("personal", "personal"), ("pecuniary", None)])
+def test_one_declaration_for_two_has_their_items_and_only_the_class_that_they_share(second, kind):
+    rules = [declared("4", line=(1,), kind="personal"), declared("5", line=(1,), kind=second)]
+    (merged,) = merged_declarations([declared(line=(1,))], rules)
+    assert (merged.items, merged.kind) == (("4", "5"), kind)
+
+
+def test_a_detail_that_the_answer_gives_to_one_of_two_declarations_is_not_given_to_both():
+    ours = [
+        Declaration(person=ASH, items=["4"], withdrew=True, where=at(1)),
+        Declaration(person=ASH, items=["5"], where=at(1)),
+    ]
+    merged = merged_declarations(ours, [declared("4", "5", line=(1,), kind="personal", withdrew=True)])
+    assert [(one.items, one.kind, one.withdrew) for one in merged] == [
+        (("4",), "personal", True),
+        (("5",), "personal", None),
+    ]
