@@ -138,3 +138,35 @@ def test_listed_applications_outlast_the_headings_that_the_model_changes():
     entry = m.AgendaItem(title="31/0500/F", level=1, applications=(garage,))
     merged = with_omitted_agenda([pier, m.AgendaItem(number="2", title="Plans")], [pier, planning, entry])
     assert [item.applications for item in merged] == [(), (porch, garage)]
+
+
+@pytest.mark.parametrize(
+    ("person", "fields", "is_kept"),
+    [
+        ({}, {"status": "present"}, True),
+        ({}, {"status": "apologies"}, True),
+        ({}, {"status": "officer"}, False),
+        ({}, {"status": "officer", "position": "Clerk"}, True),
+        ({"office": "Cllr"}, {"status": "also_present"}, True),
+    ],
+)
+def test_a_name_from_a_list_that_the_answer_lacks_needs_a_title_or_a_post(person, fields, is_kept):
+    ash = m.Attendance(person=m.Person(name="Ann Ash"), status="present")
+    elm = m.Attendance(person=m.Person(name="Bo Elm", **person), **fields)
+    assert (elm in with_omitted_people([ash], [ash, elm])) is is_kept
+
+
+@pytest.mark.parametrize(
+    ("omitted", "others", "is_kept"),
+    [
+        ({"number": "7", "title": "Pond"}, [], True),
+        ({"number": "7", "title": "POND"}, [], False),
+        ({"number": "7", "title": "Pond", "level": 1}, [], False),
+        ({"number": "7", "title": "Pond"}, ["Lido"], False),
+        ({"number": "2", "title": "POND"}, ["Lido"], True),
+    ],
+)
+def test_an_item_out_of_sequence_is_kept_only_in_a_style_that_the_answer_confirms(omitted, others, is_kept):
+    pier, pond = m.AgendaItem(number="1", title="Pier"), m.AgendaItem(**omitted)
+    ours = [pier, *(m.AgendaItem(title=title) for title in others)]
+    assert (pond in with_omitted_agenda(ours, [pier, pond])) is is_kept

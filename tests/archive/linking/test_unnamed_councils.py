@@ -64,6 +64,10 @@ CASES = {
     "initials for given names": ([held("abc"), renamed("A", "B", "C")], "01"),
     "given names for initials": ([held("abc", month="August"), renamed("A", "B", "C")], "01"),
     "other given names with those initials": ([held("abc"), renamed("Amy", "Ben", "Col")], "0 1"),
+    "two named councils": (
+        [held("abc", council=ELMBURY), held("abc", month="July", council="Ambry Town Council")],
+        "0 1",
+    ),
     "two members": ([held("abc"), held("abd", month="July")], "0 1"),
     "a minority of each": ([held("abcdef"), held("abcghi", month="July")], "0 1"),
     "the same surnames": ([surnames("abcde", "June"), surnames("abcde", "July")], "01"),
