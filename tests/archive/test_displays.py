@@ -153,6 +153,14 @@ def test_a_meeting_shows_its_business_and_opens_only_its_minutes(archive, opened
     assert len(opened_packs) == 1
 
 
+def test_a_meeting_links_to_its_published_minutes(tmp_path):
+    pack = paper(1, {"title": "Pier"})
+    url = "https://elmbury.example/minutes.md"
+    published = pack.model_copy(update={"source": pack.source.model_copy(update={"url": url})})
+    page = html.fromstring(archive_of_packs(tmp_path, published).meeting()._repr_html_())
+    assert page.xpath("//a[not(ancestor::details)]/@href") == [url]
+
+
 def test_a_meeting_without_minutes_shows_its_agenda(archive):
     shown = words(archive.meeting(date="2031-03-11"), in_sight=True)
     assert has_in_order(shown, "Cabinet", "11 March 2031 · 18:30", "No minutes", "Allotment rents", "Agenda.md")
