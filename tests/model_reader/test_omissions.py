@@ -170,3 +170,10 @@ def test_an_item_out_of_sequence_is_kept_only_in_a_style_that_the_answer_confirm
     pier, pond = m.AgendaItem(number="1", title="Pier"), m.AgendaItem(**omitted)
     ours = [pier, *(m.AgendaItem(title=title) for title in others)]
     assert (pond in with_omitted_agenda(ours, [pier, pond])) is is_kept
+
+
+@pytest.mark.parametrize(("shared", "is_kept"), [(9, True), (8, False)])
+def test_the_rules_know_the_style_if_they_found_nine_headings_in_ten(shared, is_kept):
+    ours = [m.AgendaItem(title=f"Kiosk {letter}") for letter in "BCDEFGHIJK"]
+    pond = m.AgendaItem(title="Pond")
+    assert (pond in with_omitted_agenda(ours, [*ours[:shared], pond])) is is_kept
