@@ -202,6 +202,12 @@ def test_a_report_has_its_headings_in_printed_order_and_folds_their_paragraphs()
     assert all(text in str(report) for text in ("It is loved.", "Repair", "It is dear.", "None arise.", "2.1 Mend it."))
 
 
+def test_a_heading_with_nothing_under_it_does_not_unfold():
+    report = Report(content=[{"heading": "Options"}, {"heading": "Conclusion", "paragraphs": [{"text": "Mend it."}]}])
+    assert "Options" in in_sight(report)
+    assert [summary.text_content() for summary in page(report).iter("summary")] == ["Conclusion"]
+
+
 @pytest.mark.parametrize(
     ("committee", "name"),
     [("Council", "Full council"), ("Town Council", "Full council"), ("Elmbury Town Council", "Full council"),

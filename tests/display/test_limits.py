@@ -84,3 +84,8 @@ def test_the_texts_of_items_never_push_a_decision_out(items, paragraphs, note):
 )
 def test_what_is_in_sight_is_shortened_last(build, note):
     assert note in shown(build())
+
+
+def test_a_view_that_cannot_be_shortened_enough_is_still_shown():
+    minutes = Minutes(venue="Hall " * (MAX_BYTES // 4), items=[{"title": "Pier"}])
+    assert "Pier" in minutes._repr_html_()

@@ -14,6 +14,7 @@ from agendaparse.display.view import (
     OutlineLine,
     SymbolCell,
     Tally,
+    labelled,
 )
 
 TEXT = [OutlineLine("It leaks."), OutlineLine("It is old.")]
@@ -61,6 +62,7 @@ CASES = {
     "symbol": (DisplayTable((), [(SymbolCell("↑", "improving"),)]), ".//td[@title='improving']", ["↑"]),
     "lines of a cell": (DisplayTable((), [(["Pier", "", "Quay"],)]), ".//td/div", ["Pier", "Quay"]),
     "short cells": (WIDE, ".//td[@class='short']", ["H1", "p. 2", "Clerk"]),
+    "labelled values may wrap": (labelled([("Author", "The Clerk")]), ".//dl/*[not(@class)]", ["Author", "The Clerk"]),
     "prose": (WIDE, "table[@class='wide']//td[@class='long-text']", [PROSE]),
     "named cells": (WIDE, ".//td[@data-name]", ["H1", "Clerk", PROSE]),
     "few columns": (DisplayTable(("ref", "lead", "note"), [("H1", "Clerk", PROSE)]), ".//td[@data-name]", []),
