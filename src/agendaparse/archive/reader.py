@@ -25,7 +25,7 @@ from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
 from agendaparse.archive.query.table_notes import warn_about_table
-from agendaparse.archive.query.tables import Tables, cited_files
+from agendaparse.archive.query.tables import Tables, cited_files, load_pack
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.query.timeline import (
     Timeline,
@@ -334,7 +334,7 @@ class Archive(ArchiveResult):
         """
         if sha256 not in self.tables.json_names:
             raise KeyError(f"The archive has no pack {sha256!r}. {how_to_name_pack(self.tables['files'], sha256)}")
-        return self.store.read_pack(self.tables.json_names[sha256])
+        return load_pack(self.tables, sha256)
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import NamedTuple
 
-from agendaparse.matching.substantive import own_decision
+from agendaparse.matching.substantive import own_decision, printed_decisions
 from agendaparse.models import MinuteItem, Motion, Resolution, Vote
 from agendaparse.models.parents import minute_of
 
@@ -56,5 +56,4 @@ def _decision(item: MinuteItem, index: int) -> Resolution | None:
     """The printed decision that records a motion. For a substantive motion, the parser may have refused it."""
     if item.motions[index].kind == "substantive":
         return own_decision(item, index)
-    printed = (decision for decision in item.resolutions if decision.basis != "motion")  # not "It was carried"
-    return next((decision for decision in printed if decision.motion_index == index), None)
+    return next(iter(printed_decisions(item, index)), None)

@@ -81,11 +81,15 @@ def own_decision(item: MinuteItem, index: int) -> Resolution | None:
     meeting continue beyond 10 pm".
     """
     debated = " ".join(motion.text or "" for motion in item.motions[:index])
-    for decision in item.resolutions:
-        is_printed = decision.basis != "motion"  # otherwise it may say only "The motion was carried"
-        if is_printed and decision.motion_index == index and not are_unrelated(debated, decision.text):
+    for decision in printed_decisions(item, index):
+        if not are_unrelated(debated, decision.text):
             return decision
     return None
+
+
+def printed_decisions(item: MinuteItem, index: int) -> list[Resolution]:
+    """The decisions that record a motion, apart from any whose basis it is: those may say only "It was carried"."""
+    return [decision for decision in item.resolutions if decision.motion_index == index and decision.basis != "motion"]
 
 
 def has_repeated_wording(item: MinuteItem, index: int) -> bool:

@@ -14,7 +14,7 @@ from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import Tables, load_pack
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
 from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
@@ -199,7 +199,7 @@ class _Entries:
         listing = [event for kind in ("decision", "recommendation") for event in events if event.kind == kind]
         packs = dict.fromkeys(event.citation.pack for event in listing if _has_list(event))
         for pack in list(packs)[: MAX_OPENED_PACKS - len(self._packs)]:
-            self._packs[pack] = tables.catalogue.store.read_pack(tables.json_names[pack])
+            self._packs[pack] = load_pack(tables, pack)
 
     def fold(self, title: str, body: Sequence[Content]) -> DisplayPart | None:
         """A fold, of which text prints only the title unless the view is whole."""

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.tables import Tables, cited_files
+from agendaparse.archive.query.tables import Tables, cited_files, load_pack
 from agendaparse.matching.substantive import with_substantive_wordings
-from agendaparse.models import AgendaPack, Minutes
+from agendaparse.models import Minutes
 
 
 class CitedMinutes(NamedTuple):
@@ -21,11 +21,6 @@ class CitedMinutes(NamedTuple):
 
     minutes: Minutes
     citation: Citation
-
-
-def load_pack(tables: Tables, pack: str) -> AgendaPack:
-    """Load the stored result of a pack."""
-    return tables.catalogue.store.read_pack(tables.json_names[pack])
 
 
 def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:

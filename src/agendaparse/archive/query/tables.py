@@ -35,6 +35,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
 from agendaparse.archive.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.models import AgendaPack
 from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types
@@ -540,6 +541,11 @@ def outdated(catalogue: Catalogue, name: str) -> bool:
 
 def _lacks_columns(stored: ds.Dataset, columns: Iterable[str]) -> bool:
     return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())
+
+
+def load_pack(tables: Tables, pack: str) -> AgendaPack:
+    """Load the stored result of a pack."""
+    return tables.catalogue.store.read_pack(tables.json_names[pack])
 
 
 def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
