@@ -216,9 +216,8 @@ def _brief_action(action: Action, decisions: Sequence[Resolution]) -> Content:
     text = " ".join(line.text for line in entry.body if isinstance(line, Line))
     if len(text) <= MAX_ACTION_CHARS:
         return entry
-    return DisplayPart(
-        f"{joined(('Action', entry.detail))} ({counted(len(text.split()), 'word')})", entry.body
-    ).folded()
+    length = counted(len(text.split()), "word")
+    return DisplayPart(f"{joined(('Action', entry.detail))} ({length})", entry.body).folded()
 
 
 def _applications_title(applications: Sequence[Application]) -> str:

@@ -219,14 +219,14 @@ class _Entries:
         """An item under its date and body: its reports, interests, votes and decisions."""
         first = item[0]
         is_decided = any(event.kind == "decision" for event in item)
+        if self._is_whole:
+            steps = self._all_steps(item, sources)
+        else:
+            steps = self._main_steps(item, sources, is_decided=is_decided)
         body = [
             self._why_no_minute(first, is_decided=is_decided),
             review_line(_row(first).get("warning_codes"), self._messages.get(_row(first).get("minute", ""), {})),
-            *(
-                self._all_steps(item, sources)
-                if self._is_whole
-                else self._main_steps(item, sources, is_decided=is_decided)
-            ),
+            *steps,
         ]
         council = None
         if first.council != self._council:

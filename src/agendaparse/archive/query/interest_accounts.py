@@ -166,9 +166,9 @@ def _continues(previous: str, sentence: str) -> bool:
         return True
     if pronoun := _PRONOUN.match(sentence):
         return bool(previous or _CONDUCT.search(sentence)) and not _SOMEBODY.search(pronoun[0])
-    return bool(previous and (_CONDUCT.match(sentence) or _SAME_INTEREST.search(sentence))) and not _SOMEBODY.search(
-        sentence
-    )
+    if not previous or _SOMEBODY.search(sentence):
+        return False
+    return bool(_CONDUCT.match(sentence) or _SAME_INTEREST.search(sentence))
 
 
 def _citation_at(paragraph: Row, offset: int, in_file: Citation) -> Citation:

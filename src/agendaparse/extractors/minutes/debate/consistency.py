@@ -1,4 +1,4 @@
-"""Check the results that the rules inferred against all that a minute prints. A result in doubt is removed."""
+"""Check the results that the rules inferred against all that a minute prints. An uncertain result is removed."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def may_record(decision: str, motion: Question, rest: str = "") -> bool:
 
 
 def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> list[Question]:
-    """Return the motions without any outcome or vote that the rest of their minute shows to be in doubt."""
+    """Return the motions without any outcome or vote that the rest of their minute makes uncertain."""
     has_advice = any("recommend" in block.text.lower() for block in body)
     for motion in motions:
         may_have_won = motion.outcome == "carried" or (motion.outcome is None and motion.may_be_amendment)
