@@ -13,8 +13,8 @@ unexport PYTHONDONTWRITEBYTECODE
 PYTEST = $(BIN)/pytest -n auto --maxprocesses 4 --dist worksteal
 NEEDS_MORE = real_papers or cluster or s3 or browser
 WINDOWS ?= build/windows
-WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
-	tests/output_files tests/batch/test_supervisor.py tests/readers/test_read.py
+WINDOWS_TESTS = tests/tour.py tests/api tests/project tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
+	tests/exporters/output_files tests/batch/test_supervisor.py tests/readers/test_read.py
 # The build is pinned too, because the patterns that it compiles suit only one version of `regex`.
 PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet --no-compile
 UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
@@ -52,7 +52,7 @@ precommit: check test-cases ## check and test-cases; run it before a commit
 quick: precommit
 
 check: lint types ## lint, types and the direction of imports
-	$(BIN)/pytest --quiet tests/test_architecture.py
+	$(BIN)/pytest --quiet tests/project/test_architecture.py
 
 lint: $(VENV)/installed-check ## run ruff
 	$(BIN)/ruff check .
@@ -79,12 +79,12 @@ compare: $(VENV)/installed-check ## what a change does to any papers (PAPERS=fol
 # Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
 # `ARGS="WORD --show"` lists only the errors of some papers.
 accuracy: $(VENV)/installed-check ## precision and recall for each kind of fact
-	$(if $(ARGS),,$(BIN)/python -m tools.scoring.plain fixtures/plain)
-	$(BIN)/python -m tests.gate.accuracy $(ARGS)
+	$(if $(ARGS),,$(BIN)/python -m tools.accuracy.plain fixtures/plain)
+	$(BIN)/python -m tools.accuracy.report $(ARGS)
 
 # Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
 archives: $(VENV)/installed-check ## check whole runs of minutes against themselves (PAPERS=folder)
-	$(BIN)/python -m tools.scoring.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
+	$(BIN)/python -m tools.accuracy.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
 
 # Speed and memory. `make bench ARGS=--help` lists the options. Without any, `test-timing` runs too.
 bench: $(VENV)/installed-check $(if $(ARGS),,test-timing) ## measure speed and memory
@@ -99,7 +99,7 @@ tables: $(VENV)/installed-check ## compare our tables with pdfplumber's and came
 # The main facts of Sevenoaks' pack of 10 December 2019, which is not in the repository.
 test-reference: $(VENV)/installed-test ## the main facts of the reference pack (PACK=pack.md)
 	$(if $(PACK),,$(error Name the text of the pack: make test-reference PACK=path/to/pack.md))
-	$(BIN)/pytest --verbose --tb=short tests/test_reference_pack.py --reference-pack="$(PACK)"
+	$(BIN)/pytest --verbose --tb=short tests/api/test_reference_pack.py --reference-pack="$(PACK)"
 
 # The tests that measure time, which other work on the machine can distort.
 test-timing: $(VENV)/installed-check ## the tests that measure time, for an idle machine
@@ -128,7 +128,7 @@ lowest: ## the core tests with the oldest allowed dependencies
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
 		--editable '.[all,fixtures,http,polars]' 'hypothesis>=6.131' 'jsonschema>=4.20' 'mypy>=2.5' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
-		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli tests/display/test_pyplot.py
+		tests/readers/test_read.py tests/api/test_api.py tests/api/test_errors.py tests/cli tests/display/test_pyplot.py
 
 ##@ Build and record
 
@@ -150,7 +150,7 @@ schema: $(VENV)/installed-check ## write the JSON Schema again
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-check ## raise the floors of the accuracy gate to the current scores
-	$(BIN)/python -m tests.gate.floors
+	$(BIN)/python -m tools.accuracy.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
 train: $(VENV)/installed-dev ## fit the weights for kinds of paper and item headings

@@ -26,7 +26,7 @@ from pydantic import BaseModel
 import agendaparse
 from agendaparse import models
 from agendaparse.cli import app
-from agendaparse.display.brief import AFTER_CONTEXT, CONTENT
+from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
 NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link

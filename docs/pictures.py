@@ -12,8 +12,8 @@ from pathlib import Path
 from PIL import Image, ImageDraw, ImageFont, ImageOps
 
 import agendaparse
-from agendaparse.display.inspection.roles import Roles, role_marks
-from agendaparse.display.picture import draw_page, page_marks
+from agendaparse.inspection.blocks.roles import Roles, role_marks
+from agendaparse.inspection.picture import draw_page, page_marks
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from fixtures import wexmere

@@ -39,7 +39,9 @@ def reference_pages() -> dict[str, list[str]]:
             "agendaparse.archive.reader.Archive",
             *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),
         ],
-        "Checking": [f"agendaparse.triage.report.{name}" for name in ("CheckReport", "ReviewGroup", "CheckedPaper")],
+        "Checking": [
+            f"agendaparse.inspection.check_report.{name}" for name in ("CheckReport", "ReviewGroup", "CheckedPaper")
+        ],
         "Plots": ["agendaparse.display.plots.plot_rag_bars", "agendaparse.display.plots.plot_status_timeline"],
         "Errors": [path_of(one) for one in classes if issubclass(one, Exception)],
     }

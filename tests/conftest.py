@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 
 from tests.support import crashes, extras, run_cache
-from tests.support.folders import REAL_PAPERS
 from tests.support.markers import (
     NO_REAL_PAPERS,
     add_markers,
@@ -22,9 +21,8 @@ from tests.support.markers import (
     sample_sweeps,
     short_run,
 )
+from tools.folders import FIXTURES, REAL_PAPERS, ROOT
 
-ROOT = Path(__file__).resolve().parents[1]
-FIXTURES = ROOT / "fixtures"
 SHARED = REAL_PAPERS / "packs"
 MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 GC_THRESHOLD = 100_000  # allocations between collections; the default is 700
@@ -36,7 +34,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         "--all-cases", "--quick", action="store_true", help="run every case of all tests but the slow ones"
     )
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
-    parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/test_reference_pack.py checks")
+    parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/api/test_reference_pack.py checks")
 
 
 def pytest_report_header(config: pytest.Config) -> str | None:
@@ -149,7 +147,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Report the pages recognised, why tests were skipped (`-rs` lists them), and any absence of real papers."""
-    from tests.gate.papers import missing_papers_notice
+    from tools.accuracy.papers import missing_papers_notice
 
     if pages := _ocr_pages():
         terminalreporter.write_line(f"OCR: {pages.total()} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")

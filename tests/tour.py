@@ -29,8 +29,8 @@ from agendaparse import SourceError, UsageError, run_batch
 from agendaparse.archive.manifest import vacuum
 from agendaparse.batch.progress import Progress
 from agendaparse.cli.shell import quote
-from tests.conftest import ROOT
 from tests.docs.examples import run_examples
+from tools.folders import ROOT
 
 PACKS = ROOT / "fixtures" / "packs"
 PACK = PACKS / "brackenshire-scrutiny" / "pack.pdf"

@@ -19,10 +19,10 @@ from functools import cache
 import agendaparse
 from agendaparse.corrections import Change, correct
 from agendaparse.corrections.find import is_empty, is_nearby, path_of, records_like, steps_of, words_of
-from tests.conftest import ROOT
-from tests.gate.papers import fixture_papers, papers
-from tests.versions.releases import releases_from
+from tools.accuracy.papers import fixture_papers, papers
 from tools.benchmark.bench import source_of
+from tools.folders import ROOT
+from tools.releases import releases_from
 
 RELEASES = releases_from("a1d3603f")  # the first that could save corrections
 ITEM = "minutes[0].items[0]"

@@ -55,8 +55,6 @@ if TYPE_CHECKING:
     from agendaparse.archive.open import open_archive
     from agendaparse.archive.reader import Archive
     from agendaparse.batch import remove_papers, run_batch
-    from agendaparse.display.evidence import show_evidence
-    from agendaparse.display.review import review
     from agendaparse.exporters.pdf import save_pdf
     from agendaparse.extract import (
         extract_agenda,
@@ -65,6 +63,9 @@ if TYPE_CHECKING:
         extract_rag_tables,
         extract_reports,
     )
+    from agendaparse.inspection.evidence import show_evidence
+    from agendaparse.inspection.review import review
+    from agendaparse.inspection.triage import check
     from agendaparse.models import (
         Action,
         AgendaItem,
@@ -118,7 +119,6 @@ if TYPE_CHECKING:
     from agendaparse.profiles import Profile
     from agendaparse.readers.pdf.lock import pdfium_lock
     from agendaparse.runtime.caches import clear_caches
-    from agendaparse.triage import check
 
 __version__ = VERSION
 
@@ -208,7 +208,7 @@ if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import 
 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
-    "check": "agendaparse.triage",
+    "check": "agendaparse.inspection.triage",
     "clear_caches": "agendaparse.runtime.caches",
     "extract_agenda": "agendaparse.extract",
     "extract_membership": "agendaparse.extract",
@@ -220,10 +220,10 @@ _FUNCTION_MODULES = {
     "parse_text": "agendaparse.api",
     "pdfium_lock": "agendaparse.readers.pdf.lock",
     "remove_papers": "agendaparse.batch",
-    "review": "agendaparse.display.review",
+    "review": "agendaparse.inspection.review",
     "run_batch": "agendaparse.batch",
     "save_pdf": "agendaparse.exporters.pdf",
-    "show_evidence": "agendaparse.display.evidence",
+    "show_evidence": "agendaparse.inspection.evidence",
 }
 _GUESSED_NAMES = {
     **dict.fromkeys(("load", "open", "parse_file", "parse_pdf", "read", "read_pdf"), "parse"),

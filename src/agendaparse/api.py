@@ -255,7 +255,7 @@ class FileParser:
         """Read a file, lay it out, run the later stages and apply its corrections."""
         logger.debug("Parsing %r", opened.name)
         if self.form is None and is_mail(opened):
-            from agendaparse.merge.mail import parse_mail  # slow to import, like all of `merge`
+            from agendaparse.pipeline.merge.mail import parse_mail  # slow to import, like all of `merge`
 
             parser = self._for_whole_papers()
             return parse_mail(opened, partial(parser._parse_file, reader=reader, progress=progress, is_merged=True))
@@ -307,7 +307,7 @@ class FileParser:
 
 
 def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
-    from agendaparse.merge import merge_packs
+    from agendaparse.pipeline.merge import merge_packs
 
     return merge_packs(packs)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-VERSION = "0.21.0"
+VERSION = "0.22.0"
 PARSER_REVISION = 52
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 

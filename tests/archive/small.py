@@ -10,8 +10,8 @@ from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, open_store
-from agendaparse.archive.writing.rows import Row
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.tabular.rows import Row
 
 ELMBURY, ASHWICK = "Elmbury District Council", "Ashwick Borough Council"
 CABINET, SCRUTINY = "Cabinet", "Scrutiny Committee"

@@ -17,8 +17,8 @@ from agendaparse.corrections import Change, correct
 from agendaparse.errors import AgendaParseWarning
 from tests.archive import small
 from tests.versions.archives import STORED
-from tests.versions.releases import RELEASES
 from tests.versions.saved_work import unpack
+from tools.releases import RELEASES
 
 PORCH = "31/0412/FUL - 4 Mill Lane - Erection of a porch"
 GARAGE = "31/0500/FUL - 9 Ash Road - Detached garage"

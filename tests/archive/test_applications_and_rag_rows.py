@@ -11,9 +11,9 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.writing.rows import rows_of
+from agendaparse.tabular.rows import rows_of
 from tests.archive.small import add
-from tests.conftest import ROOT
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

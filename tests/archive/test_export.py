@@ -14,18 +14,18 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agendaparse import SourceError
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.excel import write_excel
 from agendaparse.archive.export.formats import FORMS, export
 from agendaparse.archive.export.ownership import CHECKSUMS
 from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
 from agendaparse.archive.export.sheets import MAX_CELL_CHARS
 from agendaparse.archive.reader import Archive
-from agendaparse.display.cells import FORMULA_PREFIXES, escape_formula, flat
 from agendaparse.models import AgendaPack
+from agendaparse.tabular.cells import FORMULA_PREFIXES, escape_formula, flat
+from agendaparse.tabular.definitions.schema import TABLES
 from tests.archive import small
 from tests.cli.commands import run
-from tests.full_text.papers import AGENDA, APPENDIX, REPORT
+from tests.exporters.full_text.papers import AGENDA, APPENDIX, REPORT
 from tests.models.example import pack as example_pack
 
 pytestmark = pytest.mark.extended

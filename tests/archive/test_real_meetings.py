@@ -16,8 +16,7 @@ import pytest
 
 import agendaparse
 from agendaparse.batch import run_batch
-from tests.conftest import ROOT
-from tests.support.folders import REAL_PAPERS
+from tools.folders import REAL_PAPERS, ROOT
 
 COLLECTION = REAL_PAPERS / "meetings" / "kent"
 COUNTY, BOROUGH, PARISH = "Kent County Council", "Southwark Council", "Steep Parish Council"

@@ -14,8 +14,8 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive.small import store_pack
 from tests.archive.truth import Gold, normalise, true_answers
-from tests.gate.papers import Paper, papers
 from tests.support.corpus import has_text, parsed
+from tools.accuracy.papers import Paper, papers
 
 pytestmark = pytest.mark.extended
 

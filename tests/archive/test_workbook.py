@@ -5,8 +5,8 @@ import datetime as dt
 import pytest
 
 from agendaparse import AgendaPack, MinuteItem, Minutes, RagRow, RagTable, Report, Resolution, Source, Table, Where
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.sheet_columns import sheet_columns
+from agendaparse.tabular.definitions.schema import TABLES
 
 pytestmark = pytest.mark.extended
 

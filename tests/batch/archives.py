@@ -11,10 +11,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.storage.migrations import read_part
+from agendaparse.tabular.definitions.schema import TABLES
 
 MEASURED = {"recorded", "added", "seconds", "peak_mb"}
 """Columns of `files` that differ from run to run."""

@@ -12,11 +12,11 @@ import pytest
 
 from fixtures.archive import ashcombe
 from tests.cli.commands import run
-from tests.conftest import FIXTURES, ROOT
 from tests.docs.archive_pages import NEED_AN_ARCHIVE
 from tests.docs.examples import without_mistakes
-from tests.full_text.papers import MINUTES
+from tests.exporters.full_text.papers import MINUTES
 from tests.support.systems import symlink
+from tools.folders import FIXTURES, ROOT
 
 pytestmark = pytest.mark.extended
 

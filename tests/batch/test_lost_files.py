@@ -20,8 +20,8 @@ from tests.archive.linking.editions import rows_of
 from tests.batch.archives import content, table
 from tests.batch.withdrawn_paper import SECRET, every_file, folders_with_secret
 from tests.versions.archives import STORED
-from tests.versions.releases import RELEASES
 from tests.versions.saved_work import unpack
+from tools.releases import RELEASES
 
 pytestmark = pytest.mark.extended
 

@@ -9,12 +9,12 @@ import shutil
 import pytest
 
 import agendaparse
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.compression import decompress
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Lines, Progress
+from agendaparse.tabular.definitions.schema import TABLES
 from fixtures.archive import FAILURES
 from fixtures.archive.facts import COUNCILS
 from tests.batch.archives import files, table

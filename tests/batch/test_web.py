@@ -18,9 +18,9 @@ from agendaparse.archive.manifest import vacuum
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import files
-from tests.conftest import FIXTURES
 from tests.readers.word.build import packed
 from tests.utils.proxy_settings import set_proxies
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -20,7 +20,7 @@ from agendaparse.utils.pages import select_pages
 from agendaparse.version import PARSER_VERSION
 from fixtures.render.damage import encrypted
 from tests.cli.commands import run
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 AGENDA = FIXTURES / "packs/wickmere-parish/agenda.pdf"  # one page, for tests that are not about the paper

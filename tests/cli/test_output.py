@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.cli import app
 from agendaparse.display.console import escape_controls, render_text
+from agendaparse.tabular.definitions.schema import TABLES
 from tests.archive import small
 from tests.cli.commands import run
 from tests.support.systems import needs_any_file_name

@@ -13,7 +13,7 @@ import typer.core
 import agendaparse
 from agendaparse.cli import app, shell
 from tests.cli.commands import run
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 
 MINUTES = """# Harnwell District Council
 

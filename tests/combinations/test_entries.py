@@ -3,9 +3,9 @@
 import pytest
 
 import agendaparse
-from agendaparse.checks.completeness.front_sheet import check_front_sheet
-from agendaparse.checks.completeness.values import check_names
 from agendaparse.models import Person
+from agendaparse.pipeline.checks.completeness.front_sheet import check_front_sheet
+from agendaparse.pipeline.checks.completeness.values import check_names
 from tests.combinations.papers import AGENDA, BUSINESS, MINUTES, NO_APOLOGIES, NOTICE
 from tests.combinations.printing import as_html
 

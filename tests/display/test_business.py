@@ -6,8 +6,8 @@ import pytest
 from rich.console import Console
 
 from agendaparse import MinuteItem, Minutes, Motion, Report, Resolution, parse_text
+from agendaparse.cli.summary import print_summary
 from agendaparse.display.business import motion_gist, tally_of
-from agendaparse.display.summary import print_summary
 from agendaparse.display.wording import body_name
 from agendaparse.models.lists import RecordTuple
 from tests.display import debate

@@ -7,8 +7,8 @@ from lxml import html
 from rich.console import Console
 
 from agendaparse import AgendaPack, Minutes, RagTable
-from agendaparse.display.answers import print_rows
-from agendaparse.display.summary import print_part
+from agendaparse.cli.answers import print_rows
+from agendaparse.cli.summary import print_part
 from agendaparse.display.view import DisplayPart, DisplayTable
 from tests.display import debate
 

@@ -8,8 +8,8 @@ import io
 import pytest
 from rich.console import Console
 
+from agendaparse.cli.summary import print_part
 from agendaparse.display.pack_views import part_of
-from agendaparse.display.summary import print_part
 from agendaparse.display.view import DisplayPart, StatusCell
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, RagTable, Report, WorkPlan, WorkPlanEntry
 from agendaparse.models.common import Model

@@ -5,10 +5,10 @@ import datetime as dt
 import pytest
 
 from agendaparse import models as m
-from agendaparse.display.columns import one_line
 from agendaparse.display.record_tables import short_headers
 from agendaparse.display.results import MAX_ENTRIES
 from agendaparse.models.lists import RecordTuple
+from agendaparse.tabular.columns import one_line
 from tests.display.pages import page
 from tests.models import example
 

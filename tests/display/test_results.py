@@ -16,8 +16,8 @@ from lxml import html
 import agendaparse
 from agendaparse import AgendaPack, RagTable, UsageError
 from agendaparse.batch.run import Summary
-from agendaparse.display.review import result as review_result
 from agendaparse.exporters.pdf import SavedPdf
+from agendaparse.inspection.review import result as review_result
 from agendaparse.models import Model
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import RecordSequence, RecordTuple

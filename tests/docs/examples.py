@@ -5,7 +5,7 @@ import re
 from contextlib import contextmanager
 from unittest import mock
 
-from tests.conftest import ROOT
+from tools.folders import ROOT
 
 BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")))}

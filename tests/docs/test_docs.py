@@ -13,7 +13,7 @@ import regex
 from agendaparse import models
 from agendaparse.cli import app
 from agendaparse.models.common import Model
-from tests.conftest import ROOT
+from tools.folders import ROOT
 
 
 def test_diagnostics_page_is_current() -> None:

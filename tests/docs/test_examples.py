@@ -12,10 +12,10 @@ import sys
 import pytest
 
 from tests.cli.commands import run
-from tests.conftest import FIXTURES, ROOT
 from tests.docs.archive_pages import NEED_AN_ARCHIVE
 from tests.docs.examples import EXAMPLES, PAGES, run_code, run_examples, sections_with_code, source_of
 from tests.support.systems import symlink
+from tools.folders import FIXTURES, ROOT
 
 FIRST_PAGES = ("getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
 README_SECTIONS = sections_with_code("README.md")

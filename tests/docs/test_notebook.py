@@ -9,8 +9,8 @@ import pytest
 
 from fixtures import wexmere
 from tests.batch.samples import all_samples
-from tests.conftest import ROOT
 from tests.support.markers import NEEDS_DEV
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 nbformat = pytest.importorskip("nbformat", reason=NEEDS_DEV)

@@ -10,8 +10,8 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from tests.conftest import ROOT
 from tests.display.browser import chromium
+from tools.folders import ROOT
 
 TABLES_OFF_SCREEN = """return [...document.querySelectorAll("table")]
     .filter(table => table.getBoundingClientRect().right > document.documentElement.clientWidth).length"""

@@ -7,12 +7,12 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
 from tests.docs.examples import EXAMPLES
 from tests.matching.papers import agenda, report
 from tests.runtime.papers import PDF, TEXT, needs_ocr, repeated, scan
 from tests.support.markers import NEEDS_DEV
 from tests.support.waiting import wait_for
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

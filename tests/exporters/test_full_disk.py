@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 
 pytest.importorskip("openpyxl")
 pytest.importorskip("resource")

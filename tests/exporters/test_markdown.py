@@ -17,7 +17,7 @@ from agendaparse.models import Contact, MinuteItem, Minutes, Report
 from agendaparse.models.common import Clause
 from agendaparse.models.report import BackgroundPaper, Implication, Part, Recommendation, ReportParagraph
 from agendaparse.models.table import Table
-from tests.full_text.papers import block, pack_of, table_block
+from tests.exporters.full_text.papers import block, pack_of, table_block
 from tests.models import example as examples
 
 REPORT = Report(

@@ -7,8 +7,8 @@ import pytest
 import agendaparse
 from agendaparse.archive.export.excel import write_excel
 from agendaparse.archive.export.rowsets import PackRows
-from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.models import Table
+from agendaparse.pipeline.checks.completeness.scales import check_scales
 
 REPORT = """<h1>Elmbury District Council</h1><p>Report to: Cabinet<p>Date: 4 June 2030<p>Title: Harbour Dues
 <h2>1. Recommendation</h2><p>That the dues be noted.<h2>2. Background</h2>"""

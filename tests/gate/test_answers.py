@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.support.folders import REAL_PAPERS
-from tools.scoring import answers
+from tools.accuracy import answers
+from tools.folders import REAL_PAPERS
 
 pytestmark = pytest.mark.extended
 

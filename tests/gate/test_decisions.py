@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.support.folders import REAL_PAPERS
-from tools.scoring import decisions, items
+from tools.accuracy import decisions, items
+from tools.folders import REAL_PAPERS
 
 pytestmark = [pytest.mark.extended, pytest.mark.real_papers]
 

@@ -7,9 +7,9 @@ import re
 import pytest
 
 from agendaparse.models import AgendaPack
-from tests.gate.papers import CASE_SUITES, Paper, papers
-from tests.gate.scoring import evaluate, skip_without_ocr
 from tests.support.corpus import parsed
+from tools.accuracy.papers import CASE_SUITES, Paper, papers
+from tools.accuracy.scoring import evaluate, skip_without_ocr
 
 pytestmark = pytest.mark.extended
 

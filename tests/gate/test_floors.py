@@ -6,8 +6,8 @@ from collections import Counter
 
 import pytest
 
-from tests.gate import floors, long_cases
-from tests.gate.floors import (
+from tools.accuracy import floors, long_cases
+from tools.accuracy.floors import (
     FOR_A_KIND,
     FOR_A_KIND_IN_FIXTURES,
     FOR_A_PAPER,
@@ -16,8 +16,8 @@ from tests.gate.floors import (
     read_floors,
     shortfalls,
 )
-from tests.gate.papers import INVENTED_SUITES, QUICK_SUITE, papers
-from tests.gate.scoring import Evaluation, skip_without_ocr
+from tools.accuracy.papers import INVENTED_SUITES, QUICK_SUITE, papers
+from tools.accuracy.scoring import Evaluation, skip_without_ocr
 
 PAPERS = papers()
 SUITES = floors.by_suite(PAPERS)

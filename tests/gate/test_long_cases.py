@@ -4,8 +4,8 @@ from pprint import pformat
 
 import pytest
 
-from tests.gate import long_cases
-from tests.gate.floors import FOR_LONG_CASES, hash_of, read_floors, shortfalls
+from tools.accuracy import long_cases
+from tools.accuracy.floors import FOR_LONG_CASES, hash_of, read_floors, shortfalls
 
 
 @pytest.mark.real_papers

@@ -6,7 +6,7 @@ Each invented case has its model-labelled numbers of sets of minutes, reports an
 import pytest
 
 import agendaparse
-from tools.scoring.plain_forms import FORMS, read_pack
+from tools.accuracy.plain_forms import FORMS, read_pack
 
 pytestmark = pytest.mark.extended
 

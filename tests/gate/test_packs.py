@@ -3,8 +3,8 @@
 import pytest
 
 import agendaparse
-from tests.support.folders import REAL_PAPERS
-from tools.scoring import packs
+from tools.accuracy import packs
+from tools.folders import REAL_PAPERS
 
 pytestmark = [pytest.mark.extended, pytest.mark.real_papers]
 FOLDER = REAL_PAPERS / "whole-packs"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.conftest import FIXTURES
-from tools.scoring import plain
+from tools.accuracy import plain
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

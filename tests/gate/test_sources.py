@@ -3,14 +3,15 @@
 import csv
 import hashlib
 import re
-from pathlib import Path
 
 import pytest
 
-from tests.gate.floors import read_floors
-from tests.gate.papers import INVENTED_SUITES, papers
+from tools.accuracy.floors import read_floors
+from tools.accuracy.papers import INVENTED_SUITES, papers
+from tools.folders import ROOT
 
-SOURCES = list(csv.DictReader(Path(__file__).with_name("sources.tsv").read_text("utf8").splitlines(), delimiter="\t"))
+SOURCE_LIST = ROOT / "tools/accuracy/sources.tsv"
+SOURCES = list(csv.DictReader(SOURCE_LIST.read_text("utf8").splitlines(), delimiter="\t"))
 
 
 def test_the_list_matches_the_floors():

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.gate.papers import papers_in
-from tests.gate.scoring import evaluate
-from tests.support.folders import REAL_PAPERS
-from tools.scoring import facts, fields
+from tools.accuracy import facts, fields
+from tools.accuracy.papers import papers_in
+from tools.accuracy.scoring import evaluate
+from tools.folders import REAL_PAPERS
 
 pytestmark = pytest.mark.extended
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from agendaparse.readers.libreoffice import find_libreoffice
-from tests.gate.papers import Paper, papers
-from tests.gate.scoring import scores_of
+from tools.accuracy.papers import Paper, papers
+from tools.accuracy.scoring import scores_of
 
 pytestmark = pytest.mark.extended
 

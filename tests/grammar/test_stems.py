@@ -9,7 +9,6 @@ from importlib import import_module
 import pytest
 import regex
 
-from agendaparse.checks.statuses import in_text
 from agendaparse.extractors.agenda.records import applications
 from agendaparse.grammar import denials, paper_lines, paper_marks, part_marks
 from agendaparse.grammar.applications import labels
@@ -21,6 +20,7 @@ from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
 from agendaparse.grammar.reports import appendices, headings
 from agendaparse.grammar.tables import payments, typed
+from agendaparse.pipeline.checks.statuses import in_text
 from tests.grammar.pattern_examples import examples, has_stem
 from tests.support.source_files import PACKAGE
 

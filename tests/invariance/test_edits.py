@@ -6,9 +6,9 @@ from itertools import pairwise
 import pytest
 
 from agendaparse import parse_text
-from tests.conftest import FIXTURES
 from tests.invariance.edits import EDITS, differences, edited, facts_of
-from tools.scoring.plain_forms import as_markdown, as_text, read_pack
+from tools.accuracy.plain_forms import as_markdown, as_text, read_pack
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -7,9 +7,9 @@ import pytest
 import agendaparse
 from agendaparse.models.common import line_span
 from tests.cli.commands import run
-from tests.conftest import FIXTURES
 from tests.split import joining
 from tests.versions import saved_work
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

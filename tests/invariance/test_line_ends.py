@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from tests.conftest import FIXTURES
 from tests.invariance.typed_papers import paper_with
 from tests.invariance.wrapping import READERS, facts, wrapped
-from tools.scoring.plain_forms import as_text, read_pack
+from tools.accuracy.plain_forms import as_text, read_pack
+from tools.folders import FIXTURES
 
 PACKS = sorted((FIXTURES / "plain").glob("*.txt"))
 WIDTHS = {"narrow": (55, 55), "wide": (72, 72), "ragged": (50, 85)}

@@ -7,8 +7,8 @@ from functools import cache
 import pytest
 
 from agendaparse import parse_text
-from tests.conftest import FIXTURES
 from tests.invariance.edits import differences, facts_of
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
 from tests.invariance.shortcuts import CHEAP_FUNCTION, WithoutShortcuts, slow_code, switched_off
 from tests.support.corpus import all_pdfs
-from tools.scoring.plain_forms import as_text, read_pack
+from tools.accuracy.plain_forms import as_text, read_pack
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -14,7 +14,7 @@ from agendaparse.matching.items import ItemList
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.papers import MeetingName
 from tests.archive.linking.linked_archive import parsed
-from tests.full_text.papers import AGENDA, APPENDIX, REPORT
+from tests.exporters.full_text.papers import AGENDA, APPENDIX, REPORT
 from tests.matching import papers
 
 DAY = dt.date(2030, 6, 4)

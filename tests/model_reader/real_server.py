@@ -25,9 +25,9 @@ from agendaparse.layout.tables.stitch import stitch
 from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from tests.gate.papers import fixture_papers
 from tests.model_reader.printed import unprinted_values
-from tools.scoring import facts
+from tools.accuracy import facts
+from tools.accuracy.papers import fixture_papers
 
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
 PAPERS = ("wickmere-parish/agenda.pdf", "combe-fallow-minutes/minutes.pdf")

@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 import agendaparse
 from agendaparse.model_reader.answer import PaperAnswer, strict_schema
-from tests.conftest import FIXTURES
 from tests.model_reader.printed import unprinted_values
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, Scripted, codes, parse, pointed, records
 from tests.support.corpus import parsed
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

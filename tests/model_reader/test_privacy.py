@@ -7,9 +7,9 @@ from pikepdf import Pdf
 
 import agendaparse
 from agendaparse.model_reader.confidential import may_be_marked
-from tests.conftest import FIXTURES
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse
 from tests.readers.pdf.build import pdf_of, text
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -5,10 +5,10 @@ import json
 import pytest
 
 from agendaparse.model_reader.ground import values
-from tests.gate.papers import Paper
 from tests.model_reader import real_server
 from tests.model_reader.chat_server import chat_server, completion, error
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, pointed
+from tools.accuracy.papers import Paper
 
 pytestmark = pytest.mark.extended
 

@@ -5,10 +5,10 @@ import json
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
-from tests.gate.papers import fixture_papers
 from tests.support.corpus import parsed
-from tools.scoring import facts
+from tools.accuracy import facts
+from tools.accuracy.papers import fixture_papers
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

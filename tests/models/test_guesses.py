@@ -3,10 +3,10 @@
 import pytest
 
 from agendaparse import Archive, parse
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.models.guesses import TABLES_OF_PACK
 from agendaparse.models.lists import RecordTuple
+from agendaparse.tabular.definitions.schema import TABLES
 from tests.models.example import pack
 
 PACK = pack()

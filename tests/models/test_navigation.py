@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from tests.full_text.papers import AGENDA, APPENDIX, REPORT
+from tests.exporters.full_text.papers import AGENDA, APPENDIX, REPORT
 
 
 def section(kind, item, first, last):

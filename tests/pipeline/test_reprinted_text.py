@@ -9,9 +9,9 @@ from typer.testing import CliRunner
 import agendaparse
 from agendaparse.api import parse_document
 from agendaparse.cli import app
-from agendaparse.display.review.pages import page_blocks
 from agendaparse.document import Box, Image, Tag
 from agendaparse.document.reprint import as_printed
+from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.reprints.detect import is_reprint
 from agendaparse.readers import read

@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from agendaparse import Profile, profiles
 from agendaparse.cli import app
-from tests.conftest import FIXTURES, ROOT
+from tools.folders import FIXTURES, ROOT
 
 GUIDE, REFERENCE = ((ROOT / "docs" / name).read_text("utf8") for name in ("troubleshooting.md", "profiles.md"))
 

@@ -14,8 +14,8 @@ import agendaparse
 from agendaparse.api import parse_document
 from agendaparse.grammar import vocabulary
 from agendaparse.readers import open_source, read
-from tests.conftest import FIXTURES
 from tests.profiles.local_wording import MINUTES
+from tools.folders import FIXTURES
 
 LRU_CACHE = type(functools.lru_cache(len))
 SAMPLES = (  # together they reach every function that any fixture reaches inside a cache

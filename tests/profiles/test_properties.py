@@ -12,8 +12,8 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.readers import read
 from agendaparse.readers.source import open_source
-from tests.conftest import FIXTURES
 from tests.support.corpus import name_of, parsed
+from tools.folders import FIXTURES
 
 PAPERS = sorted(path for kind in ("minutes", "agenda") for path in FIXTURES.glob(f"house-styles/*-{kind}/*.pdf"))
 pytestmark = [pytest.mark.extended, pytest.mark.parametrize("path", PAPERS, ids=name_of)]

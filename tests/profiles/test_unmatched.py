@@ -6,8 +6,8 @@ from typer.testing import CliRunner
 import agendaparse
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.cli import app
+from agendaparse.pipeline.checks.profile_entries import unmatched_in
 from agendaparse.profiles import as_profile
 from tests.batch.samples import shared_engine
 from tests.profiles.local_wording import MINUTES

@@ -20,8 +20,8 @@ import pytest
 
 import agendaparse
 from agendaparse.readers import read
-from tests.conftest import ROOT
 from tests.readers.pdf.build import pdf_of, text
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

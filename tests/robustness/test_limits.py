@@ -13,9 +13,9 @@ import pytest
 import agendaparse
 from agendaparse import limits
 from agendaparse.errors import AgendaParseError
-from tests.conftest import ROOT
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.word.build import docx, p
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

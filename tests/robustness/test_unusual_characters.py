@@ -11,9 +11,9 @@ import agendaparse
 from agendaparse import AgendaPack
 from agendaparse.api import parse_document
 from agendaparse.readers import read
-from tests.conftest import FIXTURES
 from tests.robustness.unusual_characters import insert_unusual_characters, with_unusual_characters
 from tests.support.corpus import fixture_pdfs, name_of, parsed
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from agendaparse.full_text.passages import passages_of
+from agendaparse.exporters.full_text.passages import passages_of
 from tests.model_reader.samples import Scripted
 from tests.split.inner_papers import CLOSE, INNER, OUTER, business, head, parse
 

@@ -6,9 +6,9 @@ from functools import cache
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
 from tests.split.joining import FORMATS, front
 from tests.support.corpus import parsed
+from tools.folders import FIXTURES
 
 NAMES = (
     "coquetshire-cabinet-report", "fernhurst-forest-executive-report", "lorne-and-isles-council-report",

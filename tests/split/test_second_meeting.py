@@ -4,9 +4,9 @@ import pytest
 
 import agendaparse
 from agendaparse.pipeline.layout import lay_out_pack
-from tests.conftest import FIXTURES
 from tests.layout.build import document, page, run
 from tests.split.build import split
+from tools.folders import FIXTURES
 
 TITLE = "Minutes of the meeting held on"
 FIRST = ["HARBOUR COMMITTEE", f"{TITLE} 7 May 2030", "Present: Cllrs Ash, Elm and Oak"]

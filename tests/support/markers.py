@@ -32,7 +32,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.folders import REAL_PAPERS, UNPACKED_ROUNDS
+from tools.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 TESTS = Path(__file__).resolve().parents[1]
 TESTS_PER_FILE = 5  # in the short run

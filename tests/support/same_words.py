@@ -1,7 +1,7 @@
 """Write the same paragraphs and tables as text, Word and PDF, in one size of type and with ruled tables."""
 
 import agendaparse
-from tools.scoring.pack_forms import as_word, flowed
+from tools.accuracy.pack_forms import as_word, flowed
 
 FORMATS = {
     "text": str.encode,

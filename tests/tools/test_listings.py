@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from tests.conftest import ROOT
+from tools.folders import ROOT
 
 OTHER_NAMES = {"quick", "tests"}  # of `precommit` and `test`
 

@@ -11,8 +11,8 @@ from packaging.requirements import Requirement
 import agendaparse
 from agendaparse.archive.open import archive_needed
 from agendaparse.utils.extras import how_to_install, import_pandas, install_command
-from tests.conftest import ROOT
 from tests.support.source_files import source_nodes
+from tools.folders import ROOT
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf8"))["project"]
 

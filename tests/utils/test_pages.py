@@ -4,7 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.utils.pages import select_pages
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 

@@ -10,10 +10,10 @@ from importlib import import_module
 from pathlib import Path
 
 import agendaparse
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.sheet_columns import sheet_columns
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import RecordTuple
+from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.version import VERSION
 from tests.archive import small
 from tests.versions.interface import PUBLIC_MODULES

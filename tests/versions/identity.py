@@ -6,8 +6,8 @@ import sys
 from pathlib import Path
 
 from agendaparse.version import PARSER_VERSION
-from tests.conftest import FIXTURES
 from tests.support.corpus import parsed
+from tools.folders import FIXTURES
 
 RECORD = Path(__file__).with_name("parser-output.json")
 NOT_HASHED = {"bbox", "source"}  # these depend on the version of PDFium or on the file's bytes

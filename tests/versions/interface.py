@@ -15,13 +15,13 @@ from typer.main import get_command
 
 from agendaparse.cli import app
 from agendaparse.version import VERSION
-from tests.versions.releases import RELEASES
+from tools.releases import RELEASES
 
 RECORDS = Path(__file__).with_name("interfaces")
 PUBLIC_MODULES = (
     "agendaparse", "agendaparse.archive.manifest", "agendaparse.archive.open", "agendaparse.archive.reader",
     "agendaparse.batch", "agendaparse.batch.progress", "agendaparse.corrections", "agendaparse.diagnostics",
-    "agendaparse.display.plots", "agendaparse.errors", "agendaparse.models", "agendaparse.triage.report",
+    "agendaparse.display.plots", "agendaparse.errors", "agendaparse.models", "agendaparse.inspection.triage.report",
 )  # fmt: skip
 
 

@@ -9,8 +9,8 @@ import agendaparse
 from agendaparse.archive.storage.folder import open_store
 from tests.archive import small
 from tests.versions.archives import STORED, contents
-from tests.versions.releases import RELEASES, releases_from
 from tests.versions.saved_work import unpack
+from tools.releases import RELEASES, releases_from
 
 pytestmark = pytest.mark.extended
 

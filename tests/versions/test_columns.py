@@ -3,10 +3,10 @@
 import json
 
 from agendaparse import models
-from agendaparse.archive.definitions.columns import TEXT, define_table
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.sheet_columns import sheet_columns
 from agendaparse.models.lists import RecordTuple
+from agendaparse.tabular.definitions.columns import TEXT, define_table
+from agendaparse.tabular.definitions.schema import TABLES
 from tests.versions.columns import RECORDS, current_columns
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.versions.interface import RECORDS, arguments, breaks, current_interface, replace_record
-from tests.versions.releases import RELEASES
+from tools.releases import RELEASES
 
 
 def test_the_released_interface_still_works():

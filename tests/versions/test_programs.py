@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.conftest import ROOT
 from tests.support.markers import NEEDS_DEV
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

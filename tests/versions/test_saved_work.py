@@ -10,8 +10,8 @@ import pytest
 
 import agendaparse
 from agendaparse.corrections import with_corrections
-from tests.versions.releases import releases_from
 from tests.versions.saved_work import NOTE_ADVICE, NOTE_TITLE, RECOMMENDATIONS, STORED, STYLES, read_by_model, unpack
+from tools.releases import releases_from
 
 pytestmark = pytest.mark.extended
 

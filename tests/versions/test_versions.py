@@ -17,13 +17,13 @@ from pydantic import ValidationError
 
 import agendaparse
 from agendaparse import SourceError
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage import migrations
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import read_manifest
 from agendaparse.archive.storage.recovery import write_record
 from agendaparse.models import AgendaPack
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
+from agendaparse.tabular.definitions.schema import TABLES
 from tests.archive import small
 from tests.models import example
 from tests.versions.saved_work import unpack

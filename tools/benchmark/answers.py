@@ -17,9 +17,9 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
-from tests.conftest import FIXTURES, ROOT
 from tools.benchmark import measure_answers
 from tools.benchmark.bench import Tree, source_of, table
+from tools.folders import FIXTURES, ROOT
 
 MAX_TIME_RATIO = 1.1
 MAX_WORKBOOK_TIME_RATIO = 1.5

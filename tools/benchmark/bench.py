@@ -31,9 +31,7 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from tests.conftest import ROOT
-from tests.gate.papers import missing_papers_notice, missing_suites
-from tests.support.folders import REAL_PAPERS
+from tools.accuracy.papers import missing_papers_notice, missing_suites
 from tools.benchmark import measure
 from tools.benchmark.views import measure_views, view_table
 from tools.benchmark.workloads import (
@@ -48,6 +46,7 @@ from tools.benchmark.workloads import (
     crowded_pages,
     find_workloads,
 )
+from tools.folders import REAL_PAPERS, ROOT
 
 BUILD = ROOT / "build" / "bench"
 DOC = ROOT / "docs" / "performance.md"

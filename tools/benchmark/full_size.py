@@ -16,8 +16,8 @@ from pathlib import Path
 from typing import TypeVar
 
 import agendaparse
-from tests.support.folders import REAL_PAPERS
 from tools.benchmark.workloads import WARM_UP
+from tools.folders import REAL_PAPERS
 
 T = TypeVar("T")
 

@@ -34,8 +34,8 @@ from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.rules import find_rules, ink_in_colour
 from agendaparse.readers.scan.tesseract import find_tesseract
 from fixtures.render.degrade import scanned
-from tests.support.folders import REAL_PAPERS
 from tools.benchmark.measure import peak_mb
+from tools.folders import REAL_PAPERS
 
 ROOT = Path(__file__).resolve().parents[2]
 FIXTURE = ROOT / "fixtures/packs/fenmarsh-report/report-untagged.pdf"

@@ -27,8 +27,8 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.run import FILES_PER_CHUNK
 from agendaparse.models import AgendaPack
 from tests.archive.small import store_pack
-from tests.support.folders import REAL_PAPERS
-from tools.scoring.common import read_labels
+from tools.accuracy.common import read_labels
+from tools.folders import REAL_PAPERS
 
 QUERIES = REAL_PAPERS / "search/queries.jsonl"
 YEAR = re.compile(r'(?<=")\d{4}(?=-\d\d-\d\d")')

@@ -25,10 +25,10 @@ from typing import Any
 import pypdfium2
 
 from agendaparse.readers import read
-from tests.support.folders import REAL_PAPERS
 from tools.benchmark.icdar import report
 from tools.benchmark.icdar_relations import Score, compare, relations
 from tools.benchmark.table_finders import FINDERS, OTHER_FINDERS, Finding, find
+from tools.folders import REAL_PAPERS
 
 ROOT = Path(__file__).resolve().parents[2]
 FOLDERS = (

@@ -24,7 +24,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
-from tests.gate.papers import fixture_papers, papers
+from tools.accuracy.papers import fixture_papers, papers
 
 MIN_COVERAGE = 0.98
 PASSAGE_WORDS = 12  # a run of this many words is a passage

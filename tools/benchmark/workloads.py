@@ -10,9 +10,9 @@ from pathlib import Path
 import pikepdf
 import pypdfium2
 
-from tests.conftest import FIXTURES
-from tests.gate.papers import papers
 from tests.readers.pdf.build import pdf_of, small_objects
+from tools.accuracy.papers import papers
+from tools.folders import FIXTURES
 
 LONG_PACK_PAGES = 300
 CROWDED_PAGE_OBJECTS, SPREAD_PAGES = 30_000, 30

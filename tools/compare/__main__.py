@@ -21,14 +21,14 @@ from rich.console import Console
 from rich.progress import track
 
 from agendaparse.batch.jobs import FileLimits
-from tests.conftest import ROOT
-from tests.versions.releases import RELEASES
 from tools.benchmark.bench import source_of
 from tools.compare.audit import audit
 from tools.compare.differences import Difference, Record, differences
 from tools.compare.report import report
 from tools.compare.results import CONVERTERS, Parser, convert
 from tools.compare.sample import KINDS, Population, council_of
+from tools.folders import ROOT
+from tools.releases import RELEASES
 
 PAPER_SUFFIXES = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".mht", ".mhtml", ".eml", ".md", ".txt")
 

@@ -13,9 +13,9 @@ from typing import Any
 
 from agendaparse.batch.jobs import FileLimits
 from agendaparse.batch.supervisor import Supervisor
+from tools.accuracy.common import sha256_of
 from tools.compare.worker import parse_to_json
 from tools.converters import pdf_as_markdown, pdf_as_text
-from tools.scoring.common import sha256_of
 
 CONVERTERS = {"text": (pdf_as_text, ".txt"), "markdown": (pdf_as_markdown, ".md")}
 SOURCE_SUFFIXES = (".py", ".json", ".toml", ".txt", ".c", ".h")

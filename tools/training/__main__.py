@@ -10,8 +10,9 @@ import gc
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.conftest import GC_THRESHOLD, ROOT
-from tests.gate.papers import missing_papers_notice
+from tests.conftest import GC_THRESHOLD
+from tools.accuracy.papers import missing_papers_notice
+from tools.folders import ROOT
 from tools.training import drift
 from tools.training.heading_scores import train_headings
 from tools.training.kinds import train_kinds

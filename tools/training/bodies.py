@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.gate.papers import EXACT_SUITES, INVENTED_SUITES, Paper
+from tools.accuracy.papers import EXACT_SUITES, INVENTED_SUITES, Paper
 
 FOLDS = 5  # groups of bodies, each of which is left out once
 PRINCIPAL_COUNCILS = ("birmingham", "bristol", "kent", "kingston", "lambeth", "sevenoaks", "southwark")

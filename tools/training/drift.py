@@ -20,7 +20,7 @@ from agendaparse.extractors.minutes.headings.features import add_word_features, 
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.split.pages.features import features
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 from tools.training import heading_examples, labelled
 
 RECORDED = Path(__file__).with_name("features.json")

@@ -12,9 +12,9 @@ from agendaparse.document import DocumentLayout
 from agendaparse.extractors.minutes.headings import choice
 from agendaparse.extractors.minutes.headings.weights import Weights
 from agendaparse.pipeline.stages import run_stages
-from tests.gate.papers import Paper, fixture_papers, papers
-from tools.scoring import facts
-from tools.scoring.figures import figures_from, verdicts_by_kind
+from tools.accuracy import facts
+from tools.accuracy.figures import figures_from, verdicts_by_kind
+from tools.accuracy.papers import Paper, fixture_papers, papers
 from tools.training import headings
 from tools.training.bodies import FOLDS, PRINCIPAL_COUNCILS, body_of, is_real
 from tools.training.heading_examples import Example, examples_of, sketches

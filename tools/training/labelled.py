@@ -17,7 +17,7 @@ from agendaparse.readers import read
 from agendaparse.split import break_pages, initial_starts
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
-from tests.gate.papers import Paper, papers
+from tools.accuracy.papers import Paper, papers
 from tools.training.bodies import body_of
 
 TRAINED_AS = {"appendix": "other"}  # an appendix is identified by its position and title

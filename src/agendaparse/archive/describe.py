@@ -8,7 +8,7 @@ from typing import Final
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import (
+from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     BOX,
     CELLS,
@@ -25,7 +25,7 @@ from agendaparse.archive.definitions.columns import (
     ArchiveColumn,
     define_record_table,
 )
-from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.tabular.definitions.schema import TABLES
 
 MIN_REPEATS: Final = 3  # of a column that is described only once
 PAGE: Final = """# Archive tables

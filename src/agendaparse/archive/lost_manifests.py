@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.linking.state import last_linked_chunks, mark_unlinked
 from agendaparse.archive.storage.folder import DamagedArchiveError, StaleArchiveError, Store, manifest_name, part_name
 from agendaparse.archive.storage.manifest import (
@@ -23,6 +22,7 @@ from agendaparse.archive.storage.manifest import (
 )
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.storage.recovery import altered_chunks, read_record
+from agendaparse.tabular.definitions.schema import TABLES
 
 
 def check_manifests(catalogue: Catalogue, linked: Collection[str]) -> None:

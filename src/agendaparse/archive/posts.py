@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.person import HONORARY_POST, is_clerk, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import POLICE, PRINCIPAL_COUNCILS
+from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
 
 _PARLIAMENTARY: Final = frozenset({"MP", "MSP", "MS"})
 _PRINCIPAL_COUNCILLOR: Final = regex.compile(

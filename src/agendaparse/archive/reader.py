@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.connections import Connections
@@ -45,14 +44,15 @@ from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, RecordList
 from agendaparse.readers import Source, open_source
+from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     import duckdb
 
-    from agendaparse.display.check_report import CheckReport
-    from agendaparse.display.review.result import ReviewPage
+    from agendaparse.inspection.check_report import CheckReport
+    from agendaparse.inspection.review.result import ReviewPage
 
 
 class Archive(ArchiveResult):
@@ -314,8 +314,8 @@ class Archive(ArchiveResult):
 
     def check(self) -> CheckReport:
         """List the papers that need review and the records that appear to be lost, as `agendaparse.check` does."""
-        from agendaparse.archive.checks.papers import check_papers  # the checks are slow to import
-        from agendaparse.display.check_report import CheckReport
+        from agendaparse.inspection.check_report import CheckReport
+        from agendaparse.inspection.checks.papers import check_papers  # the checks are slow to import
 
         return CheckReport(tuple(check_papers(self)))
 
@@ -393,7 +393,7 @@ class Archive(ArchiveResult):
         Raises:
             SourceError: The archive has no such pack, or the original file has been moved or changed.
         """
-        from agendaparse.display.review import review  # it imports the whole parser
+        from agendaparse.inspection.review import review  # it imports the whole parser
 
         if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
             papers = [paper for paper in cited.documents if paper.kind != "minutes"] or cited.documents

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Unpack
 
 from agendaparse.archive.open import archive_needed
 from agendaparse.errors import MissingExtraError
-from agendaparse.output_files.paths import check_output
+from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
 from agendaparse.utils.arguments import check_option_names, checks_types, wrong_type
 from agendaparse.utils.paths import expand_home

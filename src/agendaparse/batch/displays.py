@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from agendaparse.display.columns import one_line
 from agendaparse.display.view import DisplayPart, Line, labelled, shortened
+from agendaparse.tabular.columns import one_line
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

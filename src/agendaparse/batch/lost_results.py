@@ -9,8 +9,8 @@ from agendaparse.archive.linking.state import mark_unlinked
 from agendaparse.archive.storage.folder import LOST_SUFFIX, DamagedArchiveError, StaleArchiveError, Store
 from agendaparse.archive.storage.manifest import Catalogue, chunks_with_records, load_catalogue
 from agendaparse.archive.storage.migrations import read_part
-from agendaparse.archive.writing.collect import Row
 from agendaparse.errors import SourceError
+from agendaparse.tabular.collect import Row
 
 MAX_NAMED = 10  # papers in one message
 RESTORE_RESULT = "Let any sync of the folder finish, restore the result from a backup, or run batch on the paper."

@@ -14,10 +14,8 @@ from typing import Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import FoundFile
-from agendaparse.archive.names import canonical_name, may_be_spelling_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
@@ -25,6 +23,8 @@ from agendaparse.batch.locations import is_gone, outermost
 from agendaparse.batch.unfinished import is_partial
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.names import canonical_name, may_be_spelling_of
 from agendaparse.version import CORRECTED
 
 _COLUMNS = (

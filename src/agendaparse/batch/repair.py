@@ -15,7 +15,6 @@ from typing import Final, NamedTuple
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.state import LinkState, mark_unlinked
-from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.corrections import update_corrections
 from agendaparse.archive.storage.folder import (
     DamagedArchiveError,
@@ -28,7 +27,6 @@ from agendaparse.archive.storage.folder import (
 from agendaparse.archive.storage.manifest import Catalogue, changed_since_last_run, new_chunk
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.storage.recovery import read_record
-from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.writer import LOST_RESULT, commit_tables, write_chunk
 from agendaparse.batch.jobs import Job, Setup, file_id, mark_in, profile_digest
 from agendaparse.batch.lost_results import RESTORE_RESULT, is_intact, name_results
@@ -36,6 +34,8 @@ from agendaparse.batch.plan import job_for, job_of_row, version_numbers
 from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.work import hash_files, parsed_outcome, read_staged
 from agendaparse.errors import SourceError
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_pairs
 from agendaparse.version import CORRECTED
 

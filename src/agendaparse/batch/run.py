@@ -49,10 +49,10 @@ from agendaparse.batch.repair import Repair, broken_parts
 from agendaparse.batch.supervisor import Killed, latest_heartbeats
 from agendaparse.batch.unfinished import count_unfinished
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
-from agendaparse.checks.profile_entries import UnmatchedEntries
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
+from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
 from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:

@@ -15,12 +15,12 @@ from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.repeated_files import COMPARED_COLUMNS, is_same_paper
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
-from agendaparse.archive.writing.collect import Row
-from agendaparse.archive.writing.meeting_context import context_of
-from agendaparse.archive.writing.rows import file_columns
 from agendaparse.batch.traces import read_results
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.models import AgendaPack
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.rows import file_columns
 
 MIN_SHARED_TEXT: Final = 0.5  # of the shorter of two papers
 MIN_PARAGRAPH_CHARS: Final = 40  # a shorter paragraph recurs by chance

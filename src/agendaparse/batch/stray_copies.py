@@ -10,11 +10,11 @@ import re
 from collections.abc import Collection
 from typing import Final, NamedTuple
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import INDEX_NAME
 from agendaparse.archive.storage.manifest import CHUNK_NAME, Catalogue, chunk_of
 from agendaparse.batch.traces import ANSWER_PATH, MARKER_PATH, RESULT_PATH
 from agendaparse.model_reader.requests import HASH_CHARS
+from agendaparse.tabular.definitions.schema import TABLES
 
 _ABOUT_MANY_PAPERS: Final = re.compile(rf"(?<![a-z]){CHUNK_NAME}.*\.(?:parquet|zst)|\bsearch-\d\d?(?!\d).*\.sqlite")
 _HASH: Final = re.compile(rf"(?<![-\w])[0-9a-f]{{{HASH_CHARS}}}")

@@ -18,17 +18,17 @@ from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import remove_files, set_council, write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.ocr_budget import OcrBudget
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
-from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
+from agendaparse.pipeline.checks.profile_entries import unmatched_in
 from agendaparse.readers import FORMS
 from agendaparse.runtime.ocr_monitor import OUT_OF_TIME, monitoring_ocr
+from agendaparse.tabular.collect import Row
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack

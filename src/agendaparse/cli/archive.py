@@ -213,7 +213,7 @@ def _write_result(
         columns = result.columns
         rows = (row for batch in pa.RecordBatchReader.from_stream(result) for row in _rows(batch))
         if output_format == "table":
-            from agendaparse.display.answers import print_rows
+            from agendaparse.cli.answers import print_rows
             from agendaparse.display.console import render_text
 
             width = int(os.environ.get("COLUMNS") or 160)

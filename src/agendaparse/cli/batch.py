@@ -117,7 +117,7 @@ def batch(
 
 def _closing_lines(summary: Summary, archive: str, council: str | None) -> Iterator[str]:
     """Describe what a run did, and what needs attention."""
-    from agendaparse.checks.profile_entries import describe_unmatched
+    from agendaparse.pipeline.checks.profile_entries import describe_unmatched
 
     reasons = ", ".join(f"{number} {reason}" for reason, number in sorted(summary.failed.items()))
     failed = f"{sum(summary.failed.values())} failed ({reasons})" if reasons else "0 failed"

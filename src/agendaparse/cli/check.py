@@ -24,13 +24,13 @@ from agendaparse.cli.reading import ParseOptions, reporting_unmatched
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
-from agendaparse.output_files.paths import check_output
+from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
+    from agendaparse.inspection.triage import CheckReport
     from agendaparse.models import AgendaPack
     from agendaparse.profiles import Profile
-    from agendaparse.triage import CheckReport
 
 _COLUMNS = ("source", "council", "reasons", "coverage", "error")
 _CHANGE_COLUMNS = ("source", "page", "change", "fact", "subject", "before", "after")
@@ -72,7 +72,7 @@ def check(
       agendaparse check minutes/ --profile council.toml --compare
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
-        from agendaparse.triage import check as check_sources
+        from agendaparse.inspection.triage import check as check_sources
 
         target, output_format = choose_output(output, format, "text", bom=bom, sources=[*sources, corrections, profile])
         if review is not None:

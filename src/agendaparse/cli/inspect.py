@@ -22,8 +22,8 @@ from agendaparse.errors import UsageError
 from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
-    from agendaparse.display.picture import Mark
     from agendaparse.document import Document, DocumentLayout
+    from agendaparse.inspection.picture import Mark
 
 
 def inspect(
@@ -81,13 +81,13 @@ def inspect(
         number = _page_number(document, page)
         layout = lay_out_pack(document)
         if block is not None:
-            from agendaparse.display.inspection.roles import Roles
+            from agendaparse.inspection.blocks.roles import Roles
 
             typer.echo(escape_controls(Roles(layout).explain(page if number else None, block)))
         elif as_text:
             typer.echo(escape_controls(_listing(layout, number, roles=roles)))
         else:
-            from agendaparse.display.picture import draw_page
+            from agendaparse.inspection.picture import draw_page
 
             number = number or 1
             marks, colours = _boxes(layout, number, roles=roles)
@@ -113,9 +113,9 @@ def _page_number(document: Document, requested: int | None) -> int | None:
 
 def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
     """The blocks of a page as text, or of the whole document if `number` is None."""
-    from agendaparse.display.inspection.roles import Roles
-    from agendaparse.display.picture import page_text
     from agendaparse.document.reprint import as_printed
+    from agendaparse.inspection.blocks.roles import Roles
+    from agendaparse.inspection.picture import page_text
 
     if roles:
         return Roles(layout).text(number)
@@ -126,8 +126,8 @@ def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
 
 def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Mark], dict[str, str]]:
     """The boxes to draw on a page, and their colours."""
-    from agendaparse.display.inspection.roles import Roles, role_marks
-    from agendaparse.display.picture import COLOURS, page_marks
     from agendaparse.document.reprint import as_printed
+    from agendaparse.inspection.blocks.roles import Roles, role_marks
+    from agendaparse.inspection.picture import COLOURS, page_marks
 
     return role_marks(Roles(layout).on(number)) if roles else (page_marks(as_printed(layout), number), COLOURS)

@@ -17,8 +17,8 @@ import typer
 
 from agendaparse.display.console import escape_controls, print_error, print_message
 from agendaparse.errors import AgendaParseError, AgendaParseWarning, SourceError, UsageError
-from agendaparse.output_files.paths import check_output
-from agendaparse.output_files.writing import writing_output
+from agendaparse.exporters.output_files.paths import check_output
+from agendaparse.exporters.output_files.writing import writing_output
 
 F = TypeVar("F", bound=str)
 
@@ -228,7 +228,7 @@ def write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[
     """Stream rows as "csv", "json" or "jsonl"."""
     rows = ([_plain_number(value) for value in row] for row in rows)
     if output_format == "csv":
-        from agendaparse.display import cells
+        from agendaparse.tabular import cells
 
         cells.write_rows(stream, chain([columns], rows))
         return

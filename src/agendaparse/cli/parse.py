@@ -35,7 +35,7 @@ from agendaparse.cli.output import (
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
-from agendaparse.output_files.paths import check_output
+from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
@@ -162,7 +162,7 @@ def sections(
       agendaparse sections pack.pdf --split papers/
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes() as status:
-        from agendaparse.display.sections import HEADER, sections_text
+        from agendaparse.cli.sections import HEADER, sections_text
 
         options = ParseOptions(checked_pages(pages), password, engine, ocr, input_format, profile=load_profile(profile))
         target, output_format = choose_output(
@@ -211,8 +211,8 @@ def _checked_format(output_format: str | None, max_chars: int | None) -> str | N
 
 def _render(pack: AgendaPack, output_format: str, max_chars: int | None, *, terminal: bool) -> str:
     if output_format == "summary":
+        from agendaparse.cli.summary import print_summary
         from agendaparse.display.console import render_text
-        from agendaparse.display.summary import print_summary
 
         return render_text(lambda console: print_summary(pack, console), terminal=terminal)
     if output_format == "markdown":

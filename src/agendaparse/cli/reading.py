@@ -15,9 +15,9 @@ from agendaparse.errors import AgendaParseError, ModelError, UsageError
 from agendaparse.utils.logs import is_debugging
 
 if TYPE_CHECKING:
-    from agendaparse.checks.profile_entries import UnmatchedEntries
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.models import AgendaPack, PartName
+    from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
     from agendaparse.profiles import Profile
 
 
@@ -40,8 +40,8 @@ class ParseOptions:
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
         from agendaparse.api import parse
-        from agendaparse.checks.profile_entries import unmatched_in
         from agendaparse.display.console import PageBar
+        from agendaparse.pipeline.checks.profile_entries import unmatched_in
 
         files = file if isinstance(file, list) else [file]
         sources = [sys.stdin.buffer if name == "-" else name for name in files]
@@ -68,8 +68,8 @@ class ParseOptions:
 @contextmanager
 def reporting_unmatched() -> Iterator[UnmatchedEntries]:
     """Collect the profile entries that match nothing in a command's papers, and print them when it ends."""
-    from agendaparse.checks.profile_entries import UnmatchedEntries, describe_unmatched
     from agendaparse.display.console import print_message
+    from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries, describe_unmatched
 
     unmatched = UnmatchedEntries()
     yield unmatched

@@ -9,7 +9,6 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from agendaparse.checks.quality import reassessed
 from agendaparse.corrections.actions import put_cued_actions_first
 from agendaparse.corrections.decisions import drop_outdated_bullets, follow_motions
 from agendaparse.corrections.find import (
@@ -30,6 +29,7 @@ from agendaparse.matching.deferrals import reads_as_deferred
 from agendaparse.matching.substantive import has_repeated_wording, source_of_wording
 from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
+from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
-from agendaparse.checks.completeness import check_completeness
-from agendaparse.checks.coverage import FEW_WORDS, Coverage, RecordIndex
-from agendaparse.checks.minutes import check_minutes
-from agendaparse.checks.quality import sections_of
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, position_of, relinked
+from agendaparse.pipeline.checks.completeness import check_completeness
+from agendaparse.pipeline.checks.coverage import FEW_WORDS, Coverage, RecordIndex
+from agendaparse.pipeline.checks.minutes import check_minutes
+from agendaparse.pipeline.checks.quality import sections_of
 
 
 def remaining_diagnostics(

@@ -17,8 +17,8 @@ from agendaparse.display.printed_lines import (
 from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
 from agendaparse.display.wording import cited_range, counted, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
-from agendaparse.models.paper_text import LineStart
-from agendaparse.models.parents import Origin, ParentMotion, origin_of
+from agendaparse.models.context.paper_text import LineStart
+from agendaparse.models.context.parents import Origin, ParentMotion, origin_of
 
 MOTION_KINDS = {
     "original": "Motion",

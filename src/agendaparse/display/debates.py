@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.matching.substantive import own_decision, printed_decisions
 from agendaparse.models import MinuteItem, Motion, Resolution, Vote
-from agendaparse.models.parents import minute_of
+from agendaparse.models.context.parents import minute_of
 
 
 class Debate(NamedTuple):

@@ -16,8 +16,8 @@ from matplotlib.figure import Figure
 from matplotlib.layout_engine import ConstrainedLayoutEngine, TightLayoutEngine
 from matplotlib.text import Text
 
-from agendaparse.output_files.paths import check_output
-from agendaparse.output_files.writing import save_output
+from agendaparse.exporters.output_files.paths import check_output
+from agendaparse.exporters.output_files.writing import save_output
 from agendaparse.utils.paths import expand_home
 
 PIXEL_RATIO = 2  # for sharp output on high-density screens

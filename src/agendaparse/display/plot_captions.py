@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from agendaparse.display.wording import cited, joined
 from agendaparse.grammar.text import lower_case_words
 from agendaparse.models import AgendaPack, RagTable
+from agendaparse.models.context.parents import parent_pack
 from agendaparse.models.navigation import file_of, meeting_date
-from agendaparse.models.parents import parent_pack
 
 MAX_NAMED_FILES = 3
 

@@ -1,8 +1,8 @@
 """Cut the text of a decision, recommendation or motion into the lines in which it was printed.
 
-A record stores its text as one line, and knows where each printed block starts in it (`models/paper_text.py`). A line
-also starts at each clause and bullet, which are all that an edited text, or a record that was never in a pack, has.
-Joined again, the lines equal the text.
+A record stores its text as one line, and knows where each printed block starts in it
+(`models/context/paper_text.py`). A line also starts at each clause and bullet, which are all that an edited text, or a
+record that was never in a pack, has. Joined again, the lines equal the text.
 """
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ from itertools import pairwise
 from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
-from agendaparse.models.paper_text import LABEL_PUNCTUATION, LineStart, checksum
-from agendaparse.models.parents import line_starts_of
+from agendaparse.models.context.paper_text import LABEL_PUNCTUATION, LineStart, checksum
+from agendaparse.models.context.parents import line_starts_of
 
 OPENING_WORDS = 6  # that identify a clause
 MAX_SUBHEADING_CHARS = 80

@@ -16,7 +16,7 @@ from agendaparse.display.wording import (
     joined,
     titled,
 )
-from agendaparse.full_text.cells import cells_of
+from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.models import (
     Action,
     AgendaItem,

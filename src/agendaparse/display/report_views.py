@@ -27,8 +27,8 @@ from agendaparse.display.wording import cited, contact_line, joined, meeting_of,
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Part, Recommendation, Report
 from agendaparse.models.common import Record
+from agendaparse.models.context.parents import Origin, origin_of
 from agendaparse.models.overlap import reading_position
-from agendaparse.models.parents import Origin, origin_of
 from agendaparse.models.prose import with_number, without_repeats
 
 MAX_SUMMARY_CHARS = 240  # of a report's own summary, in the summary of its pack

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from agendaparse.display.columns import Column, fields_of, is_internal, minute_columns, one_line
 from agendaparse.display.minutes_views import business_list_view, items_view
 from agendaparse.display.pack_views import part_of
 from agendaparse.display.record_tables import table_of
@@ -36,10 +35,11 @@ from agendaparse.models import (
     Vote,
     WorkPlan,
 )
+from agendaparse.models.context.parents import InMinute
 from agendaparse.models.lists import RecordTuple
-from agendaparse.models.parents import InMinute
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
+from agendaparse.tabular.columns import Column, fields_of, is_internal, minute_columns, one_line
 
 MAX_ENTRIES = 20  # of a list or a dictionary in one cell
 MAX_FIELD_CHARS = 5000  # of a text in the view of a single record

@@ -16,9 +16,9 @@ from agendaparse.models import (
     Where,
 )
 from agendaparse.models.common import Record
+from agendaparse.models.context.parents import Origin, origin_of
 from agendaparse.models.minute_warnings import warning_codes
 from agendaparse.models.navigation import file_of
-from agendaparse.models.parents import Origin, origin_of
 from agendaparse.utils.plurals import plural
 
 ATTENDED: dict[AttendanceStatus, str] = {

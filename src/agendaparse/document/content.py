@@ -32,7 +32,7 @@ class SourceLine(NamedTuple):
     Attributes:
         number: The number of the line, from 1.
         text: The words from that line.
-        block: The number of the block, if `display/inspection/tracing.py` gave it one.
+        block: The number of the block, if `inspection/blocks/tracing.py` gave it one.
         form_feeds: How many the file has before it. A line with a form feed in it is on two pages.
     """
 

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse import models
 from agendaparse.archive.query.citations import Citation, lines_of_row
-from agendaparse.archive.writing.meeting_context import context_of_origin
-from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
-from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns
 from agendaparse.display.frames import DTYPES, cell_value, check_repeats, warning_column
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models.common import line_span
+from agendaparse.models.context.parents import Origin, ParentMotion, origin_of, set_origin
 from agendaparse.models.minute_warnings import WARNING_CODES
-from agendaparse.models.parents import Origin, ParentMotion, origin_of, set_origin
+from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
+from agendaparse.tabular.columns import Column, columns_of, is_internal, minute_columns
+from agendaparse.tabular.meeting_context import context_of_origin
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:

@@ -6,19 +6,19 @@ import datetime as dt
 from typing import TYPE_CHECKING, get_args
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.archive.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
-from agendaparse.archive.writing.meeting_context import context_of
-from agendaparse.display.brief import TABLE_CONTENT
-from agendaparse.display.cells import flat
 from agendaparse.display.rag_frames import rag_rows_frame
-from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.exporters.brief import brief_frame
 from agendaparse.exporters.pack_lists import LISTS, records_of
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
+from agendaparse.models.context.parents import parent_pack
 from agendaparse.models.minute_warnings import WARNING_CODES, are_warnings_known
 from agendaparse.models.pack import minor_version
-from agendaparse.models.parents import parent_pack
+from agendaparse.tabular.brief import TABLE_CONTENT
+from agendaparse.tabular.cells import flat
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
+from agendaparse.tabular.tidy import readable, tidy_frame
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas

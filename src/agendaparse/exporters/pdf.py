@@ -15,13 +15,13 @@ import pikepdf
 
 from agendaparse.document import Notice
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
+from agendaparse.exporters.output_files.paths import check_output
+from agendaparse.exporters.output_files.writing import is_stream, writing_output
 from agendaparse.exporters.pdf_pages import copy_pages
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, ItemPapers, Section
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.navigation import file_of, parsed_file
-from agendaparse.output_files.paths import check_output
-from agendaparse.output_files.writing import is_stream, writing_output
 from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.opening import open_structure, reason_of

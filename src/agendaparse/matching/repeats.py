@@ -13,7 +13,7 @@ from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.periods import find_period, last_day
 from agendaparse.grammar.text import fold, words_in
 from agendaparse.models import FrozenMap, RagRow, RagTable
-from agendaparse.models.parents import parent_pack
+from agendaparse.models.context.parents import parent_pack
 from agendaparse.models.values import end_date
 
 MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common

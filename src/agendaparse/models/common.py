@@ -197,7 +197,7 @@ class Where(Model):
     # Layout puts a source without pages on synthetic ones. Their numbers mean nothing outside the parse, so this is not
     # a field: it is not stored, copied or compared.
     # The numbers of the blocks that it cites are not a field either, but they are copied.
-    # See `display/inspection/tracing.py`.
+    # See `inspection/blocks/tracing.py`.
     __slots__ = ("_blocks", "_synthetic_page")
 
     def __copy__(self) -> Self:

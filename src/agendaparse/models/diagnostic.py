@@ -9,7 +9,7 @@ from pydantic import Field, model_validator
 from agendaparse.diagnostics import CATALOGUE, Severity, explain
 from agendaparse.diagnostics.parts import DEFAULT_PARTS, DiagnosticPart
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
-from agendaparse.models.parents import InMinute
+from agendaparse.models.context.parents import InMinute
 
 
 def _default_severity(data: dict[str, Any]) -> Severity:

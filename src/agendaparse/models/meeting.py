@@ -9,8 +9,8 @@ from pydantic import Field
 
 from agendaparse.grammar.attendance.kinds import MemberRole as MemberRole
 from agendaparse.models.common import Contact, Evidence, Person, Record, Signatory, TimeOfDay
+from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
-from agendaparse.models.parents import WithParent
 
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from agendaparse.models.parents import origin_of
+from agendaparse.models.context.parents import origin_of
 
 WARNING_CODES: Final = "warning_codes"
 """The name of the column."""

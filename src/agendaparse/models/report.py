@@ -20,8 +20,8 @@ from agendaparse.models.common import (
     TextMap,
     best_match,
 )
+from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
-from agendaparse.models.parents import WithParent
 from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
 from agendaparse.utils.arguments import checks_types

@@ -7,8 +7,8 @@ from typing import Literal
 from pydantic import Field, model_validator
 
 from agendaparse.models.common import Evidence, LineRange, MarkdownMixin, Model, PdfPage, Record
+from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
-from agendaparse.models.parents import WithParent
 from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 

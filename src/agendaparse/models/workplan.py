@@ -8,8 +8,8 @@ import warnings
 from pydantic import Field
 
 from agendaparse.models.common import Evidence, FrozenMap, MarkdownMixin, Record, TextMap
+from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
-from agendaparse.models.parents import WithParent
 
 
 class WorkPlanEntry(Record, WithParent):

@@ -4,22 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from agendaparse.checks.completeness import check_completeness
-from agendaparse.checks.completeness.findings import about
-from agendaparse.checks.completeness.front_sheet import check_front_sheet
-from agendaparse.checks.completeness.parts import check_parts
-from agendaparse.checks.counted_pages import check_counted_pages
-from agendaparse.checks.coverage import check_coverage
-from agendaparse.checks.minute_finder import linked_by_place
-from agendaparse.checks.minutes import check_minutes
-from agendaparse.checks.quality import with_quality
-from agendaparse.checks.rag import check_rag_tables
-from agendaparse.checks.readings import check_attendance, check_minute_headings, check_outline, check_title_block
-from agendaparse.checks.statuses import check_statuses
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.minute_links import MinutePosition
 from agendaparse.models.section import FRONT_KINDS
+from agendaparse.pipeline.checks.completeness import check_completeness
+from agendaparse.pipeline.checks.completeness.findings import about
+from agendaparse.pipeline.checks.completeness.front_sheet import check_front_sheet
+from agendaparse.pipeline.checks.completeness.parts import check_parts
+from agendaparse.pipeline.checks.counted_pages import check_counted_pages
+from agendaparse.pipeline.checks.coverage import check_coverage
+from agendaparse.pipeline.checks.minute_finder import linked_by_place
+from agendaparse.pipeline.checks.minutes import check_minutes
+from agendaparse.pipeline.checks.quality import with_quality
+from agendaparse.pipeline.checks.rag import check_rag_tables
+from agendaparse.pipeline.checks.readings import (
+    check_attendance,
+    check_minute_headings,
+    check_outline,
+    check_title_block,
+)
+from agendaparse.pipeline.checks.statuses import check_statuses
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
@@ -63,7 +68,7 @@ def _check_appendices(labelled: LabelledPack, ctx: Context) -> None:
     kinds = {paper.kind for paper in labelled.papers}
     if "appendix" not in kinds or kinds.isdisjoint(FRONT_KINDS):
         return
-    from agendaparse.checks.appendices import check_appendices  # slow to import
+    from agendaparse.pipeline.checks.appendices import check_appendices  # slow to import
 
     lists = [(report.paper, report.structure.appendices) for report in labelled.reports if report.part is report.paper]
     check_appendices(labelled.papers, lists, ctx)

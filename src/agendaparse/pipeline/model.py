@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from agendaparse.checks.quality import by_section, sections_of, warnings_in
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
@@ -34,6 +33,8 @@ from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.models.minute_links import MinutePosition, in_minutes, new_positions, relinked
 from agendaparse.models.section import FRONT_KINDS
+from agendaparse.models.seriousness import warnings_in
+from agendaparse.pipeline.checks.quality import by_section, sections_of
 from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at

@@ -6,14 +6,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from agendaparse.checks.completeness.printed import lines_of
-from agendaparse.checks.quality import sections_of, warnings_in
 from agendaparse.document import Block
 from agendaparse.extractors.agenda import read_agenda
 from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fragment
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
 from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.seriousness import warnings_in
+from agendaparse.pipeline.checks.completeness.printed import lines_of
+from agendaparse.pipeline.checks.quality import sections_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at
 from agendaparse.split import Place

@@ -14,8 +14,8 @@ PARAGRAPH_CACHE_SIZE = 16_384
 """For a costly rule that several passes apply to every paragraph. If a paper has more, each pass misses every time."""
 
 _CACHE_TYPE = type(lru_cache(len))
-_PARSING = "checks document extractors grammar layout matching merge models pipeline readers split"
-_DISPLAYING = "display archive.linking archive.names archive.people archive.query archive.writing"
+_PARSING = "document extractors grammar layout matching models pipeline readers split"
+_DISPLAYING = "display inspection tabular archive.linking archive.people archive.query archive.writing"
 _MODULES = tuple(f"agendaparse.{name}" for name in f"{_PARSING} {_DISPLAYING}".split())
 
 _inner_caches: list[Callable[[], None]] = []

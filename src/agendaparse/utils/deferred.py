@@ -23,9 +23,9 @@ _FUNCTIONS: Final = {
     "table_frame": ("agendaparse.exporters.frames", "table_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
-    "renew_origins": ("agendaparse.models.origins", "renew_origins"),
-    "find_line_starts": ("agendaparse.models.origins", "find_line_starts"),
-    "chunks": ("agendaparse.full_text.chunks", "chunks_of"),
+    "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
+    "find_line_starts": ("agendaparse.models.context.origins", "find_line_starts"),
+    "chunks": ("agendaparse.exporters.full_text.chunks", "chunks_of"),
     "search": ("agendaparse.archive.pack_methods", "search"),
     "export": ("agendaparse.archive.pack_methods", "export"),
 }

@@ -4,9 +4,9 @@ import datetime as dt
 
 from agendaparse.archive.linking.files import StoredFile, _add_replacements
 from agendaparse.archive.linking.repeated_files import find_repeated_files
-from agendaparse.archive.writing.meeting_context import context_of
-from agendaparse.archive.writing.rows import file_columns
 from agendaparse.matching.copies.files import text_hash
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.rows import file_columns
 from agendaparse.utils.grouping import group_by
 from tests.matching.files import file_of
 

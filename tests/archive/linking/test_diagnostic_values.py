@@ -7,9 +7,9 @@ import pytest
 import agendaparse
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.old_diagnostics import upgrade_weekday_mismatch
-from agendaparse.archive.writing.meeting_context import context_of
 from agendaparse.models import Diagnostic
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.old_diagnostics import upgrade_weekday_mismatch
 from tests.archive.papers import minutes
 from tests.archive.small import ASHWICK, ELMBURY, add
 

@@ -18,10 +18,10 @@ from tests.archive import small
 from tests.archive.linking.linked_archive import add, linked, parsed
 from tests.batch.archives import assert_same
 from tests.cli.commands import run
-from tests.conftest import ROOT
-from tests.full_text.papers import AGENDA, APPENDIX, REPORT
+from tests.exporters.full_text.papers import AGENDA, APPENDIX, REPORT
 from tests.versions.saved_work import unpack
 from tools.benchmark import linking as generated
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

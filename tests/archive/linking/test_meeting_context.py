@@ -11,12 +11,12 @@ import pytest
 import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.names import canonical_name, committee_name
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.writing.meeting_context import context_of
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.names import canonical_name, committee_name
 from tests.archive import small
 
 pytestmark = pytest.mark.extended

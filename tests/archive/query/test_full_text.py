@@ -9,12 +9,12 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.writing.meeting_context import context_of
-from agendaparse.archive.writing.rows import rows_of
+from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.rows import rows_of
 from tests.archive import small
 from tests.archive.query.text_archive import archive_of
 from tests.cli.commands import run
-from tests.full_text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
+from tests.exporters.full_text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
 
 pytestmark = pytest.mark.extended
 
@@ -134,9 +134,7 @@ def test_the_longest_arguments_that_are_allowed_work(archive):
 
 def test_a_council_meeting_stored_under_its_printed_name_is_found(tmp_path, monkeypatch):
     with monkeypatch.context() as format_1:  # which did not give the full council the council's name
-        format_1.setattr(
-            "agendaparse.archive.writing.meeting_context.committee_name", lambda committee, council: committee
-        )
+        format_1.setattr("agendaparse.tabular.meeting_context.committee_name", lambda committee, council: committee)
         archive_of(tmp_path, {"/a.pdf": small.pack("a.pdf", "District Council", DAY)}).close()
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         assert archive.meeting("Elmbury", "District Council", DAY).committee == "District Council"

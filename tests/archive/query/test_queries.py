@@ -15,8 +15,8 @@ import pytest
 
 import agendaparse
 from agendaparse import SourceError, UsageError
-from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.reader import Archive
+from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from tests.archive import small
 from tests.cli.commands import run
 

@@ -20,7 +20,7 @@ from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 from tests.cli.commands import run
-from tests.full_text.papers import block, table_block
+from tests.exporters.full_text.papers import block, table_block
 
 pytestmark = pytest.mark.extended
 

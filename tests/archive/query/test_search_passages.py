@@ -11,7 +11,7 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import papers
 from tests.archive.query.text_archive import archive_of
-from tests.full_text.papers import AGENDA, APPENDIX
+from tests.exporters.full_text.papers import AGENDA, APPENDIX
 from tests.readers.pdf.build import pdf_of, text
 
 pytestmark = pytest.mark.extended

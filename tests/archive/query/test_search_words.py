@@ -12,7 +12,7 @@ from agendaparse.cli.search import search
 from agendaparse.errors import AgendaParseWarning
 from tests.archive import small
 from tests.cli.commands import run
-from tests.full_text.papers import block
+from tests.exporters.full_text.papers import block
 
 pytestmark = pytest.mark.extended
 

@@ -10,8 +10,8 @@ from tests.archive.linking.linked_archive import linked
 from tests.archive.papers import archive_of, minutes
 from tests.archive.small import ELMBURY
 from tests.cli.commands import run
-from tests.conftest import ROOT
 from tests.versions.saved_work import unpack
+from tools.folders import ROOT
 
 pytestmark = pytest.mark.extended
 

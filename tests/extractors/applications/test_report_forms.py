@@ -5,10 +5,10 @@ import datetime as dt
 import pytest
 
 import agendaparse
-from agendaparse.checks.completeness.applications import check_applications, check_forms
-from agendaparse.checks.completeness.reports import check_report
 from agendaparse.extractors.applications import label_report_applications
 from agendaparse.models import AgendaPack, Application, Recommendation, Report, Section, SectionBlock
+from agendaparse.pipeline.checks.completeness.applications import check_applications, check_forms
+from agendaparse.pipeline.checks.completeness.reports import check_report
 from tests.extractors.reports.build import items, report
 
 SITE = "Fernlea, Pound Lane"

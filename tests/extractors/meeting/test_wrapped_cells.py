@@ -7,7 +7,7 @@ from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import Paragraph, SimpleDocTemplate, Table
 
 import agendaparse
-from tools.scoring.pack_forms import TABLE_STYLE
+from tools.accuracy.pack_forms import TABLE_STYLE
 
 BODY = ParagraphStyle("body", spaceAfter=8)
 VENUE = "Council Chamber, Old Custom House, Fishmarket Quay, Wendmouth"

@@ -8,8 +8,8 @@ from textwrap import wrap
 import pytest
 
 import agendaparse
-from agendaparse.archive.writing.rows import rows_of
 from agendaparse.grammar.tables.payments import continues_other_sum
+from agendaparse.tabular.rows import rows_of
 from tests.readers.pdf.build import pdf_of
 
 START = """# Marlbeck Parish Council

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import cos, pi, sin
 
-from agendaparse.checks.statuses import check_statuses
 from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.rag_tables import label_rag_tables
 from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Source
 from agendaparse.models.section import SectionKind
+from agendaparse.pipeline.checks.statuses import check_statuses
 from agendaparse.split.paper import Paper
 
 COLOURS = {

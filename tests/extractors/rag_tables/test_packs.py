@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from agendaparse.checks.rag import mismatches
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.checks.rag import mismatches
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 

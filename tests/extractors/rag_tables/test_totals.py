@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.checks.rag import mismatches
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.rag_tables import label_rag_tables
 from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.extractors.rag_tables.status_counts import read_totals
+from agendaparse.pipeline.checks.rag import mismatches
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, read_one, read_tables, table
 
 ROWS = table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"], ["2", "Dig", "Green"], ["3", "Sow", "Red"])

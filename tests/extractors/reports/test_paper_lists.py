@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 import agendaparse
-from agendaparse.checks.completeness.reports import check_report
+from agendaparse.pipeline.checks.completeness.reports import check_report
 from tests.extractors.reports import build
 from tests.extractors.reports.build import items, para, report, report_of
 

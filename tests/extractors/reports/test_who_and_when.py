@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 
 import agendaparse
-from agendaparse.checks.completeness.values import check_bodies
 from agendaparse.document import Style
 from agendaparse.extractors.reports import label_report
 from agendaparse.extractors.reports.records.build import report_title
+from agendaparse.pipeline.checks.completeness.values import check_bodies
 from agendaparse.split import Paper
 from tests.extractors.reports import build
 

@@ -12,9 +12,9 @@ import json
 import pytest
 
 from agendaparse.readers import read
-from tests.conftest import FIXTURES
 from tools.benchmark.table_finders import Finding, find, top_to_bottom, untagged_tables
 from tools.benchmark.tables import JUDGED, RECORD, is_right, load_judged, located
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -10,8 +10,8 @@ from agendaparse.document import Block, Box, Cell, DocumentLayout, Furniture, Pa
 from agendaparse.document.source import Document
 from agendaparse.layout import reread
 from agendaparse.layout.tables.ruled import find_ruled_tables
-from tests.conftest import FIXTURES
 from tests.layout.tables.build import ROWS, Canvas, texts_of
+from tools.folders import FIXTURES
 
 
 def layout_with_table(colour=None):

@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
+from tools.folders import FIXTURES
 
 PAGE = (FIXTURES / "forms/pages/publisher.html").read_text("utf8")
 

@@ -22,10 +22,10 @@ from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.library import HERE, library, library_path
 from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.source import open_source
-from tests.conftest import ROOT
-from tests.gate.papers import papers
 from tests.readers.pdf.fuzz import tagged_pdf
 from tests.support.corpus import fixture_pdfs
+from tools.accuracy.papers import papers
+from tools.folders import ROOT
 
 pytestmark = [pytest.mark.extended, pytest.mark.skipif(library() is None, reason="installed without a compiler")]
 

@@ -14,7 +14,8 @@ from pikepdf import Pdf
 from agendaparse.document import Page, Run
 from agendaparse.errors import AgendaParseError
 from agendaparse.readers import read
-from tests.conftest import ROOT, SHARED
+from tests.conftest import SHARED
+from tools.folders import ROOT
 
 # An untagged twin has the same text in the same places, so one of them is enough.
 TWINS = sorted(ROOT.glob("fixtures/packs/*/*-untagged.pdf"))[1:]

@@ -8,8 +8,8 @@ import pytest
 from pikepdf import Dictionary, Name, Pdf
 
 from agendaparse.readers import read
-from tests.conftest import FIXTURES
 from tests.readers.pdf.build import page_of, small_objects, text
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.usefixtures("both_scanners")
 

@@ -55,7 +55,7 @@ def test_a_peer_is_given_as_a_multiple_of_our_cost():
 
 
 def test_figures_from_fixtures_are_not_published(tmp_path, monkeypatch, capsys):
-    monkeypatch.setattr("tests.gate.papers.REAL_PAPERS", tmp_path)
+    monkeypatch.setattr("tools.accuracy.papers.REAL_PAPERS", tmp_path)
     monkeypatch.setattr(sys, "argv", ["bench", "--write"])
     with pytest.raises(SystemExit):
         bench.arguments()

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from tests.conftest import FIXTURES
 from tests.support.corpus import parsed
 from tools.compare.__main__ import main
 from tools.compare.audit import audit
 from tools.compare.sample import Population, council_of
+from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
 

@@ -19,11 +19,11 @@ from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.tidy import first_rows
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
-from agendaparse.display.columns import one_line
 from agendaparse.display.results import fields_view, parts_view
 from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import in_pounds, joined
 from agendaparse.models.rag import RagStatus
+from agendaparse.tabular.columns import one_line
 from agendaparse.utils.plurals import plural
 
 PREVIEW_ROWS = 10  # of a table

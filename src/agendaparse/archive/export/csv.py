@@ -10,7 +10,6 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.ownership import (
     CHECKSUMS,
     PRINTED_FOLDER,
@@ -21,10 +20,11 @@ from agendaparse.archive.export.ownership import (
 from agendaparse.archive.export.printed import printed_tables
 from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.archive.storage.lock import lock_file
-from agendaparse.display.cells import write_rows
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.output_files.backups import backup_path
-from agendaparse.output_files.writing import keep_permissions
+from agendaparse.exporters.output_files.backups import backup_path
+from agendaparse.exporters.output_files.writing import keep_permissions
+from agendaparse.tabular.cells import write_rows
+from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.atomic import is_temporary_name, temporary_name
 
 _DRAFT_LOCK_FILE: Final = "lock"

@@ -14,7 +14,7 @@ from lxml.etree import SerialisationError
 
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.errors import MissingExtraError, SourceError
-from agendaparse.output_files.writing import writing_output
+from agendaparse.exporters.output_files.writing import writing_output
 from agendaparse.utils.extras import how_to_install
 
 MAX_ROWS: Final = 1_048_576

@@ -13,7 +13,7 @@ from agendaparse.archive.export.jsonl import write_chunks, write_jsonl
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sqlite import write_sqlite
 from agendaparse.errors import UsageError
-from agendaparse.output_files.paths import check_output
+from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.utils.paths import expand_home
 
 FORMS: Final[dict[str, tuple[str, Callable[..., list[Path]]]]] = {

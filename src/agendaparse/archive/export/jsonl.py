@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from agendaparse.archive.export.rowsets import Rowset
+from agendaparse.exporters.output_files.writing import writing_output
 from agendaparse.models.chunk import MAX_CHARS
-from agendaparse.output_files.writing import writing_output
 
 
 def write_jsonl(rowset: Rowset, target: Path) -> list[Path]:

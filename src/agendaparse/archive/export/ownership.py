@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Final
 from urllib.parse import quote
 
-from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.tabular.definitions.schema import TABLES
 
 CHECKSUMS: Final = ".agendaparse-export"
 PRINTED_FOLDER: Final = "printed"

@@ -8,19 +8,19 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.people import Aliases
 from agendaparse.archive.query.table_notes import warn_about_older_minutes
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.storage.memory import MemoryStore
-from agendaparse.archive.writing.rows import with_column
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.minute_warnings import are_warnings_known
+from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
+from agendaparse.tabular.names import ID_HASH_CHARS
+from agendaparse.tabular.rows import with_column
 from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:

@@ -9,10 +9,10 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.export.worksheet import SheetColumn
 from agendaparse.archive.query.row_names import is_internal, lookups_of
 from agendaparse.models.minute_warnings import WARNING_CODES
+from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.utils.column_order import in_released_order
 
 FILTER_BUTTON_CHARS: Final = 2

@@ -9,23 +9,23 @@ from typing import Any, Final, NamedTuple
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import ArchiveTable
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.printed import PrintedTable, printed_tables
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sheet_columns import FILTER_BUTTON_CHARS, MAX_PROSE_CHARS, sheet_columns
 from agendaparse.archive.export.worksheet import LINK_COLOUR, SheetColumn, Style, Styled, Worksheet
 from agendaparse.archive.query.row_names import RowNames, lookups_of
-from agendaparse.display.cells import safe_cell
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.display.wording import in_pounds
-from agendaparse.full_text.cells import cells_of
+from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
 from agendaparse.grammar.tables.figures import FigureColumn, read_figures
 from agendaparse.models.common import Where, describe_lines, line_span
 from agendaparse.models.navigation import file_of
 from agendaparse.models.rag import RATING_PREFIX, rating_column
+from agendaparse.tabular.cells import safe_cell
+from agendaparse.tabular.definitions.columns import ArchiveTable
+from agendaparse.tabular.definitions.schema import TABLES
 
 MAX_CELL_CHARS: Final = 32_767
 """Excel's limit for a cell."""

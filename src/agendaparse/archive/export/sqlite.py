@@ -12,14 +12,14 @@ from typing import Any, Final
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.ownership import database_checksum, is_users_database, journals_of
 from agendaparse.archive.export.rowsets import Rowset, rows
-from agendaparse.display.cells import flat
 from agendaparse.errors import SourceError
-from agendaparse.output_files.backups import backup_path
-from agendaparse.output_files.writing import is_stream, link_target, writing_output
+from agendaparse.exporters.output_files.backups import backup_path
+from agendaparse.exporters.output_files.writing import is_stream, link_target, writing_output
+from agendaparse.tabular.cells import flat
+from agendaparse.tabular.definitions.columns import ArchiveColumn, ArchiveTable
+from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.grouping import batched
 

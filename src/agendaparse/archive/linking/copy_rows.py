@@ -6,18 +6,18 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import CONFLICT, HIDDEN_CORRECTION, StoredFile
 from agendaparse.archive.linking.repeated_files import RepeatedFiles, key_of
-from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
-from agendaparse.archive.writing.collect import Row
 from agendaparse.matching.copies.files import main_edition
 from agendaparse.models import AgendaPack, Where
 from agendaparse.models.common import Model, line_columns
 from agendaparse.models.texts import texts_in
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.definitions.schema import RECORD_ID
+from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_by
 from agendaparse.version import CORRECTED
 

@@ -9,17 +9,17 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
-from agendaparse.archive.writing.meeting_context import FROM_OTHER_PAPERS, date_from_path
 from agendaparse.grammar.meetings.editions import name_without_marks
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body, spaced_name
 from agendaparse.models import AgendaPack
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.meeting_context import FROM_OTHER_PAPERS, date_from_path
+from agendaparse.tabular.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 
 CONFLICT: Final = "editions-conflict"
 DOUBTFUL_DATE: Final = "meeting-date-doubtful"

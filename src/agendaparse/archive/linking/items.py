@@ -11,9 +11,7 @@ from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import PlacedFile
 from agendaparse.archive.linking.schedule import NotHeld
-from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.matching.copies.editions import MeetingFile
@@ -26,6 +24,8 @@ from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
 from agendaparse.models.common import line_columns
 from agendaparse.models.minute_warnings import warning_codes
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.names import ID_HASH_CHARS
 
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 

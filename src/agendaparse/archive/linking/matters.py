@@ -17,9 +17,6 @@ from functools import cached_property
 from itertools import chain, pairwise
 from typing import Final
 
-from agendaparse.archive.definitions.link_tables import RECURRING
-from agendaparse.archive.names import ID_HASH_CHARS
-from agendaparse.archive.writing.collect import Row
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.streets import LIKELY_STREET_WORDS
 from agendaparse.matching.titles import (
@@ -31,6 +28,9 @@ from agendaparse.matching.titles import (
     terms_of,
     words_only,
 )
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.definitions.link_tables import RECURRING
+from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_GAP: Final = dt.timedelta(days=183)  # between two items that only their titles join

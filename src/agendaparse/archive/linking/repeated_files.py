@@ -11,7 +11,6 @@ from itertools import combinations, pairwise, product
 from typing import Final, NamedTuple
 
 from agendaparse.archive.linking.files import StoredFile
-from agendaparse.archive.writing.collect import Row
 from agendaparse.matching.copies.editions import MeetingFile, in_order
 from agendaparse.matching.copies.files import (
     Revision,
@@ -28,6 +27,7 @@ from agendaparse.matching.copies.records import name_of
 from agendaparse.matching.copies.subjects import name_other_periods
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
+from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_EDITIONS: Final = 12  # that are all compared with each other; of more, each is compared with the next

@@ -11,7 +11,8 @@ from functools import lru_cache
 import pyarrow as pa
 
 from agendaparse.archive.linking.files import Meeting
-from agendaparse.archive.names import (
+from agendaparse.matching.papers import MeetingName
+from agendaparse.tabular.names import (
     essential_name,
     is_meeting_of_electors,
     meeting_key,
@@ -19,8 +20,7 @@ from agendaparse.archive.names import (
     place_of,
     spelling_rank,
 )
-from agendaparse.archive.writing.rows import with_column
-from agendaparse.matching.papers import MeetingName
+from agendaparse.tabular.rows import with_column
 from agendaparse.utils.grouping import group_by, group_pairs
 
 

@@ -10,8 +10,8 @@ import pyarrow.compute as pc
 from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.row_names import lookups_of
 from agendaparse.archive.query.tidy import in_date_order, read_columns, with_pandas_types
-from agendaparse.display.brief import AFTER_CONTEXT, CONTENT, CONTEXT
-from agendaparse.display.columns import one_line
+from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT, CONTEXT
+from agendaparse.tabular.columns import one_line
 
 if TYPE_CHECKING:
     import pandas as pd

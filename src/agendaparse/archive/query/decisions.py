@@ -12,13 +12,13 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.link_tables import DECISIONS
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.matching.titles import share_in, term_list
+from agendaparse.tabular.definitions.link_tables import DECISIONS
 
 MIN_SHARED_WORDS = 0.6  # of the shorter text, if a resolution repeats a motion
 

@@ -17,13 +17,13 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.display.plots import plot_indicator
-from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ref_key
 from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
 from agendaparse.models.lists import RecordList, RecordTuple
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
+from agendaparse.tabular.tidy import tidy_frame
 from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
 from agendaparse.utils.pickling import unpickled_with_defaults

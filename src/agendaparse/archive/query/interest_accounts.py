@@ -10,7 +10,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from agendaparse.archive.definitions.schema import PART_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.persons import DeclaredInterest
@@ -20,6 +19,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import has_open_bracket, sentences
+from agendaparse.tabular.definitions.schema import PART_ID
 
 OPENING_CHARS: Final = 40  # of an interest, by which its sentence is found
 

@@ -8,13 +8,13 @@ from typing import Final
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.link_tables import INTERESTS
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business
 from agendaparse.archive.query.declared_business import declared_questions
 from agendaparse.archive.query.parts import read_parts
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.tabular.definitions.link_tables import INTERESTS
 
 _WITHDRAWAL: Final = {True: "withdrew", False: "stayed", None: None}
 

@@ -6,9 +6,9 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Container
 
-from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, grouped
+from agendaparse.tabular.definitions.schema import RECORD_ID
 
 
 def known_records(tables: Readers, fresh: Container[str]) -> set[str]:

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping
 from functools import cache, partial
 from typing import Any, NamedTuple
 
-from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import Tables, cited_files, load_pack
 from agendaparse.matching.substantive import with_substantive_wordings
 from agendaparse.models import Minutes
+from agendaparse.tabular.definitions.schema import RECORD_ID
 
 
 class CitedMinutes(NamedTuple):

@@ -6,12 +6,12 @@ from collections.abc import Container, Sequence
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.definitions.minutes_tables import ATTENDING, IN_ATTENDANCE
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.names import normalise_name
 from agendaparse.archive.posts import has_outside_post, is_visitor, may_be_member
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar.meetings.names import is_local_council
+from agendaparse.tabular.definitions.minutes_tables import ATTENDING, IN_ATTENDANCE
+from agendaparse.tabular.names import normalise_name
 
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings

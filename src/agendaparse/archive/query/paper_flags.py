@@ -7,10 +7,10 @@ from collections.abc import Mapping
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import PAPER_NEEDS_REVIEW
-from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.tabular.definitions.columns import PAPER_NEEDS_REVIEW
+from agendaparse.tabular.definitions.schema import RECORD_ID
 
 
 def with_paper_flags(view: pa.Table, tables: Readers, files: Mapping[str, PackFile]) -> pa.Table:

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
-from agendaparse.archive.definitions.schema import PART_ID
 from agendaparse.archive.query.cited_names import cited_names
+from agendaparse.tabular.definitions.columns import ArchiveColumn, ArchiveTable
+from agendaparse.tabular.definitions.schema import PART_ID
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader

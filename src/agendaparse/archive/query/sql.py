@@ -7,12 +7,12 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
-from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.query.table_notes import warn_about_older_minutes, warn_about_table
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models.minute_warnings import WARNING_CODES
+from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.utils.extras import how_to_install
 
 try:

@@ -9,8 +9,8 @@ from typing import Any
 from agendaparse.archive.query.stored_files import has_agenda_applications, has_minute_links
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
-from agendaparse.archive.table_names import NO_DECIDED_APPLICATIONS
 from agendaparse.errors import AgendaParseWarning
+from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS
 from agendaparse.utils.advice import warn_caller
 
 

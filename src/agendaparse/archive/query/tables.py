@@ -12,12 +12,8 @@ import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.dataset as ds
 
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
-from agendaparse.archive.definitions.minutes_tables import ATTENDING
-from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import LinkState
-from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.brief import brief_table
 from agendaparse.archive.query.cited_names import cited_names
@@ -33,10 +29,14 @@ from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
-from agendaparse.archive.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models import AgendaPack
 from agendaparse.models.minute_warnings import WARNING_CODES
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION, ArchiveTable
+from agendaparse.tabular.definitions.minutes_tables import ATTENDING
+from agendaparse.tabular.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.tabular.names import ID_HASH_CHARS, name_patterns
+from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import import_pandas

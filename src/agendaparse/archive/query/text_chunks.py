@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from agendaparse.archive.definitions.schema import is_copy
-from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.query.tables import Tables
-from agendaparse.archive.writing.meeting_context import MeetingContext, context_of_file
-from agendaparse.full_text.chunks import chunks_of
-from agendaparse.full_text.passages import Passage, passages_of
+from agendaparse.exporters.full_text.chunks import chunks_of
+from agendaparse.exporters.full_text.passages import Passage, passages_of
 from agendaparse.models import TextChunk
+from agendaparse.tabular.definitions.schema import is_copy
+from agendaparse.tabular.meeting_context import MeetingContext, context_of_file
+from agendaparse.tabular.names import ID_HASH_CHARS
 
 
 def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable
 from agendaparse.archive.query.row_names import Lookup, RowNames, is_internal, lookups_of
-from agendaparse.display.tidy import NumbersCell, readable
 from agendaparse.models.minute_warnings import WARNING_CODES
+from agendaparse.tabular.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable
+from agendaparse.tabular.tidy import NumbersCell, readable
 from agendaparse.utils.column_order import in_released_order
 from agendaparse.utils.extras import import_pandas
 
@@ -79,8 +79,8 @@ def with_pandas_types(table: pa.Table) -> pd.DataFrame:
 def frame_of(table: pa.Table, **options: object) -> pd.DataFrame:
     """Convert a table with the options of `pyarrow.Table.to_pandas`."""
     frame = table.to_pandas(**options)
-    from agendaparse.display.list_column import convert_list_columns  # these import pandas
-    from agendaparse.display.zoned_frame import ZonedFrame
+    from agendaparse.tabular.list_column import convert_list_columns  # these import pandas
+    from agendaparse.tabular.zoned_frame import ZonedFrame
 
     convert_list_columns(frame)
     return ZonedFrame(frame) if TIMESTAMP in table.schema.types else frame

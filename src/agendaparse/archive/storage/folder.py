@@ -32,12 +32,12 @@ from typing import TYPE_CHECKING, Any, ClassVar, Final
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
 from agendaparse.archive.inputs.found import FORMAT, is_mac_companion
 from agendaparse.archive.storage.compression import decompress, has_valid_checksum, with_checksum
 from agendaparse.errors import MissingExtraError, SourceError, UsageError
 from agendaparse.runtime.interruptions import is_from_signal_handler
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.utils.atomic import TEMPORARY_PREFIX, is_temporary_name, temporary_name, write_bytes
 from agendaparse.utils.extras import install_command
 from agendaparse.utils.paths import expand_home

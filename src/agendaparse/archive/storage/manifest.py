@@ -19,8 +19,6 @@ from typing import TYPE_CHECKING, Any, Final
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import (
     CHUNK_STAMP,
     DamagedArchiveError,
@@ -34,6 +32,8 @@ from agendaparse.archive.storage.folder import (
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
 from agendaparse.runtime.interruptions import is_from_signal_handler
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
+from agendaparse.tabular.definitions.schema import TABLES
 
 if TYPE_CHECKING:
     from agendaparse.archive.storage.repeats import Repeats

@@ -12,10 +12,10 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, part_name, version_of
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
+from agendaparse.tabular.definitions.schema import TABLES
 
 Step = Callable[[pa.Table], pa.Table]
 

@@ -15,11 +15,11 @@ from typing import Any, Final, NamedTuple
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.compression import compress, decompress
 from agendaparse.archive.storage.folder import DamagedArchiveError, Store, recovery_name
 from agendaparse.archive.storage.manifest import Catalogue, Manifest, chunks_with_records
 from agendaparse.archive.storage.migrations import read_part
+from agendaparse.tabular.definitions.schema import TABLES
 
 _REPAIR: Final = "delete it and run batch again, which writes it anew"
 

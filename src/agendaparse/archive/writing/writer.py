@@ -7,8 +7,6 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.folder import Store, part_name, recovery_name, upgrade_format, version_of
 from agendaparse.archive.storage.lock import check_token
@@ -22,9 +20,11 @@ from agendaparse.archive.storage.manifest import (
 )
 from agendaparse.archive.storage.migrations import read_part, upgrade
 from agendaparse.archive.storage.recovery import write_record
-from agendaparse.archive.writing.collect import Row
-from agendaparse.archive.writing.meeting_context import context_of_file
-from agendaparse.archive.writing.rows import file_columns, rows_of, to_arrow
+from agendaparse.tabular.collect import Row
+from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
+from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.meeting_context import context_of_file
+from agendaparse.tabular.rows import file_columns, rows_of, to_arrow
 
 Parts = dict[str, list[pa.Table]]
 Change = Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]]

@@ -8,8 +8,8 @@ from itertools import groupby
 from typing import NamedTuple
 
 from agendaparse.document.blocks import is_bullet
+from agendaparse.exporters.full_text.passages import passages_of
 from agendaparse.exporters.markdown import syntax as md
-from agendaparse.full_text.passages import passages_of
 from agendaparse.models import AgendaPack, Section, SectionBlock
 
 _ORDINAL = re.compile(r"([1-9][0-9]{0,8})([.)])")  # a label that Markdown has a list syntax for: "1.", "2)"

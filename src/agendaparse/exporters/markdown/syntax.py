@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import quote
 
-from agendaparse.full_text.cells import cells_of
+from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Table
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from agendaparse.checks.readings import check_attendance
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes import label_minutes
+from agendaparse.pipeline.checks.readings import check_attendance
 from tests.extractors.minutes.attendance.build import expected, minutes_from_diagram, paper_from_diagram, summary
 
 TEXT = Path(__file__).with_name("layouts.txt").read_text(encoding="utf-8")

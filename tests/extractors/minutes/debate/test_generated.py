@@ -7,8 +7,8 @@ from random import Random
 
 import pytest
 
-from agendaparse.checks.votes import check_votes
 from agendaparse.models import Motion
+from agendaparse.pipeline.checks.votes import check_votes
 from tests.extractors.minutes.build import minutes_of
 
 pytestmark = pytest.mark.extended

@@ -3,8 +3,8 @@
 
 import pytest
 
-from agendaparse.checks.votes import check_votes
 from agendaparse.extractors.common.context import Context
+from agendaparse.pipeline.checks.votes import check_votes
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
 from tests.extractors.minutes.debate.build import (
     AMENDMENT,

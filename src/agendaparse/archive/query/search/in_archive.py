@@ -12,7 +12,6 @@ from itertools import groupby
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.names import name_patterns
 from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.rows import Row
@@ -26,6 +25,7 @@ from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.tabular.names import name_patterns
 
 _REPRINT_COLUMNS = ("pack", "source", "name", "url", "meeting", "item_id")
 _MEETING_COLUMNS = ("council", "committee", "meeting_date")

@@ -17,11 +17,11 @@ from agendaparse.archive.query.search.ranking import Search, check_kind
 from agendaparse.archive.query.search.scope import Searched, SearchedItem
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.archive.query.stored_files import PackFile
-from agendaparse.archive.writing.rows import rows_of
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 from agendaparse.models.navigation import parsed_file
 from agendaparse.runtime.locks import ProcessLock
+from agendaparse.tabular.rows import rows_of
 
 _LOCK = ProcessLock()  # threads share the connection to a pack's index
 

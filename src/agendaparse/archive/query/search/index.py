@@ -12,10 +12,10 @@ from itertools import groupby
 from operator import itemgetter
 from typing import Final
 
-from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID
-from agendaparse.archive.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search.tokens import Tokenizer
+from agendaparse.tabular.definitions.schema import PART_ID, RECORD_ID
+from agendaparse.tabular.definitions.text_tables import TITLE_SEPARATOR
 
 MIN_OVERLAP_WORDS: Final = 4  # fewer may be in another text by chance
 MIN_PASSAGE_CHARS: Final = 100  # a shorter text may mean something else on another page

@@ -10,7 +10,6 @@ from dataclasses import replace
 from itertools import chain, islice, pairwise
 from typing import Final, NamedTuple
 
-from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.hits import Hit, SearchResults
@@ -22,6 +21,7 @@ from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, clos
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
 from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT
+from agendaparse.tabular.definitions.text_tables import TEXT_KINDS
 from agendaparse.utils.advice import warn_caller
 
 MAX_NEAR: Final = 100  # however high the limit

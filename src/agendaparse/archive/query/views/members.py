@@ -6,11 +6,11 @@ import datetime as dt
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from agendaparse.archive.definitions.minutes_tables import IN_ATTENDANCE
-from agendaparse.archive.names import is_meeting_of_electors
 from agendaparse.archive.posts import may_be_member
 from agendaparse.archive.query.membership import Membership, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
+from agendaparse.tabular.definitions.minutes_tables import IN_ATTENDANCE
+from agendaparse.tabular.names import is_meeting_of_electors
 
 _ATTENDANCE_COLUMNS: Final = (
     "pack", "council", "committee", "meeting_date", "meeting", "name", "person_key", "person_id", "status",

@@ -8,7 +8,6 @@ from collections.abc import Iterator, Sequence
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.views.gaps import Gaps
@@ -18,6 +17,7 @@ from agendaparse.grammar.tables.money_columns import names_payees
 from agendaparse.grammar.tables.payees import PaymentCell, find_payees, known_payee, payee_key
 from agendaparse.grammar.tables.payments import has_money, money_in, orders_payment
 from agendaparse.matching.titles import terms_of, words_only
+from agendaparse.tabular.definitions.schema import RECORD_ID
 from agendaparse.utils.grouping import group_pairs
 
 

@@ -8,7 +8,7 @@
 `mark_defeats` gives such a note its role before anything else reads the minute, and `passed_clauses` applies it.
 To be applied, it must be inside the decision or directly below, and next to the clause that it names. Elsewhere its
 number may be that of the report, whose other recommendations were then renumbered, so the clause stays and
-`checks/completeness/defeats.py` warns.
+`pipeline/checks/completeness/defeats.py` warns.
 """
 
 from __future__ import annotations

@@ -1,0 +1,180 @@
+"""Assemble the review page from the page images, the result and the scripts."""
+
+from __future__ import annotations
+
+import json
+import os
+from base64 import b64encode
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache
+from hashlib import sha256
+from html import escape
+from importlib.resources import files
+from itertools import count
+from string import Template
+from typing import Unpack, cast
+
+from agendaparse import __version__
+from agendaparse.corrections import judge_all, load_corrections
+from agendaparse.corrections.find import split_path, steps_of
+from agendaparse.diagnostics import CATALOGUE
+from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
+from agendaparse.display.status import CELL_FILLS
+from agendaparse.document.reprint import as_printed
+from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
+from agendaparse.inspection.review.pages import page_blocks, page_images
+from agendaparse.inspection.review.parts import ReviewData, combine_files
+from agendaparse.inspection.review.result import ReviewPage
+from agendaparse.models import AgendaPack
+from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.profile import using_profile
+from agendaparse.pipeline.stages import run_stages
+from agendaparse.profiles import ProfileLike
+from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
+from agendaparse.schema import json_schema
+from agendaparse.utils.advice import warn_caller
+from agendaparse.utils.arguments import check_option_names, checks_types, describe_unknown
+
+SCRIPTS = ("facts.js", "pages.js", "text.js", "corrections.js", "quote.js", "find.js", "review.js")
+
+_cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
+
+
+@checks_types("source", "profile")
+def review(
+    source: SourceLike | Source | AgendaPack | Sequence[SourceLike | Source],
+    *,
+    pack: AgendaPack | None = None,
+    page: int | None = None,
+    lines: tuple[int, int] | None = None,
+    password: str | None = None,
+    ocr: Ocr = "auto",
+    form: Form | None = None,
+    corrections: str | os.PathLike[str] | None = None,
+    progress: Callable[[int, int], None] | None = None,
+    profile: ProfileLike | None = None,
+    **model_options: Unpack[ModelOptions],
+) -> ReviewPage:
+    """Make a page that shows a document next to its parsed data, for checking and correcting.
+
+    Args:
+        source: A path, bytes or a binary file, as for `parse`; or a list of them for a pack that was published in
+            parts. An `AgendaPack` on its own is shown without the document.
+        pack: An earlier result for the document, such as one from an archive. If None, the document is parsed.
+        page: The PDF page to show first, from 1.
+        lines: For a text or Markdown file, the first and last line to highlight and show first.
+        password: The password of an encrypted document.
+        ocr: Whether to use OCR on scanned pages, as in `parse`.
+        form: The input format, if it should not be detected from the content.
+        corrections: Corrections saved from an earlier review, to continue from: a file, or a folder of them.
+        profile: The council's own names and wording, as in `parse`.
+        progress: Called after each page is rendered, with the number of pages done and the total.
+        **model_options: `model` and the other options of the model reader, as in `parse`.
+
+    Returns:
+        A self-contained HTML page, as a string. A notebook shows it, and its `save` writes a file for a browser.
+
+    Raises:
+        AgendaParseError: The same errors as `parse`.
+    """
+    if isinstance(source, AgendaPack):
+        if message := describe_unknown(review, model_options):
+            warn_caller(message)
+        return _render_html(ReviewData(source, [], iter(())), corrections, page)
+    check_option_names(review, model_options)
+    parts: list[ReviewData] = []
+    block_numbers = count(1)
+    with using_profile(profile), reader_of(model_options) as reader:
+        given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
+        if not given:
+            raise ValueError("There is no file to review. Give at least one.")
+        for file in (paper for part in given for paper in papers_in(open_source(part))):
+            document = read(file, password=password, ocr=ocr, form=form)
+            images: Iterator[tuple[int, str]] = iter(())
+            if document.media_type == FORMS["pdf"]:
+                images = page_images(file, password, document.pages, progress)
+            layout = lay_out_pack(document)
+            if layout.source.reprint is None:  # the records of a reprint cite boxes
+                number_blocks(layout, block_numbers)
+            shown = pack
+            traced = None
+            if shown is None:
+                stages = run_stages(layout, reader=reader)
+                layout, shown = stages.layout, stages.pack
+            elif layout.source.has_block_numbers:
+                traced = run_stages(layout).pack
+            parts.append(ReviewData(shown, page_blocks(as_printed(layout), shown), images, traced))
+    combined = parts[0] if len(parts) == 1 else combine_files(parts)
+    return _render_html(combined, corrections, page, lines)
+
+
+def _title(pack: AgendaPack) -> str:
+    """The committee, date and file name of a pack."""
+    meeting = pack.meeting or next(iter(pack.minutes), None)
+    day = f"{meeting.date.day} {meeting.date:%B %Y}" if meeting and meeting.date else None
+    named = (meeting and (meeting.committee or meeting.council), day, pack.source.name)
+    return " · ".join(part for part in named if part) or "A document"
+
+
+def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
+    """Sort saved corrections into those that still change something, at their current paths, and the rest."""
+    by_hash = {} if corrections is None else load_corrections(corrections)
+    saved = by_hash.get(pack.source.sha256)
+    verdicts = judge_all(pack.model_dump(mode="json"), saved.changes) if saved else []
+    resolved = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
+    changes = []
+    for verdict in verdicts:
+        if verdict.state in ("wrong", "otherwise") and verdict.found is not None:
+            change = verdict.change
+            steps = verdict.found.steps
+            if change.action != "strike":
+                steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
+            changes.append({"action": change.action, "steps": steps, "value": verdict.value})
+            changes += [{"action": "strike", "steps": replaced.steps, "value": None} for replaced in verdict.replaces]
+    follows = (*saved.follows, saved.saved) if saved else ()
+    return {"changes": changes, "settled": resolved, "follows": follows}
+
+
+def _without_text(pack: AgendaPack) -> AgendaPack:
+    """The pages show the text of a pack, so its sections keep only their coloured tables."""
+    tables = zip(pack.sections, coloured_blocks(pack), strict=True)
+    sections = tuple(section.model_copy(update={"blocks": tuple(blocks)}) for section, blocks in tables)
+    return pack.model_copy(update={"sections": sections})
+
+
+def _render_html(
+    content: ReviewData,
+    corrections: str | os.PathLike[str] | None,
+    first: int | None,
+    lines: tuple[int, int] | None = None,
+) -> ReviewPage:
+    pack, pages, images, traced = content
+    last = pack.source.page_count
+    if first is not None and last and not 1 <= first <= last:
+        warn_caller(f"There is no page {first} to show first. Give a PDF page from 1 to {last}.")
+    shown = _without_text(pack)
+    here = files(__package__)
+    script = '"use strict";\n' + "\n".join(here.joinpath(name).read_text("utf-8") for name in SCRIPTS)
+    data = {
+        "version": __version__,
+        "pack": shown.model_dump(mode="json"),
+        "blocks": dict(blocks_by_path(shown, _without_text(traced) if traced else shown)),
+        "pages": pages,
+        "first": first,
+        "lines": lines,
+        "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
+        "fills": CELL_FILLS,
+        "schema": _cached_schema(),
+        "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
+        **_saved_changes(pack, corrections),
+    }
+    html = Template(here.joinpath("review.html").read_text("utf-8")).substitute(
+        title=escape(_title(pack)),
+        style=here.joinpath("review.css").read_text("utf-8"),
+        script=script,
+        hash=b64encode(sha256(script.encode()).digest()).decode(),  # for the content security policy
+        data=json.dumps(data, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c"),
+        pictures="\n".join(f'<script type="text/plain" id="picture-{n}">{url}</script>' for n, url in images),
+    )
+    return ReviewPage(html)

@@ -1,8 +1,0 @@
-"""Merge the results for a pack that was published as several files.
-
-Each file is parsed on its own and only the results are merged, so no extractor needs to know about files.
-"""
-
-from agendaparse.merge.packs import merge_packs
-
-__all__ = ["merge_packs"]

@@ -1,0 +1,225 @@
+"""Give the records of a pack their file, meeting and warnings, so that any list of them has a complete frame."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from itertools import repeat
+from operator import is_
+from typing import TYPE_CHECKING, Any, Final, TypeVar
+
+from agendaparse.diagnostics import CATALOGUE
+from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.context.paper_text import PaperText
+from agendaparse.models.context.parents import (
+    Origin,
+    ParentMinute,
+    ParentMotion,
+    WithParent,
+    add_line_starts,
+    origin_of,
+    set_origin,
+    with_parent,
+)
+from agendaparse.models.diagnostic import Diagnostic
+from agendaparse.models.lists import RecordTuple
+from agendaparse.models.meeting import Meeting
+from agendaparse.models.minute_links import in_item, position_of
+from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
+from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.rag import RagRow, RagTable
+from agendaparse.models.report import Recommendation, Report
+from agendaparse.models.section import Section
+from agendaparse.models.workplan import WorkPlan
+from agendaparse.utils.grouping import group_by
+
+if TYPE_CHECKING:
+    from agendaparse.models.pack import AgendaPack
+
+R = TypeVar("R", bound=WithParent)
+
+_SEQUENCES: Final = (tuple, list)
+_LISTS_OF_PACK: Final = ("membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections")
+_INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
+    AgendaItem: ("applications",),
+    Minutes: ("attendance", "items"),
+    MinuteItem: ("declarations", "motions", "resolutions", "applications", "actions"),
+    Report: ("recommendations", "applications"),
+    RagTable: ("rows",),
+    RagRow: ("history",),
+    WorkPlan: ("entries", "register"),
+}
+_OUTLINED_TEXTS: Final[dict[type, Callable[[Any], Iterable[str | None]]]] = {
+    MinuteItem: lambda item: _texts(item.paragraphs),
+    Motion: lambda motion: [motion.text],
+    Vote: lambda vote: _texts([(origin_of(vote) or Origin()).motion]),
+    Resolution: lambda decision: [decision.text],
+    Recommendation: lambda recommendation: [recommendation.text],
+    Report: lambda report: [
+        report.executive_summary,
+        report.purpose,
+        report.reason_for_recommendation,
+        report.decision,
+        *_texts(report.implications),
+    ],
+}
+
+
+def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
+    """Set the origin of the records of a pack that is being built.
+
+    `is_linked` is false if the pack has diagnostics from before they named their minutes.
+    """
+    own = _origin_of_pack(pack)
+    all_minutes = _records(pack, "minutes")
+    diagnostics = [_with_origin(_with_heading(found, all_minutes), own) for found in _records(pack, "diagnostics")]
+    _set_if_changed(pack, "diagnostics", diagnostics)
+    by_minutes = group_by(diagnostics, lambda found: found.minutes_index)
+    has_unlinked = not is_linked and any(found.severity != "info" for found in diagnostics)
+    later = Origin(own.file)
+    has_sections = bool(_records(pack, "sections"))
+    has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
+    sections = SectionIndex(pack)
+    for name in _LISTS_OF_PACK:
+        placed = []
+        for index, record in enumerate(_records(pack, name)):
+            origin = later if has_later_pack and _is_in_later_pack(record, sections) else own
+            origin = _for_paper(record, origin)
+            if name == "minutes":
+                origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
+            paper = None
+            if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
+                paper = PaperText(section.blocks or ())
+            placed.append(_with_origin(record, origin, paper))
+        _set_if_changed(pack, name, placed)
+
+
+def renew_origins(record: WithParent) -> None:
+    """Make the origins in a new, edited copy of a record agree with its values."""
+    origin = origin_of(record) or Origin()
+    if isinstance(record, Minutes):  # items may have been removed or reordered
+        of_items = [(origin_of(item) or Origin()).diagnostics for item in _records(record, "items")]
+        diagnostics = tuple(found for index, own in enumerate(of_items) for found in in_item(index, own))
+        origin = _for_paper(record, origin)._replace(
+            diagnostics=diagnostics, has_unlinked_warnings=origin.has_unlinked_warnings
+        )
+    elif origin.diagnostics:
+        diagnostics = tuple(map(_without_quotations, origin.diagnostics))
+        if isinstance(record, MinuteItem):
+            diagnostics = tuple(with_parent(found, ParentMinute(record.number, record.title)) for found in diagnostics)
+        origin = origin._replace(diagnostics=diagnostics)
+    _with_origin(set_origin(record, origin), origin)
+
+
+def _without_quotations(diagnostic: Diagnostic) -> Diagnostic:
+    """Replace a message, which may quote what an edit removed, with the meaning of its code."""
+    entry = CATALOGUE.get(diagnostic.code)
+    return diagnostic.model_copy(update={"message": entry.meaning if entry else diagnostic.code})
+
+
+def find_line_starts(record: WithParent, paper: PaperText | None) -> None:
+    """Give a record the starts of the printed lines in those of its texts that views show as outlines."""
+    if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
+        add_line_starts(record, paper.line_starts(texts(record)))
+
+
+def _with_heading(diagnostic: Diagnostic, minutes: Sequence[Minutes]) -> Diagnostic:
+    """Give a diagnostic the number and title of its minute."""
+    if position := position_of(diagnostic):
+        minutes_index, item_index = position
+        if minutes_index < len(minutes) and item_index < len(minutes[minutes_index].items):
+            item = minutes[minutes_index].items[item_index]
+            return with_parent(diagnostic, ParentMinute(item.number, item.title))
+    return with_parent(diagnostic, ParentMinute())
+
+
+def _records(model: object, name: str) -> Sequence[Any]:
+    """The records in a field. There are none if it has anything else, which `model_copy` does not prevent."""
+    records = getattr(model, name)
+    if records and isinstance(records, _SEQUENCES) and all(map(isinstance, records, repeat(WithParent))):
+        return records
+    return ()
+
+
+def _texts(records: Iterable[object] | None) -> list[str | None]:
+    return [getattr(record, "text", None) for record in records or ()]
+
+
+def _is_in_later_pack(record: object, sections: SectionIndex) -> bool:
+    if isinstance(record, Minutes | Report | RagTable | WorkPlan):
+        return sections.is_in_later_pack(record)
+    return isinstance(record, Section) and record.in_later_pack
+
+
+def _origin_of_pack(pack: AgendaPack) -> Origin:
+    """The meeting on the front sheet, or of the only minutes, or that all the reports name, as in an archive."""
+    meeting = pack.meeting if isinstance(pack.meeting, Meeting) else None
+    minutes = _records(pack, "minutes")
+    reports = _records(pack, "reports")
+    file = getattr(vars(pack).get("source"), "name", None)  # `model_construct` needs no source
+    council = next((paper.council for paper in (meeting, *minutes, *reports) if paper and paper.council), None)
+    if meeting:
+        return Origin(file, council, meeting.committee, meeting.date)
+    if len(minutes) == 1:
+        return Origin(file, council, minutes[0].committee, minutes[0].date)
+    if minutes:
+        return Origin(file, council)
+    written_for = {(report.committee, report.date) for report in reports}
+    committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
+    date = date or next((plan.as_at for plan in _records(pack, "work_plans") if plan.as_at), None)
+    return Origin(file, council, committee, date, is_dated_by_file=date is None)
+
+
+def _for_paper(paper: object, origin: Origin) -> Origin:
+    """Minutes are of their own meeting, and so is a report in a file that is not for one meeting."""
+    if isinstance(paper, Minutes):
+        return Origin(origin.file, paper.council or origin.council, paper.committee, paper.date)
+    if origin.date is None and isinstance(paper, Report):
+        return origin._replace(committee=paper.committee, date=paper.date)
+    return origin
+
+
+def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R:
+    """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
+    if origin_of(record) not in (None, origin):
+        record = record.model_copy()
+    set_origin(record, origin)
+    if paper:
+        find_line_starts(record, paper)
+    inner = None
+    values = vars(record)
+    for name in _INNER_LISTS.get(type(record), ()):
+        if values[name] and (children := _records(record, name)):
+            inner = inner or _inside(record, origin)
+            origins = _for_children(inner, name, len(children))
+            _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
+            if paper and name == "resolutions" and values["tables"]:
+                for decision in _records(record, name):
+                    add_line_starts(decision, paper.line_starts([decision.text], values["tables"]))
+    if values.get("vote") and isinstance(record, Motion) and isinstance(record.vote, Vote):
+        vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
+        motion = ParentMotion(record.text, record.kind, record.outcome)
+        inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)
+        object.__setattr__(record, "vote", _with_origin(vote, inner, paper))
+    return record
+
+
+def _inside(record: WithParent, origin: Origin) -> Origin:
+    """The origin of the records in the lists of another."""
+    values = vars(record)
+    where = values.get("where") or origin.parent_where
+    return origin._replace(parent_type=type(record).__name__, parent_title=values.get("title"), parent_where=where)
+
+
+def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
+    """The origin of each record in a list. The diagnostics of a set of minutes are divided among its items."""
+    if name == "attendance":
+        return [origin._replace(diagnostics=(), has_unlinked_warnings=False)] * count
+    if name == "items" and origin.diagnostics:
+        by_item = group_by(origin.diagnostics, lambda found: found.item_index)
+        return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]
+    return [origin] * count
+
+
+def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:
+    if records and not all(map(is_, records, getattr(model, name))):
+        object.__setattr__(model, name, RecordTuple(records))

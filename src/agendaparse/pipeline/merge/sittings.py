@@ -1,0 +1,70 @@
+"""Keep apart the files of two meetings that one committee held on one day. A pack has the numbers of only one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.matching.copies.editions import MeetingFile
+from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, start_of
+from agendaparse.matching.titles import same_body, spaced_stem
+from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.pipeline.merge.agendas import merge_diagnostic
+
+
+def by_meeting(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> list[list[MeetingFile]]:
+    """Group files by meeting, the earliest first, and warn if there are several.
+
+    A separate paper goes to the only meeting that has its title. The other papers are the last group.
+    """
+    outlines = dict(_outlines(files))
+    sittings = find_sittings(outlines)
+    if len(sittings) < 2:
+        return [list(files)]
+    groups: list[list[MeetingFile]] = [[] for _ in range(len(sittings) + 1)]
+    for file in files:
+        titles = [spaced_stem(file.name), *(report.title for report in file.pack.reports)]
+        own = [index for index, sitting in enumerate(sittings) if file in map(outlines.get, sitting)]
+        named = [index for index, sitting in enumerate(sittings) if has_item_for(titles, sitting)]
+        if own:
+            groups[own[0]].append(file)
+        elif len(named) == 1:
+            groups[named[0]].append(file)
+        else:
+            groups[-1].append(file)
+    if not all(groups[:-1]):  # one file has the minutes of both
+        return [list(files)]
+    times = ", ".join(f"{start:%H:%M}" if (start := start_of(sitting)) else "no time" for sitting in sittings)
+    message = (
+        f"The files are of {len(sittings)} meetings on one day ({times}). Only the items and papers of the first have "
+        "item numbers. Parse the files of each meeting separately."
+    )
+    diagnostics.append(merge_diagnostic("files-disagree", message))
+    return [group for group in groups if group]
+
+
+def _outlines(files: Sequence[MeetingFile]) -> Iterator[tuple[Outline, MeetingFile]]:
+    """The agendas and minutes for the committee and date of the latest agenda."""
+    agendas = [(file.pack.meeting, file) for file in files if file.pack.meeting and file.pack.agenda]
+    if not agendas:
+        return
+    day = agendas[-1][0]
+    for meeting, file in agendas:
+        titles = tuple(item.title for item in file.pack.agenda if item.title)
+        if titles and meeting.date == day.date and same_body(meeting.committee, day.committee):
+            yield Outline(titles, meeting.time, is_partial=meeting.supplement), file
+    for file in files:
+        for minutes in file.pack.minutes:
+            if day.date and minutes.date == day.date and same_body(minutes.committee, day.committee):
+                yield Outline.of_minutes(minutes), file
+
+
+def with_other_meeting(pack: AgendaPack, other: AgendaPack) -> AgendaPack:
+    """Add the records of another meeting to a pack, without the item numbers, which mean other items there."""
+    numbers = dict.fromkeys(("minutes", "reports", "rag_tables", "sections"), "agenda_item") | {"agenda": "number"}
+    update = {name: getattr(pack, name) + getattr(other, name) for name in ("work_plans", "corrections")}
+    for name, number in numbers.items():
+        update[name] = (
+            *getattr(pack, name),
+            *(record.model_copy(update={number: None}) for record in getattr(other, name)),
+        )
+    return pack.model_copy(update=update)

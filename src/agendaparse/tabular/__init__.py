@@ -1,0 +1,1 @@
+"""Records as the rows of tables, and as data frames."""

@@ -1,0 +1,274 @@
+"""Collect the rows of one pack. A column is filled from the record's field of the same name unless a value is given."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache
+from typing import Any, Final
+
+from agendaparse import models
+from agendaparse.exporters.full_text.passages import evidence_of_rows
+from agendaparse.grammar.tables.money_columns import heading_subject, read_money
+from agendaparse.models.common import line_columns, line_span
+from agendaparse.models.minute_warnings import WARNING_CODES, warning_codes
+from agendaparse.tabular.definitions.columns import CELLS, CLAUSES, DOCUMENTS, ArchiveColumn
+from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
+from agendaparse.tabular.meeting_context import MeetingContext
+from agendaparse.tabular.names import ID_HASH_CHARS, person_key
+from agendaparse.tabular.printed_text import PrintedText
+
+Row = dict[str, Any]
+
+_CONTEXT_COLUMNS: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
+"""Columns that come from a row's context, even if its record has fields with these names."""
+
+_TEXT_OWNERS: Final = frozenset({"agenda_items", "meetings", "minutes", "reports", "sections"})
+
+
+@dataclass(frozen=True)
+class RowNode:
+    """A row that has been added, to which child rows, text and mentions of people can be attached.
+
+    Attributes:
+        rows: Table → all rows of the pack.
+        pack: Hash of the pack.
+        table: Its table.
+        id: Its key: the prefix of the hash, and its path in the pack's JSON.
+        context: The meeting it belongs to.
+        where: Its evidence.
+        title: Title of the item, report or row, which is indexed with its text.
+        number: Printed number of that item or row.
+        agenda_item: Number of the agenda item that it belongs to.
+        item_title: Title of that item or, in minutes, of the minute.
+        text_owners: The rows that text can belong to, by `id`; shared by all rows of the pack.
+        table_blocks: The tables in the pack's full text, by their last row, each with the text above it.
+        printed: The full text, in which the rows of `paragraphs` are located.
+    """
+
+    rows: dict[str, list[Row]]
+    pack: str
+    table: str
+    id: str
+    context: MeetingContext
+    where: Sequence[models.Where] = ()
+    title: str | None = None
+    number: str | None = None
+    agenda_item: str | None = None
+    item_title: str | None = None
+    text_owners: dict[str, RowNode] = field(default_factory=dict)
+    table_blocks: Mapping[tuple[str, ...], tuple[models.SectionBlock, str]] = field(default_factory=dict)
+    printed: PrintedText = field(default_factory=PrintedText)
+
+    @classmethod
+    def of_pack(cls, pack: models.AgendaPack, context: MeetingContext, tables: Iterable[str]) -> RowNode:
+        """Return the root node for a pack, which has no rows yet. Only the rows of `tables` will be built."""
+        sha = pack.source.sha256
+        return cls(
+            {name: [] for name in tables}, sha, "", sha[:ID_HASH_CHARS], context,
+            agenda_item=context.agenda_item, item_title=context.item_title, table_blocks=_table_blocks(pack),
+            printed=PrintedText(pack.sections),
+        )  # fmt: skip
+
+    def under_item(self, number: str | None, title: str | None) -> RowNode:
+        """Return this row, with the item that the rows added under it belong to."""
+        return replace(self, agenda_item=number, item_title=title)
+
+    @property
+    def record(self) -> str | None:
+        """The id that other rows refer to. All documents of a meeting share the meeting's id."""
+        return self.context.meeting if self.table == "meetings" else self.id
+
+    def add(
+        self,
+        table: str,
+        path: str,
+        record: object = None,
+        /,
+        *,
+        where: Sequence[models.Where] = (),
+        context: MeetingContext | None = None,
+        **values: Any,
+    ) -> RowNode:
+        """Add a child row.
+
+        Args:
+            table: Its table.
+            path: Its path in the pack's JSON, relative to this row.
+            record: The model that supplies its columns.
+            where: Its evidence. The default is the record's, or else this row's.
+            context: Its meeting. The default is this row's.
+            values: Columns that the record lacks or has under another name.
+
+        Returns:
+            The node for the new row.
+        """
+        definition = TABLES[table]
+        context = context or self.context
+        where = where or getattr(record, "where", ()) or self.where
+        title, number = (getattr(record, name, None) or getattr(self, name) for name in ("title", "number"))
+        node = RowNode(
+            self.rows, self.pack, table, f"{self.id}/{path}", context, where, title, number,
+            self.agenda_item, self.item_title, self.text_owners, self.table_blocks, self.printed,
+        )  # fmt: skip
+        if table in _TEXT_OWNERS:
+            self.text_owners[node.id] = node
+        if table not in self.rows:
+            return node
+        evidence = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
+        parents = {
+            column: context.meeting if other == "meetings" else self.id
+            for column, (other, _) in definition.foreign_keys.items()
+            if other in RECORD_TABLES  # items and persons are known only when the archive is linked
+        }
+        known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
+        values |= line_columns(where)
+        if WARNING_CODES in definition.names:
+            values[WARNING_CODES] = warning_codes(record)
+        values["page_file"] = where[0].file if where else None
+        self.rows[table].append(
+            {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}
+        )
+        return node
+
+    def add_text(
+        self,
+        kind: str,
+        text: str | None,
+        path: str = "",
+        *,
+        where: Sequence[models.Where] = (),
+        title: str | None = None,
+        number: str | None = None,
+        row_lines: list[Row] | None = None,
+    ) -> None:
+        """Add a row to `paragraphs` for full-text search. Without text, the title is used."""
+        title = title or self.title
+        if text or title:
+            self.add(
+                "paragraphs", f"{path}/text".lstrip("/"), where=where, kind=kind, title=title,
+                number=number or self.number, text=text or title, record_table=self.table, record=self.record,
+                agenda_item=self.agenda_item, item_title=self.item_title,
+                locations=self.printed.locate(text or title or "", title, where or self.where), row_lines=row_lines,
+            )  # fmt: skip
+
+    def add_person(
+        self,
+        person: models.Person | models.Contact | models.Signatory | None,
+        part: str,
+        path: str = "",
+        *,
+        where: Sequence[models.Where] = (),
+        party: str | None = None,
+        position: str | None = None,
+    ) -> None:
+        """Add a mention to `people`."""
+        if person is not None and person.name:
+            self.add(
+                "people", f"{path}/{part}".lstrip("/"), where=person.where or where,
+                name=person.name, person_key=person_key(person.name), office=getattr(person, "office", None),
+                raw=getattr(person, "raw", None) or person.name, part=part,
+                record_table=self.table, record=self.record, party=party, position=position,
+            )  # fmt: skip
+
+    def add_contacts(self, people: Iterable[models.Contact | models.Signatory], part: str, path: str) -> None:
+        """Add the mentions of contacts or signatories."""
+        for index, person in enumerate(people):
+            self.add_person(person, part, f"{path}/{index}", position=person.role)
+
+    def add_tables(self, tables: Iterable[models.Table]) -> None:
+        """Add the cells of its tables. Their words are indexed with the full text, if the pack has that."""
+        for index, table in enumerate(tables):
+            path = f"tables/{index}"
+            self.add_cells(table, path)
+            if not self.table_blocks:
+                self.add_text(
+                    "table", table_text([table.columns, *table.rows]), path, where=table.where, title=table.title
+                )
+
+    def add_cells(self, table: models.Table, path: str) -> None:
+        """Add the cells of a table that have text or a colour, with their numbers and amounts of money."""
+        if "table_cells" not in self.rows:
+            return
+        block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
+        row_evidence = _evidence_by_row(table, block) or _pages_by_row(table, block)
+        headers = dict(enumerate(table.columns))
+        money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
+        title = table.title or self.title
+        lists_payments = any(cell.payment for cells in money for cell in cells)
+        for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
+            if lists_payments and heading_subject(row):  # "Payments out" below "Payments in"
+                title = row[0]
+            row_text = table_text([row])
+            colours = dict(enumerate(table.colours[index])) if index < len(table.colours) else {}
+            for column, (text, (amount, total, payment)) in enumerate(zip(row, cells, strict=True)):
+                if not text and not colours.get(column):
+                    continue
+                self.add(
+                    "table_cells", f"{path}/rows/{index}/{column}", where=row_evidence[index],
+                    table_title=title, row=index, column=column, header=headers.get(column) or None,
+                    text=text, number=amount and amount.number, unit=amount and amount.unit,
+                    pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
+                    record_table=self.table, record=self.record, colour=colours.get(column),
+                )  # fmt: skip
+
+
+def table_text(rows: Iterable[Sequence[str]]) -> str:
+    """One line per row, with " | " between the cells that have text."""
+    return "\n".join(" | ".join(filter(None, row)) for row in rows if any(row))
+
+
+def _pages_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:
+    """For each row, the part of its table that is on its page; the whole table if that page is unknown."""
+    if block is None or len(block.row_pages) != len(table.rows):
+        return [table.where] * len(table.rows)
+    return [[where for where in table.where if where.page == page] or table.where for page in block.row_pages]
+
+
+def _evidence_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:
+    """The lines of each row of a table in a text file, if a block of the full text is that same table."""
+    lines = line_span(table.where)
+    if block is None or lines is None or len(block.row_lines) != len(table.rows):
+        return []
+    if not all(lines[0] <= first and last <= lines[1] for first, last in block.row_lines):
+        return []
+    return [evidence_of_rows(block, index, index + 1) for index in range(len(table.rows))]
+
+
+def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models.SectionBlock, str]]:
+    found = {}
+    for section in pack.sections:
+        for above, block in zip((None, *section.blocks), section.blocks, strict=False):
+            if block.table is not None and block.table.rows:
+                found[block.table.rows[-1]] = block, above.text.rpartition(". ")[2] if above else ""
+    return found
+
+
+@cache  # looking up missing attributes on a model is the slowest step here
+def _matching_columns(kind: type, table: str) -> tuple[ArchiveColumn, ...]:
+    """The columns of a table for which a type of record has an attribute."""
+    fields = getattr(kind, "model_fields", ())
+    return tuple(column for column in TABLES[table].columns if column.name in fields or hasattr(kind, column.name))
+
+
+def _column_values(record: object, table: str) -> Row:
+    """The values of a record for the columns of a table."""
+    values: Row = {}
+    for column in _matching_columns(type(record), table):  # type: ignore[arg-type]
+        value = getattr(record, column.name)
+        if column.type == CLAUSES and value is not None:
+            value = [{"label": clause.label, "text": clause.text} for clause in value]
+        elif column.type == CELLS and isinstance(value, Mapping):
+            value = [{"column": name, "text": text} for name, text in value.items()]
+        elif column.type == DOCUMENTS:
+            value = [{"title": link.title, "url": link.url} for link in value]
+        elif isinstance(value, dt.time):
+            value = value.strftime("%H:%M")
+        values[column.name] = value
+    if isinstance(pages := getattr(record, "pages", None), models.PageRange):
+        values |= {"first_printed_page": pages.first, "last_printed_page": pages.last}
+    if person := getattr(record, "person", None):
+        values |= {name: getattr(person, name) for name in ("name", "office", "post_nominals")}
+        values["person_key"] = person_key(person.name)
+    return {name: value for name, value in values.items() if name in TABLES[table].names}

@@ -1,0 +1,126 @@
+"""The views that answer common questions without a join."""
+
+from typing import Final
+
+from agendaparse.tabular.definitions.columns import (
+    BOOLEAN,
+    DATE,
+    DECIMAL,
+    FILE,
+    INTEGER,
+    ITEM_ID,
+    MATTER_ID,
+    PAPER_NEEDS_REVIEW,
+    PERSON_ID,
+    TEXT,
+    URL,
+    WARNING_CODES,
+    define_record_table,
+    define_table,
+)
+
+_SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if parsing the row's files gave a warning."))
+_WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
+_PERSON: Final = (("name", TEXT, "The member's fullest spelling."), PERSON_ID)
+_OUTCOME: Final = (
+    ("decision", TEXT, "The item's decisions, one per line."),
+    (
+        "state",
+        TEXT,
+        "`decided`, `deferred`, `lost`, `no_decision_found`, `minutes_missing`, `minutes_incomplete` or `not_held`.",
+    ),
+    ITEM_ID,
+    MATTER_ID,
+)
+
+MEMBER_VOTES: Final = define_record_table(
+    "member_votes",
+    "One member's named vote on one motion. This is a view.",
+    [
+        *_PERSON,
+        ("vote", TEXT, "`aye`, `no` or `abstention`."),
+        ("title", TEXT, "Title of the minute."),
+        ("motion", TEXT, "The motion voted on.", "motions.id"),
+        ("motion_kind", TEXT, "`original`, `amendment`, `substantive` or `procedural`."),
+        ("motion_text", TEXT, "Its text."),
+        ("outcome", TEXT, "Its outcome."),
+        ITEM_ID,
+        MATTER_ID,
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        _WARD,
+        WARNING_CODES,
+    ],
+    label="name",
+)
+
+ATTENDANCE_RATES: Final = define_table(
+    "attendance_rates",
+    "A member's attendance at one committee in one calendar year. This is a view.",
+    [
+        ("id", TEXT, "Primary key: the person, committee and year."),
+        ("pack", TEXT, "SHA-256 of the latest minutes."),
+        ("council", TEXT, "The council."),
+        ("committee", TEXT, "The committee."),
+        *_PERSON,
+        ("year", INTEGER, "The year."),
+        ("attended", INTEGER, "Meetings that they attended, in person or not."),
+        ("expected", INTEGER, "Meetings that list them as there or as absent."),
+        ("not_read", INTEGER, "Meetings left out because nobody was read as present."),
+        ("to_review", INTEGER, "Meetings in `expected` whose minutes need review."),
+        _WARD,
+    ],
+    label="name",
+)
+
+RECOMMENDATION_OUTCOMES: Final = define_record_table(
+    "recommendation_outcomes",
+    "A recommendation to a meeting, with the outcome of its item. This is a view.",
+    [
+        ("report", TEXT, "The report it is in.", "reports.id"),
+        ("title", TEXT, "Title of the item, else of the report."),
+        ("recommendation", TEXT, "The text, verbatim."),
+        *_OUTCOME,
+        *_SOURCE,
+        ("lead_in", TEXT, "The words that introduce the recommendation."),
+        PAPER_NEEDS_REVIEW,
+    ],
+)
+
+PLAN_OUTCOMES: Final = define_record_table(
+    "plan_outcomes",
+    "A planned item, from the latest plan that lists it, with its outcome. This is a view.",
+    [
+        ("title", TEXT, "What is planned, verbatim."),
+        ("planned_date", DATE, "Null when not a single day."),
+        ("taken_on", DATE, "Date of the matching item or record of decision; null if none was found."),
+        ("item_title", TEXT, "Its title."),
+        *_OUTCOME,
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        ("first_planned_date", DATE, "Its date in the earliest plan that gave it one. If that is earlier, it slipped."),
+        ("in_latest_plan", BOOLEAN, "Whether its body's latest plan lists it; null if the plans' order is unknown."),
+    ],
+)
+
+PAYMENTS: Final = define_record_table(
+    "payments",
+    "An amount paid, once even if several papers of its meeting, or the list for a year, have it. This is a view.",
+    [
+        ("pounds", DECIMAL, "The amount, with VAT if printed."),
+        ("row_text", TEXT, "All cells of its row."),
+        ("table_title", TEXT, "Title of its list."),
+        (
+            "complete",
+            BOOLEAN,
+            "False if its paper appears to have other payments, they do not add up, or it may be a repeat.",
+        ),
+        ITEM_ID,
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        ("payee", TEXT, "Who was paid, as printed; null if the row does not set the name apart."),
+    ],
+    label="row_text",
+)
+
+ANSWER_TABLES: Final = (MEMBER_VOTES, ATTENDANCE_RATES, RECOMMENDATION_OUTCOMES, PLAN_OUTCOMES, PAYMENTS)

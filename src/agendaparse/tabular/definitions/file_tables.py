@@ -1,0 +1,123 @@
+"""The tables about files: which were found, which belong together, and which records are copies."""
+
+from __future__ import annotations
+
+import pyarrow as pa
+
+from agendaparse.tabular.definitions.columns import (
+    BOOLEAN,
+    DATE,
+    DECIMAL,
+    INTEGER,
+    ITEM_EVIDENCE,
+    SECONDS,
+    TEXT,
+    TEXTS,
+    TIMESTAMP,
+    define_table,
+)
+
+FILES = define_table(
+    "files",
+    "An input file and its outcome. Files with the same `pack` have the same content.",
+    (
+        ("id", TEXT, "Primary key: a hash of the location and the content."),
+        ("pack", TEXT, "SHA-256 of the content; null when it could not be read at all."),
+        ("source", TEXT, "Where it was found: a path or URL; `zip://member::file.zip` inside a zip file."),
+        ("name", TEXT, "File name without folder."),
+        ("size", pa.int64(), "Size in bytes."),
+        ("modified", TEXT, "Modification time or entity tag, used to skip unchanged files."),
+        ("status", TEXT, "`parsed`, `duplicate` (same content as another file) or `failed`."),
+        ("duplicate_of", TEXT, "The identical file that was parsed instead.", "files.id"),
+        (
+            "reason",
+            TEXT,
+            "Why it failed: `encrypted`, `damaged`, `not-a-pdf`, `unreadable`, `timeout`, `memory`, "
+            "`crashed`, `too-large`, `unsafe-archive` or `defect`.",
+        ),
+        (
+            "form",
+            TEXT,
+            "Format: `pdf`, `docx`, `doc`, `rtf`, `odt`, `html`, `markdown`, `text`, `hocr`, `alto`, "
+            "`pdf2xml`; for a file that is not a paper, its kind, such as `spreadsheet` or `picture`.",
+        ),
+        ("message", TEXT, "What happened."),
+        ("remedy", TEXT, "What to do next."),
+        ("attempts", INTEGER, "Number of attempts."),
+        ("seconds", SECONDS, "How long the parse took."),
+        ("peak_mb", INTEGER, "Peak memory of its process, in megabytes."),
+        ("pages", INTEGER, "Number of PDF pages."),
+        (
+            "needs_review",
+            BOOLEAN,
+            "True if parsing it gave a warning; null if it was not parsed or not assessed.",
+        ),
+        ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
+        ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1. It is not accuracy."),
+        ("text_layer", TEXT, "`native`, `ocr`, `mixed` or `none`."),
+        ("language", TEXT, "Language of the text."),
+        ("producer", TEXT, "Program that made the file."),
+        ("meeting", TEXT, "The meeting it announces, or is written for.", "meetings.id"),
+        ("council", TEXT, "The council that published it."),
+        (
+            "council_from",
+            TEXT,
+            "Source of `council`: `front`, `spelling`, `user`, `text`, `members`, `pack` or `folder`.",
+        ),
+        ("committee", TEXT, "The committee."),
+        ("meeting_date", DATE, "Date of the meeting; for a work plan, the date it was drawn up."),
+        ("meeting_from", TEXT, "Source of committee and date: `front`, `text`, `pack` or `folder`."),
+        ("agenda_item", TEXT, "For a report or appendix published alone, the agenda item it was matched to."),
+        ("item_title", TEXT, "Title of that item, or of the report that an appendix is attached to."),
+        ("appendix", TEXT, "For a file that is only an appendix, its heading and file name; else null."),
+        ("appendix_to", TEXT, "The `reports.id` of the report that the appendix is attached to."),
+        (
+            "version",
+            TEXT,
+            "Parser version, followed by `+ocr`, `+profile-…` and `+corrected-…` if these were used.",
+        ),
+        ("json", TEXT, "Path of the full JSON inside the archive, compressed with Zstandard."),
+        ("recorded", TIMESTAMP, "When this row was made."),
+        ("added", TIMESTAMP, "When it was added or, if it had failed before, first parsed successfully."),
+        ("item_id", TEXT, "The item that it was published under; null for a whole pack, or if uncertain.", "items.id"),
+        ITEM_EVIDENCE,
+        ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
+        ("notice", TEXT, "The first lines of a paper that says that a meeting was cancelled or moved; else null."),
+        ("printed_council", TEXT, "The paper's own name for its council, if `council` is another form; else null."),
+        ("text_hash", TEXT, "SHA-256 of its text without spaces; null for a duplicate, or if it has almost no text."),
+    ),
+    label="name",
+)
+
+LINKS = define_table(
+    "links",
+    "Two documents that belong together: two editions of one agenda, a supplement, the minutes of a meeting.",
+    (
+        ("id", TEXT, "Primary key: both hashes and the kind."),
+        ("pack", TEXT, "SHA-256 of the later document."),
+        ("to_pack", TEXT, "SHA-256 of the document it follows."),
+        (
+            "kind",
+            TEXT,
+            "`republished` (another edition of one agenda), `supplement` (adds to it), `minutes` (those of "
+            "the meeting the other announced) or `report` (written for it, and published alone).",
+        ),
+        ("meeting_key", TEXT, "The meeting that both belong to."),
+        ("evidence", TEXT, "The reason for the link."),
+    ),
+)
+
+COPIES = define_table(
+    "copies",
+    "A record that repeats another: minutes published again, a report of an earlier edition. The "
+    "tables leave it out; `all_minutes`, `all_reports` and so on have it.",
+    (
+        ("id", TEXT, "Primary key: the id of the copy. Rows nested in it are left out too."),
+        ("pack", TEXT, "SHA-256 of its document."),
+        ("to_pack", TEXT, "SHA-256 of the document with the preferred record."),
+        ("same_as", TEXT, "Id of the preferred record."),
+        ("meeting_key", TEXT, "The meeting both belong to; null if that is not known."),
+        ("differs", TEXTS, "Where a copy of minutes differs; for another record, the first difference in substance."),
+        ("whole_file", BOOLEAN, "True if its whole file is a second download, a conversion or an earlier edition."),
+    ),
+)

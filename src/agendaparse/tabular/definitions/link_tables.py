@@ -1,0 +1,126 @@
+"""The tables that join papers: items of business, decisions, interests and people."""
+
+from typing import Final
+
+from agendaparse.tabular.definitions.columns import (
+    BOOLEAN,
+    DATE,
+    DECIMALS,
+    FILE,
+    INTEGER,
+    INTEREST_KIND,
+    ITEM_ID,
+    MATTER_ID,
+    NOT_HELD,
+    PAPER_NEEDS_REVIEW,
+    PERSON_ID,
+    TEXT,
+    TEXTS,
+    URL,
+    WARNING_CODES,
+    WITHDREW,
+    define_record_table,
+    define_table,
+)
+
+RECURRING: Final = "title, recurring"
+"""The `matter_evidence` of a running matter, which one committee has again and again."""
+
+ITEMS: Final = define_record_table(
+    "items",
+    "One item of business at one meeting, combined from its agenda, minutes and reports.",
+    [
+        ("meeting", TEXT, "Its meeting.", "meetings.id"),
+        ("position", INTEGER, "Index in the order of the agenda, from 0."),
+        ("number", TEXT, "Its number on the agenda, if that is known."),
+        ("title", TEXT, "Its title on the agenda, else in the minutes, else on its report."),
+        ("other_titles", TEXTS, "The titles that its minute and its reports give instead."),
+        ("reference", TEXT, "Its decision or application number, in upper case."),
+        ("minute", TEXT, "The minute that records it, alone or with other items; null if there is none."),
+        ("taken_with", TEXT, "If one minute records several items, the first of them, which has the decisions."),
+        ("reports", INTEGER, "Number of its reports, including appendices in the form of one."),
+        ("decided", BOOLEAN, "True if its minute has a resolution or a carried motion."),
+        ("deferred", BOOLEAN, "True if its minute says that it was deferred."),
+        ("other_bodies", TEXTS, "The bodies that it is referred to, or that its reports were also written for."),
+        MATTER_ID,
+        ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
+        NOT_HELD,
+        ("cut_short", BOOLEAN, "True if a saved page ends its minute before a whole decision."),
+        WARNING_CODES,
+    ],
+    key=("id", TEXT, "Primary key: the `item_id`, which is the meeting's id and the item's number or title."),
+)
+
+DECISIONS: Final = define_record_table(
+    "decisions",
+    "A decision of a meeting, a member or an officer, once, however it was recorded. This is a view.",
+    [
+        ("minute", TEXT, "The minute it is in.", "minutes.id"),
+        ("title", TEXT, "Title of that minute, or of the record."),
+        ("kind", TEXT, "`resolved`, `recommended` or `noted`; `carried` or `procedural` if `basis` is `motion`."),
+        ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
+        ("resolution", TEXT, "Its row in `resolutions`, if it has one.", "resolutions.id"),
+        ("motion", TEXT, "The motion that was carried; null if none was minuted, or if uncertain.", "motions.id"),
+        ("ayes", INTEGER, "Printed number of votes for."),
+        ("noes", INTEGER, "Printed number of votes against."),
+        ("abstentions", INTEGER, "Printed number of abstentions."),
+        ITEM_ID,
+        MATTER_ID,
+        FILE,
+        URL,
+        ("pounds", DECIMALS, "The sums of money in its text, in pounds and in printed order."),
+        ("basis", TEXT, "As in `resolutions`, or `record`: then `meeting_date` is the date of the decision."),
+        ("decided_by", TEXT, "The member or officer who took the decision of a `record`, as printed."),
+        PAPER_NEEDS_REVIEW,
+        ("number", TEXT, "Number of its minute, as printed."),
+        ("resolution_kind", TEXT, "`resolved`, `recommended` or `noted`, also where `kind` is `carried`."),
+        WARNING_CODES,
+    ],
+    label="text",
+)
+
+INTERESTS: Final = define_record_table(
+    "interests",
+    "A declaration with the business that it concerns. It has a row for each decision of that business, and for each "
+    "other motion on which the member's vote is named; without any, it has one row. This is a view.",
+    [
+        ("declaration", TEXT, "The declaration, whose page the row cites.", "declarations.id"),
+        ("name", TEXT, "Who declared it, in their fullest spelling."),
+        PERSON_ID,
+        INTEREST_KIND,
+        ("interest", TEXT, "The interest, verbatim."),
+        WITHDREW,
+        ("minute", TEXT, "The minute of the business; null if that is uncertain.", "minutes.id"),
+        ("number", TEXT, "Number of that minute."),
+        ("title", TEXT, "Title of that minute."),
+        ("item_id", TEXT, "The item of that minute.", "items.id"),
+        MATTER_ID,
+        ("decision", TEXT, "A decision on that business, verbatim; null if uncertain."),
+        ("vote", TEXT, "The member's vote on `motion`: `aye`, `no` or `abstention`; null if they are not named in it."),
+        ("motion", TEXT, "The motion of the decision or, without a decision, the one voted on.", "motions.id"),
+        ("motion_text", TEXT, "Text of that motion."),
+        ("motion_outcome", TEXT, "Outcome of that motion."),
+        FILE,
+        URL,
+        ("printed_name", TEXT, "Their name as printed."),
+        PAPER_NEEDS_REVIEW,
+    ],
+    label="interest",
+)
+
+PERSONS: Final = define_table(
+    "persons",
+    "A person of one council, under all their spellings. `people` has each mention.",
+    (
+        ("id", TEXT, "Primary key: the `person_id`, a hash of the council and the fullest spelling."),
+        ("pack", TEXT, "SHA-256 of the document that first names them."),
+        ("council", TEXT, "The council."),
+        ("name", TEXT, "The fullest spelling."),
+        ("spellings", TEXTS, "All spellings, the fullest first."),
+        ("first_date", DATE, "Date of the first meeting that names them."),
+        ("last_date", DATE, "Date of the last."),
+        ("evidence", TEXTS, "A sentence for each spelling that says why it is this person."),
+        ("warnings", TEXTS, "A sentence for each other spelling or surname that may be this person."),
+    ),
+    label="name",
+)

@@ -1,9 +1,0 @@
-"""Find the results that need review among many, and group those that fail in the same way."""
-
-from __future__ import annotations
-
-from agendaparse.display.changes import FactChange, ProfileComparison
-from agendaparse.triage.collect import check
-from agendaparse.triage.report import CheckedPaper, CheckReport, ReviewGroup
-
-__all__ = ["CheckReport", "CheckedPaper", "FactChange", "ProfileComparison", "ReviewGroup", "check"]

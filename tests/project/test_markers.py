@@ -1,0 +1,118 @@
+"""Tests are divided among `make test`, `make precommit` and `make test-more`."""
+
+import os
+import subprocess
+import sys
+from types import SimpleNamespace
+
+import pytest
+
+from tests.support import corpus, extras, markers
+from tools.folders import ROOT
+
+TESTS = """
+import types
+import pytest
+from hypothesis import given, strategies
+from tools.folders import REAL_PAPERS
+
+@pytest.fixture
+def browser(): ...
+def test_page(browser): ...
+def test_pack(shared_packs): ...
+
+@given(strategies.booleans())
+def test_property(value): ...
+
+REAL = REAL_PAPERS / "a.pdf"
+@pytest.mark.parametrize("paper", ["invented", REAL, [types.SimpleNamespace(path=REAL)]])
+def test_paper(paper): ...
+
+@pytest.mark.parametrize("paper", sorted(REAL_PAPERS.glob("*.pdf")))
+def test_found(paper): ...
+
+@pytest.mark.sweep(every=3)
+@pytest.mark.parametrize("seed", range(5))
+def test_only_the_seeds_outside_the_sample_are_extended(seed):
+    assert seed in (1, 2, 4)
+
+@pytest.mark.sweep(every=5)
+@pytest.mark.parametrize("style", ["bold", "plain"])
+@pytest.mark.parametrize(("text", "count"), [("a", 1), ("b", 2), ("a", 2), (REAL, 3)])
+def test_each_written_value_is_quick(text, count, style):
+    assert (text, count, style) == ("b", 2, "plain")
+"""
+
+
+@pytest.mark.extended
+def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(tmp_path):
+    (tmp_path / "test_some.py").write_text(TESTS)
+    papers = tmp_path / "absent"
+    command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", tmp_path]
+    environment = os.environ | {"AGENDAPARSE_PAPERS": str(papers)}
+    output = subprocess.check_output(
+        [*command, "-m", "real_papers or browser or extended"], cwd=ROOT, env=environment, text=True
+    )
+    assert "6 passed, 6 skipped, 8 deselected" in output
+    assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
+    assert "\nOnly invented papers were used" in output
+
+
+@pytest.mark.parametrize(
+    ("path", "options", "is_short"),
+    [
+        ("tests", {}, True),
+        (".", {}, True),
+        ("tests/archive", {}, False),
+        ("tests", {"all_cases": True}, False),
+        ("tests", {"markexpr": "browser"}, False),
+        ("tests", {"keyword": "votes"}, False),
+    ],
+)
+def test_the_run_is_short_unless_tests_are_chosen(path, options, is_short):
+    option = SimpleNamespace(**{"all_cases": False, "markexpr": "", "keyword": ""} | options)
+    assert markers.is_short_run(SimpleNamespace(option=option, args=[str(ROOT / path)])) == is_short
+
+
+def cases_of(file, functions, rows):
+    names = (f"{file}::test_{function}[{row}]" for function in range(functions) for row in range(rows))
+    return [SimpleNamespace(path=file, nodeid=name) for name in names]
+
+
+@pytest.mark.parametrize("rows", [1, 30])
+def test_the_short_run_has_the_first_case_of_a_few_functions_of_each_file(rows):
+    chosen = markers.short_run(cases_of("long", 10, rows) + cases_of("short", 2, rows))
+    expected = [f"long::test_{number}[0]" for number in (0, 2, 4, 6, 8)] + ["short::test_0[0]", "short::test_1[0]"]
+    assert [case.nodeid for case in chosen] == expected
+
+
+@pytest.mark.parametrize(
+    ("line", "is_slow"),
+    [
+        ("pytestmark = pytest.mark.extended", True),
+        ("pytestmark = [\n    pytest.mark.extended,\n    needs_tesseract,\n]", True),
+        ("pytestmark = pytest.mark.crashes", False),
+        ("@pytest.mark.extended", False),
+    ],
+)
+def test_a_file_says_itself_that_it_is_slow(line, is_slow, tmp_path):
+    path = tmp_path / "test_some.py"
+    path.write_text(f"import pytest\n\n{line}\n")
+    assert markers.is_slow_file(path) == is_slow
+
+
+@pytest.mark.parametrize(("module", "outcome"), [("openpyxl", "skipped"), ("misspelt", "failed")])
+def test_only_a_missing_extra_turns_a_failed_import_into_a_skip(module, outcome, monkeypatch):
+    monkeypatch.setattr(extras, "EXTRA_OF_MISSING_MODULE", {"openpyxl": "excel"})
+    error = RuntimeError("Excel files need openpyxl.")
+    error.__cause__ = ModuleNotFoundError(name=module)
+    report = SimpleNamespace(outcome="failed", fspath="test_some.py")
+    extras.skip_if_not_installed(report, error)
+    assert report.outcome == outcome
+
+
+def test_without_typst_only_the_packs_that_need_rendering_are_left_out(monkeypatch):
+    monkeypatch.setattr(corpus, "find_spec", lambda name: True)
+    every_pack = corpus.available_packs()
+    monkeypatch.setattr(corpus, "find_spec", lambda name: None)
+    assert corpus.available_packs() == [pack for pack in every_pack if pack.committed] != every_pack

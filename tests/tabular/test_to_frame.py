@@ -1,0 +1,48 @@
+"""`AgendaPack.to_frame` gives the tables of `export`."""
+
+import pandas as pd
+import pytest
+
+from agendaparse import AgendaPack, UsageError, parse_text
+from agendaparse.archive.export.rowsets import PackRows, rows
+from agendaparse.tabular.cells import flat
+from tests.support.corpus import parsed
+from tools.folders import FIXTURES
+
+
+@pytest.fixture(scope="module")
+def pack():
+    return parsed(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf")
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("field", sorted(AgendaPack.model_fields.keys() - {"schema_version", "parts"}))
+def test_each_field_has_a_flat_frame(pack, field):
+    frame, value = pack.to_frame(field), getattr(pack, field)
+    assert all(map(pd.api.types.is_scalar, frame.to_numpy().flat))
+    if field == "work_plans":
+        assert len(frame) == sum(len(entry.items) for plan in value for entry in plan.entries)
+    elif part := {"minutes": "items", "rag_tables": "rows"}.get(field):
+        assert len(frame) == sum(len(getattr(record, part)) for record in value)
+    else:
+        assert len(frame) == (len(value) if isinstance(value, tuple) else 1)
+
+
+@pytest.mark.extended
+def test_a_frame_has_the_rows_of_the_export(pack):
+    def flattened(records):
+        return [[(column, flat(value)) for column, value in record.items()] for record in records]
+
+    exported = PackRows(pack)
+    for name in ("attendance", "decisions"):
+        assert flattened(pack.to_frame(name).to_dict("records")) == flattened(rows(exported, name)) != []
+
+
+@pytest.mark.parametrize(("name", "column"), [("membership", "role"), ("meeting", "date")])
+def test_an_empty_frame_has_its_columns(name, column):
+    assert list(parse_text("A note.").to_frame(name)[column]) == []
+
+
+def test_an_unknown_name_gets_the_main_tables(pack):
+    with pytest.raises(UsageError, match=r"'councillors'.*\n.* 'members', .* 'attendance', "):
+        pack.to_frame("councillors")

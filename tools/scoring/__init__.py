@@ -1,1 +1,0 @@
-"""Scorers that compare results with model-labelled answers. Run one as `python -m tools.scoring.NAME --help`."""
