@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import crashes, extras, run_cache
+from tests.support import crashes, extras
 from tests.support.markers import (
     NO_REAL_PAPERS,
     add_markers,
@@ -21,6 +21,7 @@ from tests.support.markers import (
     sample_sweeps,
     short_run,
 )
+from tools import run_cache
 from tools.folders import FIXTURES, REAL_PAPERS, ROOT
 
 SHARED = REAL_PAPERS / "packs"

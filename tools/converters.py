@@ -1,6 +1,10 @@
-"""Convert a PDF to text or Markdown with the programs that users have."""
+"""Convert a PDF to text or Markdown with the programs that users have, or see whether it has text."""
 
 import subprocess
+from functools import cache
+from pathlib import Path
+
+import pypdfium2
 
 
 def pdf_as_text(pdf: bytes, *options: str) -> str:
@@ -14,3 +18,13 @@ def pdf_as_markdown(pdf: bytes) -> str:
     import pymupdf4llm
 
     return pymupdf4llm.to_markdown(pymupdf.open(stream=pdf), use_ocr=False)
+
+
+@cache
+def has_text(path: Path) -> bool:
+    """Whether any page has letters; scans and fonts without a Unicode map give none."""
+    document = pypdfium2.PdfDocument(path)
+    try:
+        return any(any(map(str.isalpha, page.get_textpage().get_text_range())) for page in document)
+    finally:
+        document.close()

@@ -8,12 +8,11 @@ from pathlib import Path
 
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.storage.compression import compress
-from agendaparse.archive.storage.folder import Store, json_name, open_store
+from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.writing.writer import write_chunk
-from agendaparse.tabular.rows import Row
+from tools.builders.archive import ELMBURY, store_pack
 
-ELMBURY, ASHWICK = "Elmbury District Council", "Ashwick Borough Council"
+ASHWICK = "Ashwick Borough Council"
 CABINET, SCRUTINY = "Cabinet", "Scrutiny Committee"
 FORMULA = '=HYPERLINK("http://evil.example";"Click")'
 DAYS = (dt.date(2030, 3, 5), dt.date(2030, 6, 4), dt.date(2030, 9, 3), dt.date(2030, 12, 3))
@@ -118,21 +117,6 @@ def packs() -> list[m.AgendaPack]:
             minutes(CABINET, autumn, ["J. Teal"], "A leisure centre of white stone.", council=ASHWICK),)),
         pack("../../evil.pdf", "=cmd|' /C calc'!A0", winter, council=ASHWICK),
     ]  # fmt: skip
-
-
-def store_pack(store: Store, result: m.AgendaPack, source: str) -> Row:
-    """Write a pack's JSON and return its row for `files`."""
-    sha = result.source.sha256
-    store.write(json_name(sha, "0"), compress(result.to_json()))
-    return {
-        "id": sha[:12],
-        "pack": sha,
-        "name": result.source.name,
-        "source": source,
-        "status": "parsed",
-        "json": json_name(sha, "0"),
-        "version": "0",
-    }
 
 
 def add(store: Store, chunk: str, some: list[m.AgendaPack], *, failed: bool = False) -> None:

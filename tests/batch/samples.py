@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 from agendaparse.batch import engines, run_batch
 from agendaparse.batch.progress import Progress
-from tests.support import run_cache
+from tools import run_cache
 
 LIMITS = {"timeout": 300.0, "memory": 300}
 """Limits that only `glutton.pdf` exceeds, however busy the machine is."""

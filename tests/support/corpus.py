@@ -6,14 +6,13 @@ from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 
-import pypdfium2
-
 import agendaparse
 from agendaparse.models import AgendaPack
 from fixtures.render.manifest import Pack, load, names
 from fixtures.render.stored import stored
 from tests.conftest import SHARED
-from tests.support.run_cache import shared
+from tools.converters import has_text
+from tools.run_cache import shared
 
 
 def available_packs() -> list[Pack]:
@@ -38,16 +37,6 @@ def shared_pdfs() -> list[Path]:
 def all_pdfs() -> list[Path]:
     """The fixtures, then the real PDFs. Scans are left out: they have no text to compare with, and are slow."""
     return [*fixture_pdfs(), *(path for path in shared_pdfs() if has_text(path))]
-
-
-@cache
-def has_text(path: Path) -> bool:
-    """Whether any page has letters; scans and fonts without a Unicode map give none."""
-    document = pypdfium2.PdfDocument(path)
-    try:
-        return any(any(map(str.isalpha, page.get_textpage().get_text_range())) for page in document)
-    finally:
-        document.close()
 
 
 def name_of(path: Path) -> str:

@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from tests.support import run_cache
 from tests.support.systems import not_on_windows
+from tools import run_cache
 
 pytestmark = pytest.mark.extended
 

@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from agendaparse.readers.scan.availability import ocr_missing
-from tests.support.run_cache import shared
 from tools.accuracy import long_cases
 from tools.accuracy.papers import Paper, papers
 from tools.accuracy.scoring import Evaluation, evaluate, needs_ocr
+from tools.run_cache import shared
 
 FLOORS = Path(__file__).with_name("floors.json")
 FACT_POINTS = {"right": 1, "missed": 0, "false": -1}

@@ -19,10 +19,10 @@ from typing import Literal
 from agendaparse.api import parse_document
 from agendaparse.document import Document
 from agendaparse.readers import open_source, read
-from tests.support.corpus import has_text
 from tools.accuracy import facts
 from tools.accuracy.papers import Paper, papers
 from tools.accuracy.scoring import Evaluation
+from tools.converters import has_text
 
 BADLY_PARSED = 0.1  # share of a paper's facts that are false or missed
 Grade = Literal["bad", "exact"]

@@ -11,11 +11,11 @@ import pytest
 
 from agendaparse import AgendaParseError, parse
 from agendaparse.readers.scan.availability import ocr_missing
-from tests.support.corpus import has_text
-from tests.support.run_cache import shared
 from tools.accuracy import facts, fields
 from tools.accuracy.figures import Fact, paper_f1
 from tools.accuracy.papers import Paper
+from tools.converters import has_text
+from tools.run_cache import shared
 
 
 @dataclass(frozen=True)

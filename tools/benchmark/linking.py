@@ -30,7 +30,7 @@ from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch.run import FILES_PER_CHUNK
-from tests.archive.small import ELMBURY, store_pack
+from tools.builders.archive import ELMBURY, store_pack
 
 FILES_PER_MEETING = 10
 MAX_SECONDS_PER_FILE = 0.006

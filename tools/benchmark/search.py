@@ -26,8 +26,8 @@ from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch import run_batch
 from agendaparse.batch.run import FILES_PER_CHUNK
 from agendaparse.models import AgendaPack
-from tests.archive.small import store_pack
 from tools.accuracy.common import read_labels
+from tools.builders.archive import store_pack
 from tools.folders import REAL_PAPERS
 
 QUERIES = REAL_PAPERS / "search/queries.jsonl"

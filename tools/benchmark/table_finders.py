@@ -14,7 +14,7 @@ from pathlib import Path
 from agendaparse.document import Box, Document, Table
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from tools.benchmark.icdar_relations import GridCell
+from tools.benchmark.table_relations import GridCell
 
 OTHER_FINDERS = ("pdfplumber", "lattice", "stream", "network")
 NEAR = 1.5  # points between two edges that count as one
@@ -87,11 +87,6 @@ def ours(path: Path, number: int) -> list[Grid]:
 def untagged_tables(document: Document, number: int) -> list[Grid]:
     """The tables on one PDF page of a document, found without its other pages and its structure tree."""
     return _visible_tables(replace(document, pages=[one for one in document.pages if one.number == number], tags=[]))
-
-
-def tagged(path: Path, number: int) -> list[Grid]:
-    """Our finder with the structure tree. A tagged table has the rows of all its pages."""
-    return _visible_tables(read(path, pages=range(number, number + 1), ocr=False))
 
 
 def _visible_tables(document: Document) -> list[Grid]:
@@ -192,7 +187,6 @@ def _quiet() -> Iterator[None]:
 
 FINDERS: dict[str, Finder] = {
     "ours": ours,
-    "tagged": tagged,
     "pdfplumber": pdfplumber_finder,
     "lattice": camelot_finder("lattice"),
     "stream": camelot_finder("stream"),

@@ -3,7 +3,6 @@
     python -m tools.benchmark.tables            every page at hand, against tests/layout/tables/judged.json
     python -m tools.benchmark.tables --record   the same, and update tests/layout/tables/record.json
     python -m tools.benchmark.tables --cost     the extra time for a page with tables
-    python -m tools.benchmark.tables --icdar FOLDER [--with pdfplumber,lattice,stream,network,tagged]
 
 `judged.json` has the kind of each table and the rows and columns that a model counted on an image of the page. A finder
 is right on a page if it finds those tables and no others; empty outer rows and columns are ignored. `record.json` lists
@@ -25,12 +24,10 @@ from typing import Any
 import pypdfium2
 
 from agendaparse.readers import read
-from tools.benchmark.icdar import report
-from tools.benchmark.icdar_relations import Score, compare, relations
-from tools.benchmark.table_finders import FINDERS, OTHER_FINDERS, Finding, find
-from tools.folders import REAL_PAPERS
+from tools.benchmark.table_finders import OTHER_FINDERS, Finding, find
+from tools.benchmark.table_relations import Score, compare, relations
+from tools.folders import REAL_PAPERS, ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 FOLDERS = (
     ROOT / "fixtures" / "packs",
     REAL_PAPERS / "packs",
@@ -228,18 +225,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("--record", action="store_true", help="update the tests' record of the documents at hand")
     parser.add_argument("--cost", action="store_true", help="measure what pages with tables cost in a whole parse")
-    parser.add_argument(
-        "--icdar", type=Path, metavar="FOLDER", help="score against ground truth in the format of ICDAR 2013"
-    )
-    parser.add_argument("--with", dest="others", default="", help="with --icdar: other finders, separated by commas")
     options = parser.parse_args()
-    if options.icdar:
-        others = [finder for finder in options.others.split(",") if finder]
-        unknown = [finder for finder in others if finder not in FINDERS]
-        if unknown:
-            parser.error(f"unknown finder {unknown[0]!r}; there are {', '.join(FINDERS)}")
-        print(report(options.icdar, ("ours", *others)))
-    elif options.cost:
+    if options.cost:
         print(cost())
     else:
         result = compare_all()

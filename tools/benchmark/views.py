@@ -29,8 +29,8 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch.run import FILES_PER_CHUNK
-from tests.archive.small import ELMBURY, store_pack
 from tools.benchmark import linking
+from tools.builders.archive import ELMBURY, store_pack
 
 PAPERS = 1_000
 MAX_SECONDS = 1.0

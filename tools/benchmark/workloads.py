@@ -10,8 +10,8 @@ from pathlib import Path
 import pikepdf
 import pypdfium2
 
-from tests.readers.pdf.build import pdf_of, small_objects
 from tools.accuracy.papers import papers
+from tools.builders.pdf import pdf_of, small_objects
 from tools.folders import FIXTURES
 
 LONG_PACK_PAGES = 300

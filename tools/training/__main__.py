@@ -10,7 +10,6 @@ import gc
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.conftest import GC_THRESHOLD
 from tools.accuracy.papers import missing_papers_notice
 from tools.folders import ROOT
 from tools.training import drift
@@ -34,7 +33,7 @@ def main(arguments: Sequence[str] | None = None) -> None:
     args = parser.parse_args(arguments)
     if notice := missing_papers_notice():
         print(f"{notice} The stored weights were fitted on real papers too, and are likely to be better.")
-    gc.set_threshold(GC_THRESHOLD)
+    gc.set_threshold(100_000)  # allocations between collections; the default is 700
     for model in [args.only] if args.only else STORED:
         fitted = TRAINERS[model](args.keep, score=not args.no_scores)
         if args.write:

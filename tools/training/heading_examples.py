@@ -13,8 +13,8 @@ from agendaparse.extractors.minutes.headings.features import Candidate, find_can
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.extractors.minutes.headings.titles import emphasis_of
 from agendaparse.extractors.minutes.outline import prepare_blocks
-from tests.extractors.minutes.build import block, table
 from tools.accuracy.fields import fold
+from tools.builders.blocks import block, table
 from tools.training.generated_minutes import generate, generate_formal
 
 SKETCHES = Path(__file__).with_name("minutes.txt")

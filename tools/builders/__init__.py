@@ -1,0 +1,1 @@
+"""Invented inputs, which the tests and the benchmarks share."""
