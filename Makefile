@@ -3,7 +3,7 @@
 PYTHON ?= python3
 VENV ?= .venv
 BIN = $(VENV)/bin
-BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
+BUILT_FROM = pyproject.toml hatch_build.py
 # The folder of real papers. Tests that need them are skipped if it is absent.
 AGENDAPARSE_PAPERS ?= ../shared
 export AGENDAPARSE_PAPERS
@@ -20,7 +20,7 @@ PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.tx
 UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
 # uv is several times faster than pip but ignores its settings, so pip is used if it has its own index or uv fails.
 define install
-@echo "Installing $(subst .,agendaparse,$(1)) in $(VENV), and compiling its patterns and C reader. This is done once."
+@echo "Installing $(subst .,agendaparse,$(1)) in $(VENV), and compiling its patterns. This is done once."
 @{ ! $(BIN)/pip config list | grep -Eq '\.(index-url|no-index)=' && $(PIP_INSTALL) --only-binary uv uv \
 	&& $(UV_INSTALL) --reinstall-package agendaparse --editable '$(1)'; } || $(PIP_INSTALL) --editable '$(1)'
 endef

@@ -15,7 +15,6 @@ import pytest
 import agendaparse
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.errors import EXIT_CODES, UsageError
-from agendaparse.readers.pdf.library import library
 from agendaparse.utils.pages import select_pages
 from agendaparse.version import PARSER_VERSION
 from fixtures.render.damage import encrypted
@@ -41,11 +40,10 @@ def locked(tmp_path: Path) -> Path:
     return path
 
 
-def test_version_names_the_parser_and_the_page_reader() -> None:
+def test_version_names_the_parser() -> None:
     result = run("--version")
     assert result.exit_code == 0
-    assert result.stdout.startswith(f"agendaparse {agendaparse.__version__} (parser {PARSER_VERSION}, ")
-    assert ("PDF page reader: C)" in result.stdout) == (library() is not None)
+    assert result.stdout.startswith(f"agendaparse {agendaparse.__version__} (parser {PARSER_VERSION})")
 
 
 @pytest.mark.parametrize("command", ["parse", "sections", "inspect", "review", "score", "schema", "explain"])

@@ -18,7 +18,6 @@ pytestmark = pytest.mark.extended
 def test_a_failure_to_compile_the_patterns_is_a_warning(error, monkeypatch, tmp_path):
     monkeypatch.setattr(sys, "path", list(sys.path))
     monkeypatch.setattr("agendaparse.grammar.build_patterns.build_patterns", Mock(side_effect=error))
-    monkeypatch.setattr(CustomBuildHook, "_add_library", Mock())
     app = Mock()
     build_data = {"force_include": {}}
     hook = CustomBuildHook(str(ROOT), {}, None, None, str(tmp_path), "wheel", app)

@@ -39,7 +39,7 @@ METHOD_CALL = re.compile(r"\b(\w+)\.(search|match|fullmatch|finditer|sub|split|f
 
 
 def modules() -> list[str]:
-    """The modules that hold a pattern. The C library is skipped: Python takes its file for a module."""
+    """The modules that hold a pattern. PyInstaller's hook, with its hyphen, cannot be imported."""
     found = (one.name for one in pkgutil.walk_packages(agendaparse.__path__, "agendaparse."))
     return [name for name in found if not name.endswith("__main__") and "-" not in name and holds_pattern(name)]
 

@@ -18,7 +18,7 @@ from tools.compare.worker import parse_to_json
 from tools.converters import pdf_as_markdown, pdf_as_text
 
 CONVERTERS = {"text": (pdf_as_text, ".txt"), "markdown": (pdf_as_markdown, ".md")}
-SOURCE_SUFFIXES = (".py", ".json", ".toml", ".txt", ".c", ".h")
+SOURCE_SUFFIXES = (".py", ".json", ".toml", ".txt")
 
 
 class Parser:

@@ -5,17 +5,15 @@ Each command imports what it needs when it runs, so that `--version` and `--help
 
 from __future__ import annotations
 
-import runpy
 import sys
 from collections.abc import Callable, Iterable
-from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from agendaparse import __version__
 from agendaparse.cli import archive, batch, check, explain, inspect, parse, remove, review, search, timeline
-from agendaparse.cli.shell import ON_WINDOWS, LiteralGroup, PathCommand
+from agendaparse.cli.shell import LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
 
 _COMMANDS: tuple[Callable[..., None], ...] = (
@@ -24,19 +22,11 @@ _COMMANDS: tuple[Callable[..., None], ...] = (
 )  # fmt: skip
 
 
-def _has_c_reader() -> bool:
-    """Run the loader as a script: importing its package would load the PDF engines."""
-    loader = runpy.run_path(str(Path(__file__).parents[1] / "readers" / "pdf" / "library.py"))
-    return loader["library"]() is not None
-
-
 def _version(requested: bool) -> None:
     if requested:
         from agendaparse.grammar import precompiled
 
-        advice = "" if ON_WINDOWS else "; install with a C compiler for the faster one"  # MSVC cannot build it
-        reader = "C" if _has_c_reader() else f"Python{advice}"
-        typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION}, PDF page reader: {reader})")
+        typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION})")
         if not precompiled.is_in_use():
             typer.echo(
                 "The cache of compiled patterns is not in use, so a first parse takes twice as long. "

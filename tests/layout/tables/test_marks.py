@@ -10,7 +10,6 @@ import typst
 
 import agendaparse
 from agendaparse.readers import read
-from agendaparse.readers.pdf import compiled_scanner
 
 pytestmark = pytest.mark.extended
 
@@ -91,10 +90,3 @@ def test_a_shading_that_is_painted_through_a_clip_has_a_colour():
 
     shape = read(edited(typeset("disc", "plain"), paint)).pages[0].shapes[-1]
     assert (shape.kind, shape.fill, shape.box.width) == ("drawing", 0xFF0000, 12)
-
-
-def test_the_c_and_python_readers_agree_on_gradients(monkeypatch):
-    data = typeset("gradient disc", "grid")
-    compiled = read(data).pages[0].shapes
-    monkeypatch.setattr(compiled_scanner, "library", lambda: None)
-    assert read(data).pages[0].shapes == compiled

@@ -11,8 +11,6 @@ from agendaparse.readers import read
 from tests.readers.pdf.build import page_of, small_objects, text
 from tools.folders import FIXTURES
 
-pytestmark = pytest.mark.usefixtures("both_scanners")
-
 
 def test_a_run_has_box_baseline_and_style() -> None:
     (run,) = page_of("1 0 0 rg " + text("Cabinet")).runs

@@ -11,8 +11,6 @@ import agendaparse
 from agendaparse.readers import read
 from tests.readers.pdf.build import page_of, pdf_of, segments_of, text
 
-pytestmark = pytest.mark.usefixtures("both_scanners")
-
 
 def shown(operators: str) -> str:
     return f"BT /F1 10 Tf 100 700 Td {operators} ET "

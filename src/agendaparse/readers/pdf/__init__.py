@@ -23,7 +23,6 @@ from agendaparse.limits import MAX_PAGES
 from agendaparse.readers.invisible import count_words, invisible_words
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
 from agendaparse.readers.pdf.blackouts import close_gaps
-from agendaparse.readers.pdf.compiled_scanner import scanner_for
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
@@ -34,6 +33,7 @@ from agendaparse.readers.pdf.opening import encodable_password, open_structure, 
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pdf.rendering import count_pages
+from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
@@ -114,7 +114,7 @@ def read_pdf(
         notes += _invisible_text(read)
         notes += _attachments(structure)
 
-        tags = _read_tags(structure, source, None if pages is None else set(numbers), notes)
+        tags = _read_tags(structure, None if pages is None else set(numbers), notes)
         attach_alt_texts(read, tags)
         notes += _read_text_pictures(document, read, counter, ocr=bool(ocr))
         with pdfium_lock():
@@ -171,7 +171,7 @@ def _read_pages(
 ) -> Iterator[Page]:
     """Read the pages with PDFium. Other threads can use it between two pages."""
     with pdfium_lock():
-        scanner = scanner_for(document, hidden_layers)
+        scanner = PageScanner(document, hidden_layers)
     guard = Guard(structure) if structure else None
     checks = guard.check_pages(numbers) if guard else repeat((None, False))
     for number, (problem, refused) in zip(numbers, checks, strict=False):
@@ -241,13 +241,11 @@ def _read_text_pictures(
     return [picture_not_read(page, box, "OCR is not installed" if ocr else "OCR is off") for page, box in pictures]
 
 
-def _read_tags(
-    structure: pikepdf.Pdf | None, source: Source, pages: Container[int] | None, notes: list[Notice]
-) -> list[Tag]:
+def _read_tags(structure: pikepdf.Pdf | None, pages: Container[int] | None, notes: list[Notice]) -> list[Tag]:
     if structure is None:
         return []
     try:
-        return read_tags(structure, source, pages)
+        return read_tags(structure, pages)
     except STRUCTURE_ERRORS as error:
         reraise_interruption(error)
         message = f"The structure tree is damaged and was not used: {reason_of(error)}"

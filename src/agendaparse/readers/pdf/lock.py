@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from agendaparse.runtime.locks import ProcessLock
 
-_LOCK = ProcessLock()  # it also guards the static buffers of `page.c`
+_LOCK = ProcessLock()
 
 
 @contextmanager

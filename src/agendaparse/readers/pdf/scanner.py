@@ -1,7 +1,7 @@
 """Read the text, shapes, images and links of a page in one pass of PDFium.
 
 PDFium keeps text objects as the producer wrote them, usually a whole phrase each, so walking objects costs a tenth of
-walking characters. This is the reference for `page.c`, and the fallback if that was not compiled.
+walking characters.
 """
 
 from __future__ import annotations

@@ -49,8 +49,6 @@ class _Joint(NamedTuple):
 def without_false_spaces(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix) -> str:
     """Replace the spaces that PDFium generated inside the words of one text object by `REMOVED`.
 
-    `has_false_space` in `page.c` picks the objects for which this may change anything.
-
     Args:
         run: The text object.
         raw: Its characters as PDFium lists them.

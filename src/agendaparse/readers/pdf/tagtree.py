@@ -1,7 +1,4 @@
-"""Read the structure tree. PDFium's own interface to it drops empty cells, which shifts the columns of a table.
-
-The C library walks the tree if it can. `_TreeReader` is the reference and the fallback.
-"""
+"""Read the structure tree. PDFium's own interface to it drops empty cells, which shifts the columns of a table."""
 
 from __future__ import annotations
 
@@ -12,11 +9,6 @@ import pikepdf
 from pydantic_core import from_json  # three times as fast as `json`
 
 from agendaparse.document import Tag
-from agendaparse.readers.pdf.compiled_tagtree import LEAF, FlatTree, read_flat_tree
-from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
-from agendaparse.readers.pdf.library import library
-from agendaparse.readers.source import Source
-from agendaparse.runtime.interruptions import reraise_interruption
 
 MAX_DEPTH = 200
 MAX_ELEMENTS = 400_000
@@ -32,41 +24,22 @@ Dictionary = dict[str, Any]
 """A PDF dictionary in qpdf's JSON: "/P" is a name, "12 0 R" a reference and "u:text" a string."""
 
 
-def read_tags(pdf: pikepdf.Pdf, source: Source, pages: Container[int] | None = None) -> list[Tag]:
+def read_tags(pdf: pikepdf.Pdf, pages: Container[int] | None = None) -> list[Tag]:
     """Return the roots of the structure tree, which are none if the file is not tagged.
 
     Args:
         pdf: The open file.
-        source: The same file.
         pages: If given, only content on these PDF pages is kept.
     """
     # Most tagged files have /MarkInfo, and a test for /StructTreeRoot makes qpdf parse a whole object stream.
     if "/MarkInfo" not in pdf.Root and "/StructTreeRoot" not in pdf.Root:
         return []
-    children = _read_in_c(pdf, source)
-    if children is None:
-        children = _read_in_python(pdf)
-    return [child for child in (children if pages is None else _on_pages(children, pages)) if isinstance(child, Tag)]
-
-
-def _read_in_c(pdf: pikepdf.Pdf, source: Source) -> Children | None:
-    compiled = library()
-    if compiled is None or not hasattr(pdf, "get_xref_table"):  # older versions of pikepdf lack it
-        return None
-    try:
-        flat = read_flat_tree(pdf, source, compiled, MAX_ELEMENTS)
-        return flat and _TreeReader(pdf, flat.role_map and _parse(flat.role_map)).build(flat)
-    except STRUCTURE_ERRORS as error:  # qpdf may be able to repair the damage
-        reraise_interruption(error)
-        return None
-
-
-def _read_in_python(pdf: pikepdf.Pdf) -> Children:
     root = pdf.Root.get("/StructTreeRoot")
     if not isinstance(root, pikepdf.Dictionary) or "/K" not in root:
         return []
     entries = _to_json(root)
-    return _TreeReader(pdf, entries.get("/RoleMap")).read(entries["/K"])
+    children = _TreeReader(pdf, entries.get("/RoleMap")).read(entries["/K"])
+    return [child for child in (children if pages is None else _on_pages(children, pages)) if isinstance(child, Tag)]
 
 
 def _on_pages(children: Children, pages: Container[int]) -> Children:
@@ -92,29 +65,6 @@ class _TreeReader:
         self._role_map = {name: role for name, role in entries if isinstance(role, str)}
         self._page_numbers: dict[str, int] = {}
         self._elements_left = MAX_ELEMENTS
-
-    def build(self, flat: FlatTree) -> Children:
-        """Build the tree from the nodes that the C library found."""
-        roles = [self._standard_role(_parse(name)) for name in flat.names]
-        children_of: list[Children] = [[]]  # of the root, and then of each element
-        for parent, name, first, second, alt in flat.nodes:
-            if name == LEAF:
-                children_of[parent].append((first, second))
-            elif (role := roles[name]) in _TRANSPARENT:
-                children_of.append(children_of[parent])
-            else:
-                tag = Tag(role, [], first, second) if role in _CELLS else Tag(role, [])
-                if alt >= 0:
-                    tag.alt = self._listed_alt(*flat.alts[alt])
-                children_of[parent].append(tag)
-                children_of.append(tag.children)
-        return children_of[0]
-
-    def _listed_alt(self, value: bytes, number: int, generation: int) -> str | None:
-        """The alternative text that the C library found. Only qpdf can decrypt it or follow a reference."""
-        if value.startswith((b"(", b"<")) and not self._pdf.is_encrypted:
-            return self._alt({"/Alt": _parse(value)})
-        return self._alt(_to_json(self._pdf.get_object(number, generation)))
 
     def read(self, kids: Any) -> Children:
         """Walk the tree through qpdf, from the /K entry of its root."""
@@ -181,10 +131,6 @@ class _TreeReader:
         if not isinstance(value, str):
             return ""
         return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")
-
-
-def _parse(text: bytes) -> Any:
-    return _to_json(pikepdf.Object.parse(text))
 
 
 def _to_json(value: pikepdf.Object) -> Any:
