@@ -7,18 +7,13 @@ from pathlib import Path
 
 import pytest
 from openpyxl import load_workbook
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.cli import app
 from agendaparse.corrections import Change, correct
 from agendaparse.errors import AgendaParseWarning
 from tests.archive import small
-from tests.versions.archives import STORED
-from tests.versions.saved_work import unpack
-from tools.releases import RELEASES
 
 PORCH = "31/0412/FUL - 4 Mill Lane - Erection of a porch"
 GARAGE = "31/0500/FUL - 9 Ash Road - Detached garage"
@@ -144,24 +139,3 @@ def test_from_agenda_to_decision_and_out_of_the_archive(tmp_path):
     agendaparse.remove_papers(tmp_path / "archive", "agenda.txt")
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         assert len(archive.tables.all_agenda_applications) == 0
-
-
-def test_an_older_archive_asks_for_another_batch(tmp_path):
-    unpack(STORED / f"{RELEASES[0]}.tar.xz", tmp_path)
-    folder = str(tmp_path / "archive")
-    with agendaparse.open_archive(folder) as archive:
-        with pytest.warns(AgendaParseWarning, match="agendaparse batch"):
-            assert archive.tables.agenda_applications.to_frame().empty
-        with pytest.warns(AgendaParseWarning, match="agendaparse batch"):
-            archive.export(tmp_path / "packs.jsonl")
-        assert "batch" in str(archive.tables.agenda_applications)
-    export = ["export", folder, "--to", "csv", "-o", str(tmp_path / "tables")]
-    for command in (["query", folder, "from agenda_applications"], export):
-        assert "agendaparse batch" in " ".join(CliRunner().invoke(app, command).output.split())
-    assert "before JSON 1.13" in CliRunner().invoke(app, ["check", folder]).output
-
-
-def test_an_older_result_asks_to_be_parsed_again():
-    older = agendaparse.parse_text(agenda()).model_copy(update={"schema_version": "1.12"})
-    with pytest.warns(AgendaParseWarning, match="Parse it again"):
-        older.to_frame("agenda_applications")

@@ -1,22 +1,16 @@
 """The column `warning_codes` marks the rows of one minute, and displays mark that minute."""
 
 import io
-import json
-import tarfile
-import warnings
 
 import pandas as pd
-import pyarrow as pa
 import pytest
 from rich.console import Console
 
 import agendaparse
-from agendaparse import AgendaPack, AgendaParseWarning
 from agendaparse.cli.summary import print_summary
 from agendaparse.models import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from tests.pipeline.checks.warned_minutes import MISCOUNT, minutes_text
-from tests.versions.archives import STORED
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 
@@ -100,103 +94,3 @@ def test_displays_mark_the_minute(pack):
     assert console.file.getvalue().count(note) == pack._repr_html_().count(note) == 2  # the pack, and the minute
     assert [note in str(item) for item in minutes.items] == [False, True, False]
     assert [note in str(minutes.items[index : index + 1]) for index in range(3)] == [False, True, False]
-
-
-def older(text):
-    stored = json.loads(agendaparse.parse_text(text).to_json()) | {"schema_version": "1.13"}
-    for diagnostic in stored["diagnostics"]:
-        del diagnostic["minutes_index"], diagnostic["item_index"]
-    return AgendaPack.from_json(json.dumps(stored))
-
-
-@pytest.mark.parametrize(
-    "call",
-    [
-        lambda pack: pack.to_frame("decisions", brief=True),
-        lambda pack: pack.minutes.to_frame(brief=True),
-        lambda pack: pack.minutes[0].decisions().to_frame(tidy=True),
-        lambda pack: pack.to_frame("decisions", tidy=True),
-        lambda pack: pack.to_frame("decisions"),
-    ],
-)
-def test_a_flagged_older_result_has_no_column_and_its_released_calls_do_not_warn(call):
-    flagged = call(older(TEXT))
-    clean = call(older(TEXT.replace("(4)", "(3)")))
-    assert len(flagged)
-    assert [*flagged.columns, "warning_codes"] == list(clean.columns)
-
-
-def test_a_flagged_older_result_says_that_it_cannot_know_the_diagnostics_of_a_minute():
-    with pytest.warns(AgendaParseWarning, match="Parse it again"):
-        assert older(TEXT).minutes[0].diagnostics_for(12) == ()
-    assert older(TEXT.replace("(4)", "(3)")).minutes[0].diagnostics_for(12) == ()
-
-
-@pytest.fixture
-def older_archive(tmp_path):
-    with tarfile.open(STORED / "2d67e37e.tar.xz") as packed:
-        packed.extractall(tmp_path, filter="data")
-    return tmp_path / "archive"
-
-
-def warnings_about_codes(call):
-    with warnings.catch_warnings(record=True) as raised:
-        warnings.simplefilter("always")
-        call()
-    return [warning for warning in raised if "warning_codes" in str(warning.message)]
-
-
-@pytest.mark.extended
-def test_the_frames_of_an_older_archive_lack_the_column_unless_it_is_named(older_archive):
-    with agendaparse.open_archive(older_archive) as archive:
-        decisions = archive.tables.decisions
-        for frame in (decisions.to_frame(), decisions.to_frame(tidy=True), decisions.to_frame(brief=True)):
-            assert len(frame) == len(decisions) > 0
-            assert "warning_codes" not in frame
-        for call in (
-            lambda: decisions.to_frame("warning_codes"),
-            lambda: decisions.to_polars("warning_codes"),
-            lambda: decisions.where(warning_codes=None),
-            lambda: archive.sql("select WARNING_CODES from decisions").fetchall(),
-        ):
-            with pytest.warns(AgendaParseWarning, match="before version 0.19"):
-                assert len(call()) == len(decisions)
-
-
-@pytest.mark.extended
-def test_each_way_to_read_the_column_of_older_results_warns_once(older_archive, tmp_path):
-    (tmp_path / "may.txt").write_text(TEXT, "utf8")
-    agendaparse.run_batch([tmp_path / "may.txt"], older_archive, workers=0)
-    with agendaparse.open_archive(older_archive) as archive:
-        decisions = archive.tables.decisions
-        for call in (
-            decisions.to_frame,
-            decisions.to_polars,
-            decisions.to_arrow,
-            decisions.rows,
-            lambda: list(decisions.batches()),
-            lambda: pa.table(decisions),
-            lambda: decisions.to_frame(brief=True),
-            lambda: archive.tables.motions.to_frame(tidy=True),
-            lambda: archive.sql("from decisions"),
-            lambda: archive.export(tmp_path / "tables"),
-            lambda: archive.export(tmp_path / "tables.sqlite"),
-        ):
-            [warning] = warnings_about_codes(call)
-            assert ("agendaparse batch" in str(warning.message), warning.filename) == (True, __file__)
-        for call in (
-            lambda: decisions.rows("text"),
-            lambda: decisions.to_frame("text", tidy=True),
-            archive.tables.attendance.to_frame,
-            archive.tables.recommendation_outcomes.rows,
-            lambda: archive.sql("select text from decisions"),
-            lambda: archive.export(tmp_path / "packs.jsonl"),
-        ):
-            assert not warnings_about_codes(call)
-        with pytest.warns(AgendaParseWarning):
-            assert set(decisions.to_frame(brief=True).warning_codes.dropna()) == {CODE}
-
-
-def test_the_export_of_a_flagged_older_result_warns(pack, tmp_path):
-    assert len(warnings_about_codes(lambda: older(TEXT).export(tmp_path / "older"))) == 1
-    assert not warnings_about_codes(lambda: pack.export(tmp_path / "new"))

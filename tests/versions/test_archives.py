@@ -12,7 +12,7 @@ from tests.versions.archives import STORED, contents
 from tests.versions.saved_work import unpack
 from tools.releases import RELEASES, releases_from
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.filterwarnings("ignore:Results that an earlier version")]
 
 WITH_FIXED_ORDER = releases_from("f527a7e5")  # the first to promise that new columns come last
 # These are worked out from the stored rows, so a better rule may change their length.
@@ -25,7 +25,6 @@ def stored_by(release, folder):
     return folder / "archive", json.loads((folder / "contents.json").read_text("utf8"))
 
 
-@pytest.mark.filterwarnings("ignore:`agenda_applications` leaves out", "ignore:`warning_codes` is empty")
 @pytest.mark.parametrize("release", RELEASES[::-1])
 def test_a_released_archive_keeps_its_rows_and_the_order_of_its_columns(release, tmp_path):
     folder, before = stored_by(release, tmp_path)
@@ -41,7 +40,7 @@ def test_a_released_archive_keeps_its_rows_and_the_order_of_its_columns(release,
             assert now["rows"][table] >= before["rows"][table], table
 
 
-@pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
+@pytest.mark.filterwarnings("error:(?!Results that an earlier version):agendaparse.AgendaParseWarning")
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_released_archive_has_every_view(release, tmp_path):
     folder, _ = stored_by(release, tmp_path)

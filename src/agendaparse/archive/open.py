@@ -43,8 +43,14 @@ def open_archive(path: str | os.PathLike[str], **options: Any) -> Archive:
     Raises:
         SourceError: There is no archive at the path, or a later version wrote it.
         UsageError: A library that archives need is not installed.
+
+    Warns:
+        AgendaParseWarning: An earlier version stored some results, so they lack what a new `batch` would give.
     """
     with archive_needed():
+        from agendaparse.archive.old_rows import warn_of_older_results
         from agendaparse.archive.reader import Archive
         from agendaparse.archive.storage.folder import open_store
-    return Archive(open_store(path, **options))
+    archive = Archive(open_store(path, **options))
+    warn_of_older_results(archive.catalogue)
+    return archive

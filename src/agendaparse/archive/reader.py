@@ -23,7 +23,6 @@ from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
-from agendaparse.archive.query.table_notes import warn_about_table
 from agendaparse.archive.query.tables import Tables, cited_files, load_pack
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.query.timeline import (
@@ -375,8 +374,6 @@ class Archive(ArchiveResult):
         from agendaparse.archive.export.rowsets import ArchiveRows
 
         write = exporter_for(path, to, bom=bom)
-        if to != "chunks":
-            warn_about_table("agenda_applications", self._catalogue, stacklevel=3)
         return write(ArchiveRows(self))
 
     @checks_types()

@@ -34,7 +34,7 @@ from agendaparse.cli.output import (
     write_rows,
 )
 from agendaparse.cli.reading import ParseOptions
-from agendaparse.display.console import escape_controls, print_message
+from agendaparse.display.console import escape_controls
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.utils.advice import warn_caller
 
@@ -132,7 +132,6 @@ def export(
             from agendaparse.archive.export.formats import FORMS
             from agendaparse.archive.export.formats import export as write
             from agendaparse.archive.export.jsonl import chunk_lines, pack_lines
-            from agendaparse.archive.query.table_notes import note_on_table
             from agendaparse.models.chunk import MAX_CHARS
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
@@ -144,10 +143,6 @@ def export(
             source,
             ParseOptions(checked_pages(pages), password, engine, ocr, input_format, profile=load_profile(profile)),
         )
-        if to == "chunks":
-            _warn_of_missing_text(rows)
-        elif note := note_on_table("agenda_applications", rows.reader("files").catalogue):
-            print_message(note)
         if output == "-":
             if to not in ("jsonl", "chunks"):
                 raise UsageError(f"{to} cannot be written to standard output.", remedy="Give a path with -o.")
@@ -174,16 +169,6 @@ def _check_chosen_name(path: Path, form: str) -> None:
         raise UsageError(
             f"{str(path)!r} exists and is not an earlier export, or has been changed since, so nothing was written.",
             remedy="Name the output file with -o. A file that you name is replaced.",
-        )
-
-
-def _warn_of_missing_text(rowset: Rowset) -> None:
-    """Report papers that an earlier version stored without their text, since they give no chunks."""
-    from agendaparse.archive.export.rowsets import rows
-
-    if count := len({row["pack"] for row in rows(rowset, "sections") if row["block_count"] is None}):
-        print_message(
-            f"Papers stored without their text give no chunks: {count}. Run `agendaparse batch` on them again."
         )
 
 

@@ -12,8 +12,6 @@ from agendaparse.exporters.brief import brief_frame
 from agendaparse.exporters.pack_lists import LISTS, records_of
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
 from agendaparse.models.context.parents import parent_pack
-from agendaparse.models.minute_warnings import WARNING_CODES, are_warnings_known
-from agendaparse.models.pack import minor_version
 from agendaparse.tabular.brief import TABLE_CONTENT
 from agendaparse.tabular.cells import flat
 from agendaparse.tabular.meeting_context import context_of
@@ -30,8 +28,6 @@ if TYPE_CHECKING:
 
 CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
 """Columns for the meeting, agenda item and table of a row."""
-
-_LISTED_SINCE = 13  # the minor version of the JSON that added `AgendaItem.applications`
 
 _FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
     "source": Source,
@@ -65,8 +61,6 @@ def _note_on_table(pack: AgendaPack, table: str) -> str | None:
     """Say what a table leaves out and how to get it, or return None."""
     if table == "applications" and not records_of(pack, table) and records_of(pack, "agenda_applications"):
         return NO_DECIDED_APPLICATIONS
-    if table == "agenda_applications" and pack.agenda and minor_version(pack.schema_version) < _LISTED_SINCE:
-        return "This result was stored before version 0.15, so its agenda lists no applications. Parse it again."
     return None
 
 
@@ -78,12 +72,8 @@ def _linked_frame(pack: AgendaPack, table: str, *, tidy: bool, brief: bool) -> p
 
         reader = _tables_of(pack)[table]
     if brief:
-        frame = brief_table(reader)
-    elif tidy:
-        frame = tidy_table(reader)
-    else:
-        frame = _flat_frame(reader)
-    return frame if are_warnings_known(pack.minutes) else frame.drop(columns=WARNING_CODES, errors="ignore")
+        return brief_table(reader)
+    return tidy_table(reader) if tidy else _flat_frame(reader)
 
 
 def _what_needs_archive(table: str) -> str:

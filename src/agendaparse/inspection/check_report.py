@@ -14,6 +14,7 @@ from agendaparse.inspection.changes import ProfileComparison
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.common import describe_start
 from agendaparse.models.lists import RecordTuple, Result
+from agendaparse.models.older_results import Lacks, notice_of
 from agendaparse.models.seriousness import seriousness, warnings_in
 from agendaparse.pipeline.checks.profile_entries import describe_unmatched
 from agendaparse.utils.grouping import group_by
@@ -49,9 +50,6 @@ class CheckedPaper(Result):
         review: Returns the review page as HTML; None if there is no result.
         findings: The warnings that are not in its result, such as those from comparing it with the other papers of its
             archive. Their codes are among the `reasons`.
-        lacks_vote_links: Whether it has resolutions and was stored before JSON 1.4, which links them to their votes.
-        lacks_narrative: Whether it has minutes and was stored before JSON 1.5, which has the decisions without a cue.
-        lacks_agenda_applications: Whether it has an agenda and was stored before JSON 1.13, which lists these.
     """
 
     source: str
@@ -64,9 +62,7 @@ class CheckedPaper(Result):
     review: Callable[[], str] | None = field(default=None, repr=False, compare=False)
     _warnings: tuple[Diagnostic, ...] | None = field(default=None, repr=False, compare=False)
     findings: tuple[Diagnostic, ...] = ()
-    lacks_vote_links: bool = False
-    lacks_narrative: bool = False
-    lacks_agenda_applications: bool = False
+    _lacks: Lacks = field(default=(), repr=False, compare=False)
 
     @cached_property
     def warnings(self) -> RecordTuple[Diagnostic]:
@@ -176,15 +172,8 @@ class CheckReport(Result):
             notes.insert(0, f"The files are in {folder}")
         if count := len(self.not_assessed):
             notes.append(f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again.")
-        if count := sum(paper.lacks_vote_links for paper in self.papers):
-            advice = "`decisions` leaves out their votes where an item has several decisions. Parse them again."
-            notes.append(f"Papers with resolutions that were stored before JSON 1.4: {count:,}.\n{advice}")
-        if count := sum(paper.lacks_narrative for paper in self.papers):
-            advice = "They lack the decisions in narrative and the details of interests. Parse them again."
-            notes.append(f"Papers with minutes that were stored before JSON 1.5: {count:,}.\n{advice}")
-        if count := sum(paper.lacks_agenda_applications for paper in self.papers):
-            advice = "They lack the applications that they list. Parse them again, or run `agendaparse batch` again."
-            notes.append(f"Agendas that were stored before JSON 1.13: {count:,}.\n{advice}")
+        if notice := notice_of(paper._lacks for paper in self.papers):
+            notes.append(notice)
         if self.skipped:
             notes.append(f"Skipped because they are not papers or results: {len(self.skipped):,}.")
         if self.comparison is not None:

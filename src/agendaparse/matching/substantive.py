@@ -19,11 +19,10 @@ def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
 
 
 def _in_minutes(minutes: Minutes) -> Minutes:
-    return minutes.model_copy(update={"items": tuple(map(with_wordings, minutes.items))})
+    return minutes.model_copy(update={"items": tuple(map(_with_wordings, minutes.items))})
 
 
-def with_wordings(item: MinuteItem) -> MinuteItem:
-    """Do the same for the substantive motions of one minute."""
+def _with_wordings(item: MinuteItem) -> MinuteItem:
     motions = tuple(_worded(item, index) for index in range(len(item.motions)))
     return item if motions == item.motions else item.model_copy(update={"motions": motions})
 

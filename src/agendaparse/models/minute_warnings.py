@@ -25,5 +25,5 @@ def warning_codes(*records: object) -> str | None:
 
 
 def are_warnings_known(records: Iterable[object]) -> bool:
-    """False if a record is in no pack, or in an older result whose warnings do not name their minutes."""
-    return all(origin and not origin.has_unlinked_warnings for origin in map(origin_of, records))
+    """False if a record is in no pack."""
+    return all(map(origin_of, records))

@@ -21,7 +21,6 @@ from agendaparse.models.context.parents import Origin
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
 from agendaparse.tabular.names import canonical_name, committee_name, may_be_spelling_of, meeting_key, normalise_name
-from agendaparse.tabular.old_diagnostics import upgrade_inference
 
 FROM_OTHER_PAPERS: Final = ("pack", "members")
 """The values of `council_from` for a paper that names no council, and was given one by linking."""
@@ -218,7 +217,7 @@ def _council_names(pack: AgendaPack) -> list[str]:
 
 def _inferred_names(pack: AgendaPack) -> frozenset[str]:
     """The names of councils that the parser took from running text or file properties, as its diagnostics report."""
-    notes = [upgrade_inference(note) for note in pack.diagnostics if note.code in _INFERRED_CODES]
+    notes = [note for note in pack.diagnostics if note.code in _INFERRED_CODES]
     quoted = [normalise_name(note.value) for note in notes if note.value]
     return frozenset(name for name in _council_names(pack) if any(normalise_name(name) in text for text in quoted))
 

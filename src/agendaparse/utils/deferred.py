@@ -22,6 +22,7 @@ _FUNCTIONS: Final = {
     "frame": ("agendaparse.exporters.frames", "rag_frame"),
     "table_frame": ("agendaparse.exporters.frames", "table_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
+    "upgrade": ("agendaparse.matching.upgrade", "upgrade"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
     "find_line_starts": ("agendaparse.models.context.origins", "find_line_starts"),

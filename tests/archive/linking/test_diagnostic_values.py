@@ -6,10 +6,11 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.old_rows import upgrade_weekday_mismatch
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.matching.upgrade import upgrade
 from agendaparse.models import Diagnostic
 from agendaparse.tabular.meeting_context import context_of
-from agendaparse.tabular.old_diagnostics import upgrade_weekday_mismatch
 from tests.archive.papers import minutes
 from tests.archive.small import ASHWICK, ELMBURY, add
 
@@ -41,7 +42,7 @@ def test_the_given_council_replaces_only_an_inferred_one(changes, heading, code,
     pack = agendaparse.parse(minutes(council=heading).encode())
     pack = pack.model_copy(update={"minutes": (pack.minutes[0].model_copy(update={"council": ELMBURY}),)})
     pack = reworded(pack, changes, Diagnostic(code=code, message=OLD_MESSAGES[code].format(value), value=value))
-    assert context_of(pack, ASHWICK).council == expected
+    assert context_of(upgrade(pack), ASHWICK).council == expected
 
 
 @VERSIONS

@@ -8,7 +8,6 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from tools.folders import ROOT
 
 pytest.importorskip("pyarrow")
 from agendaparse.archive.linking.links import update_links
@@ -49,7 +48,7 @@ def paper(month, first, approved, present=ALL, lost=()):
     return pack.model_copy(update={"source": source, "minutes": (minutes,)})
 
 
-def archive_of(folder, packs, version="0.4.0.6"):
+def archive_of(folder, packs, version=None):
     store = open_store(folder, create=True)
     write_chunk(store, "c1", [small.store_pack(store, one, one.source.name) | {"version": version} for one in packs])
     update_links(store)
@@ -104,13 +103,6 @@ def test_control_characters_in_a_file_name_are_escaped(tmp_path):
     unread = unread.model_copy(update={"source": unread.source.model_copy(update={"name": "a\x1bb.md"})})
     with archive_of(tmp_path, [paper("May", 1, "4 April"), unread]) as opened:
         assert "a\\u001bb.md" in run("check", opened.store.url).stdout
-
-
-@pytest.mark.extended
-def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
-    with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
-        assert "stored before JSON 1.4: 1." in str(agendaparse.check(old))
-    assert "stored before JSON 1.4: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
 @pytest.mark.extended
@@ -239,7 +231,7 @@ def test_a_meeting_without_any_decision_is_listed(tmp_path):
     text = MINUTES.format(month="June", first=3, second=4, approved="", present=ALL).partition("## ")[0]
     talk = agendaparse.parse(f"{text}## 3. Stile\n\nIt is loose.\n\n## 4. Gate\n\nIt creaks.\n".encode())
     talk = talk.model_copy(update={"source": m.Source(name="<June>.md", sha256=talk.source.sha256)})
-    with archive_of(tmp_path, [paper("May", 1, "4 April"), talk], "0.5.0.9") as opened:
+    with archive_of(tmp_path, [paper("May", 1, "4 April"), talk]) as opened:
         report = opened.check()
     assert [(one.source, one.reasons) for one in report.needing_review] == [("<June>.md", ("nothing-decided",))]
     assert report.notes == [
@@ -248,11 +240,6 @@ def test_a_meeting_without_any_decision_is_listed(tmp_path):
     assert (
         "&lt;June&gt;.md, line 1</div><div>No decision was read in the minutes of 2030-06-04." in report._repr_html_()
     )
-
-
-def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):
-    assert "stored before JSON 1.5: 6." in str(archive.check())
-    assert "stored before JSON 1.5: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
 @pytest.mark.extended

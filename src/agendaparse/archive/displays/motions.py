@@ -12,8 +12,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
 from agendaparse.display.debates import debate_of
 from agendaparse.display.view import OutlineLine, Tally
-from agendaparse.matching.substantive import with_wordings
-from agendaparse.models import MinuteItem, MinuteParagraph, Motion, Person, Resolution, Vote, VoteSide
+from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
 
 _SIDES = ("ayes", "noes", "abstentions")
 _LINE_START = re.compile(
@@ -52,25 +51,18 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
     decisions = grouped(tables["all_resolutions"].filter(wanted).rows("minute", "motion", "text", "basis"), "minute")
     voted = tables["all_votes"].filter(is_in("motion", [row["id"] for row in motions]))
     votes = {row["motion"]: row for row in voted.rows()}
-    # Before 0.20, a substantive motion was stored without its wording. The minute's text may rule out the original's.
-    unworded = {row["minute"] for row in motions if row["kind"] == "substantive" and not row["text"]}
-    printed = tables["all_paragraphs"].filter(is_in("record", unworded)).rows("record", "text") if unworded else []
-    paragraphs = grouped(printed, "record")
     summaries = {}
     for minute, rows in grouped(motions, "minute").items():
-        item = with_wordings(_item(rows, votes, decisions[minute], paragraphs[minute]))
+        item = _item(rows, votes, decisions[minute])
         for row, motion in zip(rows, item.motions, strict=True):
             summaries[row["id"]] = _summary(motion, with_names=with_names)
     return summaries
 
 
-def _item(
-    motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row], paragraphs: Sequence[Row]
-) -> MinuteItem:
-    """The motions of a minute, the decisions that record them and its paragraphs, as records."""
+def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:
+    """The motions of a minute and the decisions that record them, as records."""
     indexes = {row["id"]: index for index, row in enumerate(motions)}
     return MinuteItem(
-        paragraphs=tuple(MinuteParagraph(text=row["text"]) for row in paragraphs),
         motions=tuple(_motion(row, votes.get(row["id"])) for row in motions),
         resolutions=tuple(
             Resolution(text=row["text"], basis=row["basis"] or "cue", motion_index=indexes[row["motion"]])

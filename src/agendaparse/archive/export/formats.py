@@ -25,7 +25,6 @@ FORMS: Final[dict[str, tuple[str, Callable[..., list[Path]]]]] = {
 }
 """Format → the suffix of its file or folder, and its writer."""
 
-_FORMS_WITH_TABLES: Final = ("sqlite", "csv", "excel")
 _FORM_BY_SUFFIX: Final = {".xlsx": "excel", "": "csv", ".sqlite": "sqlite", ".db": "sqlite", ".jsonl": "jsonl"}
 
 
@@ -41,8 +40,6 @@ def export(rowset: Rowset, form: str, target: Path, **options: int) -> list[Path
     Returns:
         The files written: `target`, files inside it, or files beside it that start with its name.
     """
-    if form in _FORMS_WITH_TABLES:
-        rowset.warn_of_empty_codes()
     return FORMS[form][1](rowset, target, **options)
 
 

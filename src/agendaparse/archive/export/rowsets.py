@@ -10,18 +10,15 @@ import pyarrow as pa
 
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.people import Aliases
-from agendaparse.archive.query.table_notes import warn_about_older_minutes
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.models import AgendaPack, TextChunk
-from agendaparse.models.minute_warnings import are_warnings_known
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.rows import with_column
-from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -43,9 +40,6 @@ class Rowset(Protocol):
 
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
-
-    def warn_of_empty_codes(self) -> None:
-        """Warn if `warning_codes` is empty for flagged results, because they are too old."""
 
 
 @dataclass(frozen=True)
@@ -69,10 +63,6 @@ class ArchiveRows:
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
         return self.archive.chunks(max_chars)
-
-    def warn_of_empty_codes(self) -> None:
-        """Warn if `warning_codes` is empty for flagged results, because they are too old."""
-        warn_about_older_minutes(self.archive.tables.catalogue)
 
 
 class PackRows:
@@ -104,14 +94,6 @@ class PackRows:
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
         return (chunk for pack in self._packs.values() for chunk in pack.chunks(max_chars))
-
-    def warn_of_empty_codes(self) -> None:
-        """Warn if `warning_codes` is empty for flagged results, because they are too old."""
-        if count := sum(not are_warnings_known(pack.minutes) for pack in self._packs.values()):
-            warn_caller(
-                f"`warning_codes` is empty for the flagged results that were stored before version 0.19: {count:,}. "
-                "To fill it, run `agendaparse export` on the papers themselves, or parse them again."
-            )
 
 
 def linked_tables(

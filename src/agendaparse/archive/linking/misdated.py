@@ -8,10 +8,10 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import DOUBTFUL_DATE
+from agendaparse.archive.old_rows import upgrade_weekday_mismatch
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.old_diagnostics import upgrade_weekday_mismatch
 
 
 def doubtful_dates(catalogue: Catalogue, keys: Collection[str | None]) -> Iterator[Row]:

@@ -1,7 +1,6 @@
 """The view `decisions`: each decision once, however it was minuted, and those of single members and officers.
 
-Since JSON 1.5 every decision is a resolution, and the view adds only the procedural motions. An earlier result has only
-the resolutions with a cue, so the view also works out which of its carried motions are further decisions.
+Every decision in minutes is a resolution, so the view adds only the procedural motions.
 """
 
 from __future__ import annotations
@@ -13,14 +12,14 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.old_rows import upgrade_resolutions
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.matching.titles import share_in, term_list
+from agendaparse.matching.repeated_motions import repeated_motions
+from agendaparse.matching.titles import term_list
 from agendaparse.tabular.definitions.link_tables import DECISIONS
-
-MIN_SHARED_WORDS = 0.6  # of the shorter text, if a resolution repeats a motion
 
 _DECIDER_LABEL: Final = regex.compile(
     r"""(?ix) \b
@@ -55,18 +54,13 @@ DECISION_SOURCES: Final = {
 
 def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, PackFile]) -> pa.Table:
     """Build the view from the rows of `DECISION_SOURCES`, and the files that they were read from."""
-    resolutions = grouped(rows["resolutions"], "minute")
+    resolutions = grouped(upgrade_resolutions(rows["resolutions"], rows["motions"], files), "minute")
     motions = grouped(rows["motions"], "minute")
     votes = {row["motion"]: row for row in rows["votes"]}
-    # A pack that is exported without an archive has no version, so only its records show how recent it is.
-    complete = {row["pack"] for row in rows["resolutions"] if row["basis"] in ("narrative", "motion")}
-    complete |= {pack for pack, file in files.items() if file.has_all_decisions}
     decisions = []
     for minute in (row for row in rows["minutes"] if row["id"] in resolutions or row["id"] in motions):
         file = files.get(minute["pack"], PackFile())
-        own = resolutions[minute["id"]], motions[minute["id"]]
-        is_complete = minute["pack"] in complete
-        for resolution, motion in _decisions_of(*own, has_links=file.has_vote_links, is_complete=is_complete):
+        for resolution, motion in _decisions_of(resolutions[minute["id"]], motions[minute["id"]]):
             row = _decision(resolution, motion)
             cited = {"file": file.name_for(row), "url": file.url, "pounds": sums_in(row["text"])}
             decisions.append(minute | votes.get(row["motion"], {}) | row | cited)
@@ -124,57 +118,16 @@ def _decision(resolution: Row | None, motion: Row | None) -> Row:
     return row | {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
 
 
-def _decisions_of(
-    resolutions: Sequence[Row], motions: Sequence[Row], *, has_links: bool, is_complete: bool
-) -> Iterator[tuple[Row | None, Row | None]]:
+def _decisions_of(resolutions: Sequence[Row], motions: Sequence[Row]) -> Iterator[tuple[Row | None, Row | None]]:
     """Yield the resolution and the motion of each decision of a minute. Only the parser pairs them."""
     by_id = {motion["id"]: motion for motion in motions}
-    carried = _deciding(motions, has_resolution=bool(resolutions))
-    if is_complete:
-        carried = [motion for motion in carried if motion["kind"] == "procedural"]
-    main = [motion for motion in carried if motion["kind"] != "procedural"]
-    if not has_links and len(resolutions) == len(main) == 1:
-        resolutions = [resolutions[0] | {"motion": main[0]["id"]}]
     yield from ((resolution, by_id.get(resolution["motion"])) for resolution in resolutions)
 
     linked = {resolution["motion"] for resolution in resolutions}
-    unlinked = [resolution for resolution in resolutions if resolution["motion"] is None]
-    rest = [motion for motion in carried if motion["id"] not in linked]
-    repeated = _repeated(unlinked, rest, by_order=not has_links)
-    yield from ((None, motion) for motion in rest if motion["id"] not in repeated)
-
-
-def _repeated(resolutions: Sequence[Row], motions: Sequence[Row], *, by_order: bool) -> set[str]:
-    """The carried motions that some resolutions without a link appear to record, and that must not count again.
-
-    A motion "that the recommendations be agreed" has none of the words of its resolution. So with `by_order`, which is
-    for results that have no links at all, any motion may be that of a resolution that is left over.
-    """
-    found: dict[int, str] = {}
-    shares = [
-        (-_shared(resolution["text"], motion["text"]), index, motion["id"])
-        for index, resolution in enumerate(resolutions)
+    procedural = {
+        motion["id"]: motion["text"]
         for motion in motions
-    ]
-    for share, index, key in sorted(shares):
-        if -share >= MIN_SHARED_WORDS and index not in found and key not in found.values():
-            found[index] = key
-    rest = [motion for motion in motions if motion["id"] not in found.values() and motion["kind"] != "procedural"]
-    vague = [motion["id"] for motion in reversed(rest) if by_order or not motion["text"]]
-    return {*found.values(), *vague[: len(resolutions) - len(found)]}
-
-
-def _deciding(motions: Sequence[Row], *, has_resolution: bool) -> list[Row]:
-    """The carried motions. An amendment only changes a motion, unless nothing else records what was decided."""
-    carried = [motion for motion in motions if motion["outcome"] == "carried"]
-    main = [motion for motion in carried if motion["kind"] != "amendment"]
-    is_settled = any(
-        motion["kind"] in ("original", "substantive") and motion["outcome"] in ("carried", "lost") for motion in motions
-    )
-    amendments = [motion for motion in carried if motion["kind"] == "amendment"]
-    return main if is_settled or has_resolution else [*main, *amendments[-1:]]
-
-
-def _shared(a: str | None, b: str | None) -> float:
-    shorter, longer = sorted((frozenset(term_list(text or "")) for text in (a, b)), key=len)
-    return share_in(shorter, longer)
+        if motion["kind"] == "procedural" and motion["outcome"] == "carried" and motion["id"] not in linked
+    }
+    repeated = repeated_motions([row["text"] for row in resolutions if row["motion"] is None], procedural)
+    yield from ((None, by_id[key]) for key in procedural if key not in repeated)

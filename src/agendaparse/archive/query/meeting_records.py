@@ -11,7 +11,6 @@ from typing import Any, NamedTuple
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import Tables, cited_files, load_pack
-from agendaparse.matching.substantive import with_substantive_wordings
 from agendaparse.models import Minutes
 from agendaparse.tabular.definitions.schema import RECORD_ID
 
@@ -34,8 +33,7 @@ def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
     files = cited_files(tables.catalogue, {pack for pack, _ in sets})
     with_attendance = {row["id"].partition("/attendance/")[0] for row in rows if "/attendance/" in row["id"]}
     for pack, key in sorted(sets, key=lambda found: (found[1] not in with_attendance, -sets[found])):
-        result = with_substantive_wordings(load_pack(tables, pack))  # it may be from before 0.20
-        stored = result.minutes[_index_in(key)]
+        stored = load_pack(tables, pack).minutes[_index_in(key)]
         own = {
             name: tuple(record for at, record in enumerate(getattr(stored, name)) if f"{key}/{name}/{at}" in current)
             for name in ("items", "attendance")

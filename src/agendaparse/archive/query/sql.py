@@ -7,11 +7,10 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
-from agendaparse.archive.query.table_notes import warn_about_older_minutes, warn_about_table
+from agendaparse.archive.query.table_notes import warn_about_table
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
-from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.utils.extras import how_to_install
 
@@ -90,8 +89,6 @@ class SqlConnection:
             raise UsageError("The statement returns no result.", remedy=_HELP)
         for name in sorted({match.lower() for match in _TABLE_READ.findall(query)}):
             warn_about_table(name, self._tables.catalogue, stacklevel=_CALLER)
-        if WARNING_CODES in query.lower() or WARNING_CODES in relation.columns:
-            warn_about_older_minutes(self._tables.catalogue)
         return relation
 
     def close(self) -> None:

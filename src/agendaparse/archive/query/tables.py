@@ -23,21 +23,19 @@ from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
-from agendaparse.archive.query.table_notes import has_only_unlinked_warnings, warn_about_older_minutes, warn_about_table
+from agendaparse.archive.query.table_notes import warn_about_table
 from agendaparse.archive.query.tidy import frame_of, tidy_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
+from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models import AgendaPack
-from agendaparse.models.minute_warnings import WARNING_CODES
-from agendaparse.tabular.definitions.columns import SCHEMA_VERSION, ArchiveTable
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING
+from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.tabular.names import ID_HASH_CHARS, name_patterns
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
-from agendaparse.utils.advice import is_users_call, warn_caller
+from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import import_pandas
 
@@ -100,7 +98,6 @@ class TableReader(ArchiveResult):
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
         """Export the rows through the Arrow C stream interface."""
-        self._warn_of_empty_codes(())
         return self.to_arrow().__arrow_c_stream__(requested_schema)
 
     @cached_property
@@ -108,17 +105,8 @@ class TableReader(ArchiveResult):
         """The Parquet files as one Arrow dataset in the current schema, without the filter."""
         if self.compute is not None:
             return ds.dataset(self.compute())
-        schema = self.about.schema
-        store = self.catalogue.store
-        parts = self.catalogue.parts(self.name)
-        if not parts:
-            return ds.dataset(schema.empty_table())
         with self.catalogue.scanning(self.name):
-            stored = store.dataset(parts, schema)
-            is_old = outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ()))
-            if is_old or self.catalogue.repeats is not None:
-                return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
-        return stored
+            return open_table(self.catalogue, self.name)
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
@@ -161,8 +149,6 @@ class TableReader(ArchiveResult):
                 self._warn_of_unknown_name(column, value)
             elif isinstance(value, str) and column.endswith(_NORMALISED_COLUMNS):
                 self._warn_of_wrong_case(column, value)
-            elif column == WARNING_CODES:
-                warn_about_older_minutes(self.catalogue)
             field = pc.field(column)
             narrowed = narrowed.filter(field.is_null() if value is None else field == value)
         return narrowed
@@ -175,11 +161,6 @@ class TableReader(ArchiveResult):
         tables = self._tables_with_names()
         if not any(len(table.filter(pc.field(column) == name)) for table in tables):
             warn_caller(f"No {column} in the archive is called exactly {name!r}. {list_names(tables, column, name)}")
-
-    def _warn_of_empty_codes(self, columns: Collection[str]) -> None:
-        """Warn if some columns, or all if none is named, include `warning_codes`, and older results lack a value."""
-        if WARNING_CODES in (columns or self.columns):
-            warn_about_older_minutes(self.catalogue)
 
     def _warn_of_wrong_case(self, column: str, value: str) -> None:
         """Statuses and kinds are normalised: "Not started" is stored as "not_started"."""
@@ -215,10 +196,6 @@ class TableReader(ArchiveResult):
     @checks_types()
     def to_arrow(self, *columns: str) -> pa.Table:
         """Read the given columns, or all of them, as an Arrow table."""
-        if self.name == "agenda_applications":  # `rows` and the frames are read through here
-            warn_about_table(self.name, self.catalogue, stacklevel=3)
-        if is_users_call():  # the library's own queries read whole rows too
-            self._warn_of_empty_codes(columns)
         with self.catalogue.scanning(self.name):
             try:
                 return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
@@ -245,28 +222,16 @@ class TableReader(ArchiveResult):
 
         Raises:
             UsageError: Columns are named for a brief frame.
-
-        Warns:
-            AgendaParseWarning: The frame has `warning_codes`, and flagged minutes were stored before version 0.19.
         """
         if self.name == "applications":  # not in `to_arrow`, which the views also read it with
             warn_about_table(self.name, self.catalogue, stacklevel=3)
         if brief and columns:
             raise UsageError("A brief frame has fixed columns.", remedy="To choose your own, pass tidy=True instead.")
         if brief:
-            frame = brief_table(self, by_date=True)
-        elif tidy:
-            frame = tidy_table(self, columns, by_date=True)
-        else:
-            frame = frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
-        if WARNING_CODES not in frame:
-            return frame
-        if not columns and has_only_unlinked_warnings(self.catalogue):
-            return frame.drop(columns=WARNING_CODES)  # empty, it would say that no row needs a check
-        warn_about_older_minutes(self.catalogue)
-        return frame
-
-    to_pandas = to_frame
+            return brief_table(self, by_date=True)
+        if tidy:
+            return tidy_table(self, columns, by_date=True)
+        return frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
 
     @checks_types()
     def to_polars(self, *columns: str) -> pl.DataFrame:
@@ -279,7 +244,6 @@ class TableReader(ArchiveResult):
             import polars as pl
         except ImportError as error:
             raise MissingExtraError("polars is not installed.", remedy="Run: pip install polars") from error
-        self._warn_of_empty_codes(columns)
         frame = pl.from_arrow(self.to_arrow(*columns))
         assert isinstance(frame, pl.DataFrame)
         return frame
@@ -287,8 +251,6 @@ class TableReader(ArchiveResult):
     @checks_types()
     def batches(self, *columns: str) -> Iterator[pa.RecordBatch]:
         """Read the rows batch by batch, for tables that do not fit in memory."""
-        if is_users_call():
-            self._warn_of_empty_codes(columns)
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
             with self.catalogue.scanning(self.name):
@@ -299,8 +261,6 @@ class TableReader(ArchiveResult):
     @checks_types()
     def rows(self, *columns: str) -> list[dict[str, Any]]:
         """Read the rows as dictionaries, column → value."""
-        if is_users_call():
-            self._warn_of_empty_codes(columns)
         found: list[dict[str, Any]] = self.to_arrow(*columns).to_pylist()
         return found
 
@@ -477,21 +437,12 @@ def _persons(stored: TableReader) -> pa.Table:
 
 
 def _meetings(documents: TableReader) -> pa.Table:
-    """The view `meetings`. Versions before 0.4 did not store the state of minutes, so it comes from other tables."""
+    """The view `meetings`: one row for each meeting that was held."""
     table = documents.to_arrow()
     superseded = _superseded(documents.catalogue)
     not_held = table.filter(pc.field("not_held").is_valid())["meeting_key"].combine_chunks()
     table = table.filter(~pc.field("meeting_key").isin(not_held)) if len(not_held) else table
-    if not len(table.filter((pc.field("source") == "minutes") & pc.field("attendance_read").is_null())):
-        return combine_meetings(table, superseded)
-    present = TableReader("attendance", documents.catalogue).filter(pc.field("status").isin(ATTENDING))
-    read = set(pc.unique(pc.replace_substring_regex(present.to_arrow("id")["id"], RECORD_ID, r"\1")).to_pylist())
-    files = _files(documents.catalogue)
-    rows = table.to_pylist()
-    for row in rows:
-        if row["source"] == "minutes" and row["attendance_read"] is None:
-            row.update(attendance_read=row["id"] in read, needs_review=files[row["pack"]].needs_review)
-    return combine_meetings(pa.Table.from_pylist(rows, table.schema), superseded)
+    return combine_meetings(table, superseded)
 
 
 def _superseded(catalogue: Catalogue) -> set[str]:
@@ -531,16 +482,6 @@ def _preference(row: Mapping[str, Any], superseded: Container[str]) -> tuple[int
     is_supplement = bool(row["supplement"])
     is_superseded = row["id"] in superseded
     return kind, is_supplement, is_superseded, bool(row["draft"]), -published, -(row["items"] or 0), row["pack"]
-
-
-def outdated(catalogue: Catalogue, name: str) -> bool:
-    """Return whether a table has a part that needs a migration, beyond adding null columns."""
-    versions = [manifest.schema_version for manifest in catalogue.chunks.values() if name in manifest.tables]
-    return any(name in STEPS.get(step, {}) for version in versions for step in range(version, SCHEMA_VERSION))
-
-
-def _lacks_columns(stored: ds.Dataset, columns: Iterable[str]) -> bool:
-    return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())
 
 
 def load_pack(tables: Tables, pack: str) -> AgendaPack:

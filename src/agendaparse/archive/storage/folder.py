@@ -229,11 +229,11 @@ class Store:
 
     def read_pack(self, name: str) -> AgendaPack:
         """Load a stored result. `name` is the value of `files.json`."""
-        from agendaparse.models import AgendaPack  # slow to import
+        from agendaparse.models.pack import load_json  # slow to import
 
         data = self._read_expected(name, _REPAIR_RESULT)
         with self.decoding(name, _REPAIR_RESULT):
-            return AgendaPack.model_validate_json(decompress(data))
+            return load_json(decompress(data))
 
     def verify_pack(self, name: str, *, add_checksum: bool = False) -> None:
         """Raise `SourceError` if a stored result is missing or damaged.

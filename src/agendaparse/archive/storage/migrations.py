@@ -7,15 +7,17 @@ derived from the stored columns, such as a new table, needs `batch --redo`.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
-from typing import Final
+from typing import Any, Final
 
 import pyarrow as pa
 import pyarrow.compute as pc
+import pyarrow.dataset as ds
 
 from agendaparse.archive.storage.folder import Store, part_name, version_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
-from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.definitions.minutes_tables import ATTENDING
+from agendaparse.tabular.definitions.schema import RECORD_ID, TABLES
 
 Step = Callable[[pa.Table], pa.Table]
 
@@ -85,3 +87,45 @@ def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None
         else:
             part = catalogue.repeats.remove_from(read_part(catalogue.store, table, chunk), table, chunk)
             yield _conform(table, part, columns)
+
+
+def open_table(catalogue: Catalogue, table: str) -> ds.Dataset:
+    """Return all parts of a table as one dataset in the current format. It is lazy unless a part must be changed."""
+    schema = TABLES[table].schema
+    parts = catalogue.parts(table)
+    if not parts:
+        return ds.dataset(schema.empty_table())
+    found = catalogue.store.dataset(parts, schema)
+    if catalogue.repeats is not None or _needs_steps(catalogue, table) or _needs_defaults(found, table):
+        found = ds.dataset([ds.dataset(part) for part in read_parts(catalogue, table)])
+    return _with_state_of_minutes(found, catalogue) if table == "meetings" else found
+
+
+def _needs_steps(catalogue: Catalogue, table: str) -> bool:
+    versions = [manifest.schema_version for manifest in catalogue.chunks.values() if table in manifest.tables]
+    return any(table in STEPS.get(step, {}) for version in versions for step in range(version, SCHEMA_VERSION))
+
+
+def _needs_defaults(stored: ds.Dataset, table: str) -> bool:
+    columns = DEFAULTS.get(table, ())
+    return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())
+
+
+def _with_state_of_minutes(meetings: ds.Dataset, catalogue: Catalogue) -> ds.Dataset:
+    """Versions before 0.4 did not store `attendance_read` and `needs_review`, so they come from other tables."""
+    if not meetings.count_rows(filter=(pc.field("source") == "minutes") & pc.field("attendance_read").is_null()):
+        return meetings
+    present = open_table(catalogue, "attendance").to_table(["id"], filter=pc.field("status").isin(ATTENDING))
+    read = set(pc.replace_substring_regex(present["id"], RECORD_ID, r"\1").to_pylist())
+    flags = {row["pack"]: row["needs_review"] for row in parsed_files(catalogue, "needs_review")}
+    rows = meetings.to_table().to_pylist()
+    for row in rows:
+        if row["source"] == "minutes" and row["attendance_read"] is None:
+            row.update(attendance_read=row["id"] in read, needs_review=flags.get(row["pack"]))
+    return ds.dataset(pa.Table.from_pylist(rows, meetings.schema))
+
+
+def parsed_files(catalogue: Catalogue, *columns: str) -> list[dict[str, Any]]:
+    """Return `pack` and some other columns of the files that were parsed."""
+    parts = read_parts(catalogue, "files", ("pack", "status", *columns))
+    return [row for part in parts for row in part.to_pylist() if row["status"] == "parsed"]

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from agendaparse.archive.query.stored_files import has_agenda_applications, has_all_decisions, has_vote_links
 from agendaparse.archive.storage.folder import LOST_SUFFIX, DamagedArchiveError, StaleArchiveError, Store
 from agendaparse.archive.storage.recovery import verify_records
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.inspection.check_report import CheckedPaper, with_findings
 from agendaparse.inspection.checks.comparisons import compare_meetings
+from agendaparse.models.older_results import release_lacks
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -33,23 +32,13 @@ def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
     archive.catalogue.verify(archive.catalogue.table_names)
     verify_records(archive.catalogue)
     findings = compare_meetings(archive)
-    deciding, minuted, agendas = (
-        set(archive.tables[name].to_arrow("pack")["pack"].unique().to_pylist())
-        for name in ("resolutions", "minutes", "agenda_items")
-    )
     files = list(archive.tables["files"].rows(*_FILE_COLUMNS))
     read = {row["source"].rpartition(".")[0] for row in files if row["status"] != "failed"}
     for row in files:
         if row["json"] and (loss := _known_loss(archive.store, row["json"], row["source"])):
             yield CheckedPaper(row["source"], needs_review=True, reasons=("unreadable",), error=loss)
         elif row["status"] == "parsed":
-            paper = replace(
-                _from_row(archive, row),
-                lacks_vote_links=row["pack"] in deciding and not has_vote_links(row["version"]),
-                lacks_narrative=row["pack"] in minuted and not has_all_decisions(row["version"]),
-                lacks_agenda_applications=row["pack"] in agendas and not has_agenda_applications(row["version"]),
-            )
-            yield with_findings(paper, findings[row["pack"]])
+            yield with_findings(_from_row(archive, row), findings[row["pack"]])
         elif row["status"] == "failed" and not (row["reason"] == "not-a-pdf" and row["form"]):
             if _pointer_target(row["source"]) in read:
                 continue  # it has been downloaded since
@@ -82,4 +71,5 @@ def _from_row(archive: Archive, row: dict[str, Any]) -> CheckedPaper:
         row["coverage"],
         load=partial(archive.pack, row["pack"]),
         review=partial(archive.review, row["pack"]),
+        _lacks=release_lacks(row["version"]),
     )

@@ -25,12 +25,13 @@ from agendaparse.archive.inputs.found import (
     unless_working_file,
 )
 from agendaparse.archive.inputs.zips import find_in_zip
-from agendaparse.archive.open import open_archive
+from agendaparse.archive.open import archive_needed
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.inspection.check_report import CheckedPaper, CheckReport, with_findings
 from agendaparse.inspection.triage.compare import Comparer
 from agendaparse.models import AgendaPack, Diagnostic
-from agendaparse.models.pack import minor_version
+from agendaparse.models.older_results import json_lacks
+from agendaparse.models.pack import load_json
 from agendaparse.models.seriousness import warnings_in
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries, unmatched_in
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
@@ -51,9 +52,6 @@ Parser = Callable[..., AgendaPack]
 _STORED_RESULTS = (".json", ".jsonl")
 _ARCHIVE_FILES = ("packs/??/*.json.zst", "recovery/*.json.zst", "tables/files/*.parquet")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
-_VOTE_LINKS_SINCE = 4  # minor versions of the JSON
-_BASIS_SINCE = 5
-_AGENDA_APPLICATIONS_SINCE = 13
 
 
 @checks_types("profile")
@@ -110,7 +108,7 @@ def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], fil
             papers.append(_from_stored(source))
         elif isinstance(source, str | os.PathLike):
             is_url = "://" in os.fspath(source)
-            papers += open_archive(source).check().papers if is_url else files.in_path(Path(expand_home(source)))
+            papers += _from_archive(source) if is_url else files.in_path(Path(expand_home(source)))
         elif hasattr(source, "tables"):
             papers += source.check().papers
         else:
@@ -137,7 +135,7 @@ class _FileChecker:
         visits = visits or FolderVisits(path)
         try:
             if _is_archive(path):
-                yield from open_archive(path).check().papers
+                yield from _from_archive(path)
             elif path.is_dir():
                 for child in sorted(path.iterdir()):
                     if not is_hidden(child.name) and (not child.is_dir() or visits.enter(child)):
@@ -236,7 +234,7 @@ def _json_texts(file: FoundFile) -> Iterator[tuple[str, bytes]]:
 def _from_json(text: bytes, source: str) -> CheckedPaper | None:
     """Check a stored result. Return None for valid JSON that is something else."""
     try:
-        pack = AgendaPack.from_json(decode(text) or text)
+        pack = load_json(decode(text) or text)
     except ValidationError as error:
         problems = error.errors()
     else:
@@ -248,13 +246,14 @@ def _from_json(text: bytes, source: str) -> CheckedPaper | None:
 
 def _from_stored(pack: AgendaPack) -> CheckedPaper:
     """Check a result whose file is not at hand, so that its review page has no page images."""
-    version = minor_version(pack.schema_version)
-    return replace(
-        _from_pack(pack, pack.source.name or pack.source.sha256, pack.model_copy, partial(_review_page, pack)),
-        lacks_vote_links=version < _VOTE_LINKS_SINCE and any(minutes.decisions() for minutes in pack.minutes),
-        lacks_narrative=version < _BASIS_SINCE and bool(pack.minutes),
-        lacks_agenda_applications=version < _AGENDA_APPLICATIONS_SINCE and bool(pack.agenda),
-    )
+    paper = _from_pack(pack, pack.source.name or pack.source.sha256, pack.model_copy, partial(_review_page, pack))
+    return replace(paper, _lacks=json_lacks(pack.schema_version))
+
+
+def _from_archive(path: str | os.PathLike[str]) -> tuple[CheckedPaper, ...]:
+    with archive_needed():
+        from agendaparse.archive.reader import Archive
+    return Archive(path).check().papers  # `open_archive` would say what the report says too
 
 
 def _from_pack(

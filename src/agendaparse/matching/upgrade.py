@@ -1,0 +1,32 @@
+"""Give a stored result the values that an earlier release left out, where its other values show them."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.matching.substantive import with_substantive_wordings
+from agendaparse.models import AgendaPack, Diagnostic
+
+# Before 0.15, these had their `value` only in the message. The patterns are the words of those versions.
+_OLD_MESSAGES: Final = {
+    "council-from-text": regex.compile(r"[Tt]he text mentions (.+)\.$"),
+    "meeting-from-properties": regex.compile(r"\((.+)\) was read from"),
+}
+
+
+def upgrade(pack: AgendaPack) -> AgendaPack:
+    """Return a result that was loaded from JSON, completed. A current one is returned as it is."""
+    diagnostics = tuple(map(_with_value, pack.diagnostics))
+    if diagnostics != pack.diagnostics:
+        pack = pack.model_copy(update={"diagnostics": diagnostics})
+    motions = (motion for minutes in pack.minutes for item in minutes.items for motion in item.motions)
+    is_unworded = any(motion.kind == "substantive" and not motion.text for motion in motions)  # as before 0.20
+    # A correction may have removed the wording.
+    return with_substantive_wordings(pack) if is_unworded and not pack.corrections else pack
+
+
+def _with_value(note: Diagnostic) -> Diagnostic:
+    if note.value is None and note.code in _OLD_MESSAGES and (quoted := _OLD_MESSAGES[note.code].search(note.message)):
+        return note.model_copy(update={"value": quoted[1]})
+    return note
