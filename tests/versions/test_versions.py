@@ -67,7 +67,7 @@ def test_the_first_json_opens_with_all_its_values() -> None:
 def test_old_json_that_is_saved_again_keeps_its_version() -> None:
     again = AgendaPack.from_json(AgendaPack.from_json(FIRST_PACK).to_json())
     assert again.schema_version == "1.0"
-    assert "in narrative" in str(agendaparse.check(again))
+    assert "decisions in narrative" in str(agendaparse.check(again))
 
 
 def test_an_old_pickle_gets_the_defaults_of_new_fields() -> None:
@@ -157,4 +157,4 @@ def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None
 def test_json_versions_are_ordered_by_number_and_not_as_text() -> None:
     data = example.pack().model_dump(mode="json")
     assert AgendaPack.model_validate(data | {"schema_version": "1.9"}).schema_version == "1.9"
-    assert "in narrative" not in str(agendaparse.check(AgendaPack.model_validate(data | {"schema_version": "1.10"})))
+    assert "decisions in narrative" not in str(agendaparse.check(AgendaPack.model_validate(data | {"schema_version": "1.10"})))
