@@ -367,20 +367,6 @@ def failure_reason(error: BaseException) -> str:
     return next((reason for kind, reason in _FAILURE_REASONS if isinstance(error, kind)), "defect")
 
 
-_SIGNATURES: tuple[tuple[bytes, str], ...] = (
-    (b"PK\x03\x04", "is a ZIP archive or an Office document such as .docx"),
-    (b"\xd0\xcf\x11\xe0", "is an old Office document such as .doc"),
-    (b"{\\rtf", "is a rich-text document"),
-    (b"\x89PNG", "is a PNG picture"),
-    (b"\xff\xd8\xff", "is a JPEG picture"),
-    (b"II*\x00", "is a TIFF picture"),
-    (b"MM\x00*", "is a TIFF picture"),
-    (b"GIF8", "is a GIF picture"),
-    (b"\x1f\x8b", "is gzip-compressed"),
-    (b"%!PS", "is a PostScript document"),
-)
-
-
 def describe_bytes(head: bytes) -> str:
     """Describe what a file that cannot be parsed appears to be.
 
@@ -392,9 +378,6 @@ def describe_bytes(head: bytes) -> str:
     """
     if not head:
         return "is empty"
-    for signature, phrase in _SIGNATURES:
-        if head.startswith(signature):
-            return phrase
     if not head.strip(b"\x00"):
         return "contains only zero bytes"
     start = head.lstrip(b"\xef\xbb\xbf \t\r\n")[:256].lower()

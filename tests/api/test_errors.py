@@ -89,8 +89,6 @@ def test_source_error_gives_the_reason(reason: OSError, message: str) -> None:
     [
         (b"", "is empty"),
         (b"\x00" * 64, "contains only zero bytes"),
-        (b"PK\x03\x04rest", "is a ZIP archive or an Office document such as .docx"),
-        (b"\xff\xd8\xff\xe0", "is a JPEG picture"),
         (b"\xef\xbb\xbf \n<!DOCTYPE html><html>", "is a web page (HTML)"),
         (b"<?xml version='1.0'?>", "is an XML document"),
         (b"404  Not\nFound", "is plain text that begins '404 Not Found'"),

@@ -62,14 +62,14 @@ def test_write_errors_name_their_cause(
 
 def test_a_read_only_archive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     store = open_store(tmp_path / "archive", create=True)
-    open_path = Path.open
+    open_file = os.open
 
-    def refuse(path: Path, *arguments: object, **options: object) -> object:
-        if path.name == "lock":
+    def refuse(path, *arguments, **options):
+        if Path(path).name == "lock":
             raise PermissionError(errno.EACCES, "Permission denied")
-        return open_path(path, *arguments, **options)  # type: ignore[arg-type]
+        return open_file(path, *arguments, **options)
 
-    monkeypatch.setattr(Path, "open", refuse)
+    monkeypatch.setattr(os, "open", refuse)
     with pytest.raises(SourceError, match="No permission to write"), lock.locked(store):
         pass
 

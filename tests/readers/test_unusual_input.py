@@ -55,7 +55,7 @@ EXPECTED_ITEMS = minute_items(agendaparse.parse(MINUTES.encode()))
         MINUTES.encode("utf-16"),
         MINUTES.encode("utf-16-le"),
         MINUTES.encode("utf-16-be"),
-        MINUTES.encode().replace("£".encode(), b"\xa3", 1),  # pasted from Windows
+        MINUTES.encode("mac-roman"),
         MINUTES.encode().replace(b"Budget", b"Bud\0get"),
         MINUTES.replace("\n", "\r\n").encode(),
         MINUTES.replace("\n", "\r").encode(),

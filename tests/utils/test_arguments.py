@@ -104,9 +104,14 @@ def test_one_path_is_not_taken_for_a_list_of_letters(tmp_path):
 
 def test_equivalent_types_are_accepted():
     numpy = pytest.importorskip("numpy")
-    pack = agendaparse.parse(bytearray(PAPER), parts=iter(["agenda", "sections"]), ocr=0)
+    pack = agendaparse.parse(bytearray(PAPER), parts=iter(["agenda", "sections"]), ocr=numpy.False_)
     assert agendaparse.parse(PAPER, parts="agenda").agenda == pack.agenda
     assert pack.chunks(numpy.int64(500)) == pack.chunks(500)
+
+
+def test_any_collection_may_stand_for_a_list(tmp_path):
+    assert agendaparse.parse([PAPER], name={"agenda.txt": 1}.keys()).agenda
+    assert run_batch(tmp_path.glob("*.pdf"), tmp_path / "archive", engine=shared_engine()).empty == ()
 
 
 def test_a_length_may_be_a_float():

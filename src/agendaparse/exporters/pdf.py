@@ -52,7 +52,7 @@ class SavedPdf(Displayed):
     shared_pages: tuple[int, ...]
 
 
-@checks_types()
+@checks_types("source")
 def save_pdf(
     source: SourceLike | Source | Sequence[SourceLike | Source],
     papers: Section | ItemPapers | Sequence[Section],

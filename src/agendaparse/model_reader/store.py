@@ -18,7 +18,7 @@ from agendaparse.model_reader.pointers import Selector, anchor
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.text import NumberedText
 from agendaparse.utils.atomic import write_bytes
-from agendaparse.utils.encoding import detect_encoding
+from agendaparse.utils.encoding import UNICODE, detect_encoding
 
 MANUAL = "manual"
 """The name of the model whose answers the user gives through files."""
@@ -149,7 +149,8 @@ class AnswerStore:
             data = self.folders[0].read(name)
         except OSError:
             return None
-        return data.decode(detect_encoding(data), "replace").replace("\r\n", "\n")  # stored digests are of this text
+        # Stored digests are of exactly this text.
+        return data.decode(detect_encoding(data, UNICODE), "replace").replace("\r\n", "\n")
 
     @staticmethod
     def _stored(folder: Files, request: Request) -> StoredAnswer | None:

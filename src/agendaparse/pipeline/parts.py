@@ -59,7 +59,7 @@ def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:
     unknown = sorted(map(repr, names.difference(ALL_PARTS)))
     if unknown or not names:
         problem = f"There is no part {', '.join(unknown)}." if unknown else "No part was named."
-        raise UsageError(problem, remedy=f"Choose from: {', '.join(ALL_PARTS)}.")
+        raise UsageError(problem, remedy=f"Give any of: {', '.join(ALL_PARTS)}.")
     return tuple(part for part in ALL_PARTS if part in names)
 
 

@@ -1,6 +1,5 @@
 """Check the names and types of a public function's arguments against its signature.
 
-The check is as lenient as Python's conventions: a NumPy integer is an `int`, and anything with `read` is a file.
 pydantic's `validate_call` would convert arguments, and needs the optional libraries that some annotations name.
 """
 
@@ -8,28 +7,21 @@ from __future__ import annotations
 
 import builtins
 import inspect
-import numbers
 import reprlib
-import types
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, wraps
-from typing import Any, Final, Literal, ParamSpec, Protocol, TypeVar, Union, get_args, get_origin
+from typing import Any, Final, ParamSpec, TypeVar, get_args
+
+from pydantic import ConfigDict, TypeAdapter, ValidationError
 
 from agendaparse.errors import UsageError
-from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.argument_errors import describe_values, suggest_argument
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
-_TESTS: Final[dict[object, Callable[[object], bool]]] = {
-    Any: lambda _: True,
-    bool: lambda value: value is None or isinstance(value, numbers.Integral) or type(value).__name__ == "bool",
-    int: lambda value: isinstance(value, numbers.Integral),
-    float: lambda value: isinstance(value, numbers.Real),
-    bytes: lambda value: isinstance(value, bytes | bytearray | memoryview),
-}
+_STRICT: Final = ConfigDict(strict=True, arbitrary_types_allowed=True)
 
 
 def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
@@ -43,9 +35,7 @@ def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
         @wraps(function)
         def checked(*args: P.args, **kwargs: P.kwargs) -> T:
             check_arguments(function, _arguments(function, args, kwargs), unchecked)
-            result = function(*args, **kwargs)
-            _warn_of_unused_words(function, kwargs)
-            return result
+            return function(*args, **kwargs)
 
         return checked
 
@@ -64,7 +54,7 @@ def check_arguments(
         if name in unchecked:
             continue
         annotation = _type_of(inspect.unwrap(like or function), name)
-        if not _fits(value, annotation):
+        if not (_fits(value, annotation) or _fits(_stand_in(value), annotation)):
             allowed = describe_values(annotation)
             if _signature(like or function).parameters[name].kind is inspect.Parameter.VAR_POSITIONAL:
                 allowed += f" for each. For a list of them, call {function.__name__}(*{name})"
@@ -75,14 +65,6 @@ def wrong_type(function: Callable[..., object], name: str, value: object, allowe
     """Return the error for an argument of the wrong type. `allowed` has the right values in words."""
     shown = f"of type {type(value).__name__}" if name == "password" else reprlib.repr(value)
     return UsageError(f"The argument {name!r} of {function.__name__}() cannot be {shown}.", remedy=f"Give {allowed}.")
-
-
-def _warn_of_unused_words(function: Callable[..., object], kwargs: Mapping[str, object]) -> None:
-    """A function rejects an unknown word only if it needs it: a Word file is parsed whatever the PDF `engine` is."""
-    for name, value in kwargs.items():
-        annotation = _type_of(inspect.unwrap(function), name)
-        if get_origin(annotation) is Literal and value not in get_args(annotation):
-            warn_caller(f"{name}={value!r} is unknown, and was ignored. Give {describe_values(annotation)}.")
 
 
 def check_option_names(function: Callable[..., object], names: Iterable[str]) -> None:
@@ -156,19 +138,22 @@ def _type_of(function: Callable[..., object], name: str) -> object:
     return eval(function.__annotations__.get(name, "Any"), {}, names)
 
 
-def _fits(value: object, annotation: Any) -> bool:
-    origin = get_origin(annotation)
-    arguments = get_args(annotation)
-    if origin in (Union, types.UnionType):
-        return any(_fits(value, option) for option in arguments)
-    if origin is Literal:  # among several words, the function reports an unknown one and lists the others
-        return isinstance(value, type(arguments[0])) and (len(arguments) > 1 or value in arguments)
-    if origin in (Iterable, Collection, Sequence):
-        elements = value if isinstance(value, list | tuple | set) else ()  # an iterator must not be consumed
-        is_collection = isinstance(value, Iterable) and not isinstance(value, str | bytes)
-        return is_collection and all(_fits(element, arguments[0]) for element in elements)
-    if annotation in _TESTS:
-        return _TESTS[annotation](value)
-    if Protocol in getattr(annotation, "__bases__", ()):  # `isinstance` would miss attributes that a proxy forwards
-        return all(hasattr(value, name) for name in vars(annotation) if not name.startswith("_"))
-    return isinstance(value, origin or annotation)
+def _stand_in(value: Any) -> object:
+    """The plain value that is as good as one from NumPy or pandas, or as a set or a generator."""
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    return [] if isinstance(value, Iterable) and not isinstance(value, Sequence) else value
+
+
+def _fits(value: object, annotation: object) -> bool:
+    try:
+        _adapter(annotation).validate_python((value,), strict=True)
+    except ValidationError:
+        return False
+    return True
+
+
+@cache
+def _adapter(annotation: Any) -> TypeAdapter[Any]:
+    """The validator of a value in a tuple, because a model or dataclass on its own takes no configuration."""
+    return TypeAdapter(tuple[annotation], config=_STRICT)

@@ -139,9 +139,9 @@ def draft_folder(parent: Path) -> Iterator[Path]:
     folder = parent / temporary_name()
     try:
         folder.mkdir()
-        with (folder / _DRAFT_LOCK_FILE).open("ab") as lock:
+        with ExitStack() as held:
             with suppress(OSError):  # on a filesystem without locks, no folder counts as abandoned
-                lock_file(lock.fileno())
+                held.enter_context(lock_file(folder / _DRAFT_LOCK_FILE))
             yield folder
     finally:
         shutil.rmtree(folder, ignore_errors=True)
@@ -151,8 +151,7 @@ def _is_abandoned(folder: Path) -> bool:
     if not any(folder.glob("*.csv")):  # its export may not have taken the lock yet
         return False
     try:
-        with (folder / _DRAFT_LOCK_FILE).open("ab") as lock:
-            lock_file(lock.fileno())
+        with lock_file(folder / _DRAFT_LOCK_FILE):
+            return True
     except OSError:
         return False
-    return True

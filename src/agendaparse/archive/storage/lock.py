@@ -9,19 +9,17 @@ from __future__ import annotations
 
 import errno
 import secrets
-import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
-from typing import BinaryIO
 
 from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError, UsageError
 
 _TOKEN_FILE = "run"
 _READ_FILE = "run-read"
-_LOCK_HELD_ERRORS = (errno.EAGAIN, errno.EACCES, errno.EDEADLK)  # varies by operating system
+_NO_LOCKS = (errno.ENOLCK, errno.ENOSYS, errno.EOPNOTSUPP, errno.EINVAL)  # varies by filesystem
 _TAKEOVER_SECONDS = 1.5  # time allowed for a commit that has already passed the token check
 
 
@@ -44,28 +42,28 @@ def locked(store: Store) -> Iterator[str]:
         with _fenced(store) as token:
             yield token
         return
-    with _open_lock_file(Path(store.local, "lock")) as file:
-        try:
-            lock_file(file.fileno())
-        except OSError as error:
-            if error.errno in _LOCK_HELD_ERRORS:
-                raise UsageError(
-                    f"Another run is writing to {store.url!r}.",
-                    remedy="Wait for it to finish, or use another --out.",
-                ) from None
-            raise SourceError(
-                f"The filesystem of {store.url!r} does not support locks: {error.strerror or error}.",
-                remedy="Build the archive on a local disk, and copy it there afterwards.",
-            ) from error
-        with _fenced(store) as token:
-            yield token
-
-
-def _open_lock_file(path: Path) -> BinaryIO:
     try:
-        return path.open("ab")
+        lock = lock_file(Path(store.local, "lock"))
+    except TimeoutError:
+        raise UsageError(
+            f"Another run is writing to {store.url!r}.", remedy="Wait for it to finish, or use another --out."
+        ) from None
     except OSError as error:
-        raise SourceError.for_writing(path.parent, error) from error
+        if error.errno not in _NO_LOCKS:
+            raise SourceError.for_writing(store.local, error) from error
+        raise SourceError(
+            f"The filesystem of {store.url!r} does not support locks: {error.strerror or error}.",
+            remedy="Build the archive on a local disk, and copy it there afterwards.",
+        ) from error
+    with lock, _fenced(store) as token:
+        yield token
+
+
+def lock_file(path: Path) -> AbstractContextManager[object]:
+    """Lock a file now, until the result's `with` block ends. Raise `TimeoutError` if it is locked already."""
+    from filelock import FileLock  # slow to import, and reading an archive does not need it
+
+    return FileLock(path, blocking=False, preserve_lock_file=True).acquire()
 
 
 def check_token(store: Store, token: str | None) -> None:
@@ -98,17 +96,3 @@ def _fenced(store: Store) -> Iterator[str]:
     store.remove(_TOKEN_FILE)  # kept after an error, so that the next run waits for commits in progress
     if store.local is not None:
         store.remove(_READ_FILE)
-
-
-if sys.platform == "win32":
-    import msvcrt
-
-    def lock_file(descriptor: int) -> None:
-        """Lock a file until it is closed. Raise `OSError` if it is locked already."""
-        msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
-else:
-    import fcntl
-
-    def lock_file(descriptor: int) -> None:
-        """Lock a file until it is closed. Raise `OSError` if it is locked already."""
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)

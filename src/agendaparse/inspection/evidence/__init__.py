@@ -34,7 +34,7 @@ class Originals(Protocol):
         """Return the file with this hash."""
 
 
-@checks_types()
+@checks_types("source")
 def show_evidence(
     source: SourceLike | Sequence[SourceLike] | Originals,
     record: Any,

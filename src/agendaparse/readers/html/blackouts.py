@@ -24,7 +24,7 @@ _HIGHLIGHTS = frozenset({"span", "mark", "font", "b", "strong", "i", "em", "u", 
 _OPAQUE = regex.compile(
     r"""(?: [a-z]++ | \#(?:[0-9a-f]{3}){1,2}                        # "black", "#000"
           | rgba?\( (?:\s*+\d++\s*+,?){3} (?:\s*+1(?:\.0++)?\s*+)? \)   # "rgb(0, 0, 0)", but not "rgba(0, 0, 0, 0.1)"
-        ) (?:\s*+!important)?""",
+        )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _INHERITED = ("", "inherit", "initial", "currentcolor")
@@ -74,4 +74,4 @@ def _colour(element: HtmlElement) -> str:
 def _is_black(colour: str) -> bool:
     if colour == "windowtext":  # Word's name for black
         return True
-    return _OPAQUE.fullmatch(colour) is not None and is_black(read_colour(colour.partition("!")[0]))
+    return _OPAQUE.fullmatch(colour) is not None and is_black(read_colour(colour))

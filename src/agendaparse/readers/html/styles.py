@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
+import tinycss2
+from tinycss2.ast import Node
+from tinycss2.color4 import Color, parse_color
+
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import parse_float, parse_int
+from agendaparse.grammar.values import parse_float
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -26,10 +33,7 @@ STYLE_PROPERTIES = (
 )
 """The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
 
-_MEDIA_RULE = regex.compile(r"@media[^{]*+\{(?:[^{}]*+\{[^{}]*+\})*+[^{}]*+\}")
-_RULE = regex.compile(r"([^{}]++)\{([^{}]*+)\}")
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
-_COMMENT = regex.compile(r"/\*(?:[^*]++|\*(?!/))*+(?:\*/|$)|<!--|-->")
 _LENGTH = regex.compile(r"(-?\d*\.?\d+)\s*(px|pt|)(?![\w%.])", regex.IGNORECASE)
 _MATRIX = regex.compile(r"(?:^|\s)matrix\(([^)]*)\)")
 _DEGREES = regex.compile(r"(?:^|\s)rotate\(\s*(-?\d+(?:\.\d+)?)deg")
@@ -41,15 +45,8 @@ _ELEMENT_STYLES = {
     "b": "bold", "strong": "bold", "i": "italic", "em": "italic", "u": "underlined", "ins": "underlined",
     "s": "struck", "strike": "struck", "del": "struck", "sup": "raised",
 }  # fmt: skip
-_HEX = regex.compile(r"#([0-9a-f]{6}|[0-9a-f]{3})\b", regex.IGNORECASE)
-_RGB = regex.compile(r"rgba?\(\s*(\d{1,3})\D{1,3}(\d{1,3})\D{1,3}(\d{1,3})", regex.IGNORECASE)
-_NAMED_COLOURS = {
-    "red": 0xFF0000, "crimson": 0xDC143C, "darkred": 0x8B0000, "tomato": 0xFF6347, "orange": 0xFFA500,
-    "darkorange": 0xFF8C00, "gold": 0xFFD700, "yellow": 0xFFFF00, "green": 0x008000, "lime": 0x00FF00,
-    "limegreen": 0x32CD32, "lightgreen": 0x90EE90, "forestgreen": 0x228B22, "darkgreen": 0x006400,
-    "blue": 0x0000FF, "lightblue": 0xADD8E6, "grey": 0x808080, "gray": 0x808080, "lightgrey": 0xD3D3D3,
-    "lightgray": 0xD3D3D3, "silver": 0xC0C0C0, "black": 0x000000, "purple": 0x800080, "white": 0xFFFFFF,
-}  # fmt: skip
+_UNREADABLE = (RecursionError, ValueError)  # from tinycss2, for very deep brackets, endless numbers and "color()"
+_RGB_SPACES = ("srgb", "hsl", "hwb")  # which tinycss2 can convert to RGB
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,11 +137,12 @@ class StyleSheet:
 
     def read(self, sheet: str) -> None:
         """Add the class rules of a style sheet."""
-        for match in _RULE.finditer(_MEDIA_RULE.sub("", _COMMENT.sub("", sheet))):
-            names = _CLASS.findall(match.group(1))
-            declarations = parse_declarations(match.group(2)) if names else {}
-            for name in names:
-                self._classes[name] = self._classes.get(name, {}) | declarations
+        with suppress(*_UNREADABLE):
+            for rule in tinycss2.parse_stylesheet(sheet, skip_comments=True):
+                names = _CLASS.findall(tinycss2.serialize(rule.prelude)) if rule.type == "qualified-rule" else []
+                declarations = _declarations_in(rule.content) if names else {}
+                for name in names:
+                    self._classes[name] = self._classes.get(name, {}) | declarations
 
     def define(self, name: str, declarations: Declarations) -> None:
         """Set the declarations of a class."""
@@ -178,10 +176,18 @@ def inline_class_styles(root: HtmlElement) -> None:
                 element.set("style", f"{style}; {element.get('style') or ''}")
 
 
+@lru_cache(maxsize=1024)
 def parse_declarations(text: str) -> Declarations:
-    """Parse "name: value; name: value"."""
-    pairs = (part.partition(":") for part in text.split(";"))
-    return {name.strip().lower(): value.strip() for name, _, value in pairs if value}
+    """Parse "name: value; name: value". The result is shared, so it must not be changed."""
+    with suppress(*_UNREADABLE):
+        return _declarations_in(text)
+    return {}
+
+
+def _declarations_in(block: str | list[Node]) -> Declarations:
+    found = [node for node in tinycss2.parse_blocks_contents(block, skip_comments=True) if node.type == "declaration"]
+    found.sort(key=lambda node: node.important)  # the last one wins
+    return {node.lower_name: tinycss2.serialize(node.value).strip() for node in found}
 
 
 def css_length(declarations: Declarations, name: str) -> float | None:
@@ -213,14 +219,20 @@ def parse_transform(declarations: Declarations) -> tuple[float, int]:
     return scale, round(degrees / 90) * 90 % 360
 
 
+@lru_cache(maxsize=256)
 def read_colour(text: str) -> int | None:
-    """Parse a CSS colour such as "#c00", "rgb(192, 0, 0)" or "red" to 0xRRGGBB; None if there is none."""
-    match = _HEX.search(text)
-    if match:
-        digits = match.group(1)
-        return int(digits if len(digits) == 6 else "".join(d * 2 for d in digits), 16)
-    match = _RGB.search(text)
-    if match:
-        red, green, blue = (min(parse_int(part) or 0, 255) for part in match.groups())
-        return red << 16 | green << 8 | blue
-    return _NAMED_COLOURS.get(text.strip().lower())
+    """The first colour in a CSS value such as "#c00" or "firebrick url(a.png)", as 0xRRGGBB; None if there is none."""
+    with suppress(*_UNREADABLE):
+        return _first_colour(tinycss2.parse_component_value_list(text))
+    return None
+
+
+def _first_colour(tokens: Iterable[Node]) -> int | None:
+    for token in tokens:
+        colour = parse_color(token)
+        if isinstance(colour, Color) and colour.alpha and colour.space in _RGB_SPACES:
+            red, green, blue = (round(255 * min(max(part or 0, 0), 1)) for part in colour.to("srgb").coordinates)
+            return red << 16 | green << 8 | blue
+        if token.type == "function" and (inner := _first_colour(token.arguments)) is not None:  # as in a gradient
+            return inner
+    return None

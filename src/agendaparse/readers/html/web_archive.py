@@ -7,6 +7,8 @@ import re
 from email import message_from_bytes
 from email.message import Message
 
+import webencodings
+
 from agendaparse import limits
 from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
@@ -23,8 +25,8 @@ _META_CHARSET = regex.compile(r"""<meta\s[^<>]{0,200}?charset\s*=\s*["']?([\w.:-
 _URL = re.compile(r"https?://[!#-;=?-~]{1,2000}")  # ASCII, without quotes and angle brackets
 _HTML_TAG = re.compile(rb"<html\b", re.IGNORECASE)
 _HEAD_BYTES = 4096
-# Pages that declare these are often in UTF-8 or Windows-1252, and detection does better than the declaration.
-_UNRELIABLE = ("ascii", "iso8859-1", "cp1252")
+# Detection does better than a declaration of these. Browsers take ASCII and ISO 8859-1 for Windows-1252.
+_UNRELIABLE = ("utf", "windows-1252", "replacement", "x-user-defined")
 
 
 def is_web_archive(text: str) -> bool:
@@ -101,13 +103,10 @@ def to_utf8(page: bytes, charset: str | None = None) -> bytes:
     A page that is valid UTF-8 is left alone: it was converted without its declaration being changed.
     """
     declared = _META_CHARSET.search(page[:_HEAD_BYTES].decode("latin-1"))
-    try:
-        encoding = codecs.lookup(charset or (declared[1] if declared else "utf-8")).name
-        if encoding.startswith("utf") or encoding in _UNRELIABLE or _is_utf8(page):
-            return page
-        return page.decode(encoding, "replace").encode()
-    except (LookupError, ValueError):  # not the name of a character set
+    encoding = webencodings.lookup(charset or (declared[1] if declared else "utf-8"))
+    if encoding is None or encoding.name.startswith(_UNRELIABLE) or _is_utf8(page):
         return page
+    return page.decode(encoding.codec_info.name, "replace").encode()
 
 
 def _is_utf8(data: bytes) -> bool:

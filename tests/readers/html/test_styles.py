@@ -1,0 +1,48 @@
+"""Colours and declarations are read however valid CSS spells them."""
+
+import pytest
+
+import agendaparse
+from agendaparse.readers.html.styles import StyleSheet, parse_declarations, read_colour
+
+
+@pytest.mark.parametrize(
+    ("value", "colour"),
+    [
+        ("firebrick", 0xB22222),
+        ("#C00", 0xCC0000),
+        ("rgb(192 0 0)", 0xC00000),
+        ("rgb(300, 0, 0)", 0xFF0000),
+        ("hsl(120, 100%, 25%)", 0x008000),
+        ("url(red.png) seagreen", 0x2E8B57),
+        ("linear-gradient(#f00, #a00)", 0xFF0000),
+        ("rgba(0, 0, 0, 0)", None),
+        ("currentcolor", None),
+        ("lab(50 0 0)", None),
+        ("color()", None),
+    ],
+)
+def test_colours(value, colour):
+    assert read_colour(value) == colour
+
+
+def test_an_important_declaration_wins():
+    assert parse_declarations("COLOR: red !important; /* a; b */ color: blue") == {"color": "red"}
+
+
+def test_only_rules_for_a_class_on_every_screen_are_read():
+    sheet = StyleSheet()
+    sheet.read("<!-- .a, .b { color: red } p .c { color: red } @media print { .a { color: blue } } -->")
+    assert [sheet.named(name) for name in "abc"] == [{"color": "red"}, {"color": "red"}, {}]
+
+
+@pytest.mark.parametrize("value", ["(" * 3000, "9" * 5000], ids=["brackets", "digits"])
+def test_unreadable_css_loses_no_text(value):
+    page = f'<html><style>.a {{top: {value}}}</style><p class="a" style="top: {value}">Mend the pier</p></html>'
+    assert "Mend the pier" in agendaparse.parse(page.encode()).sections[0].text
+
+
+@pytest.mark.parametrize(("charset", "codec"), [("x-mac-roman", "mac-roman"), ("iso-8859-14", "iso8859-14")])
+def test_a_declared_character_set_has_the_name_that_browsers_know(charset, codec):
+    page = f'<html><meta charset="{charset}"><p>Siân paid £5</p></html>'
+    assert "Siân paid £5" in agendaparse.parse(page.encode(codec)).sections[0].text
