@@ -40,7 +40,7 @@ def run_batch(
     sources: str | os.PathLike[str] | Sequence[str | os.PathLike[str]],
     out: str | os.PathLike[str],
     *,
-    lines: Iterable[str] = (),
+    lines: Sequence[str] | Iterator[str] = (),
     workers: int | None = None,
     timeout: float | None = None,
     memory: int = 2048,

@@ -8,6 +8,7 @@ import types
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, Literal, Union, get_args, get_origin
 
+_LISTS: Final = (Collection, Iterable, Iterator, Sequence)
 _IN_WORDS: Final[dict[object, tuple[str, ...]]] = {
     Any: (),
     bool: ("True", "False"),
@@ -67,13 +68,13 @@ def _alternatives(annotation: Any) -> Iterator[str]:
     arguments = get_args(annotation)
     if origin in (Union, types.UnionType):
         for option in arguments:
-            if get_origin(option) in (Iterable, Collection, Sequence):  # as in `str | Sequence[str]`
+            if get_origin(option) in _LISTS:  # as in `str | Sequence[str]`
                 yield "a list of these"
             else:
                 yield from _alternatives(option)
     elif origin is Literal:
         yield from map(repr, arguments)
-    elif origin in (Iterable, Collection, Sequence):
+    elif origin in _LISTS:
         yield f"a list, with {describe_values(arguments[0])} for each entry"
     elif origin is Callable:
         yield "a function(done, total)" if arguments[0] == [int, int] else "a function"
