@@ -25,7 +25,7 @@ define install
 	&& $(UV_INSTALL) --reinstall-package agendaparse --editable '$(1)'; } || $(PIP_INSTALL) --editable '$(1)'
 endef
 
-.PHONY: check demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
+.PHONY: check demo docs test test-more test-model test-timing test-windows lint types tests constraints wheel lowest
 .PHONY: help precommit test-cases test-reference accuracy archives compare floors train schema bench tables
 
 ##@ Start
@@ -47,9 +47,6 @@ help: ## list these targets
 ##@ Check a change
 
 precommit: check test-cases ## check and test-cases; run it before a commit
-
-# Its earlier name.
-quick: precommit
 
 check: lint types ## lint, types and the direction of imports
 	$(BIN)/pytest --quiet tests/project/test_architecture.py

@@ -31,9 +31,7 @@ CRASH_LOG = crashes.CrashLog()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption(
-        "--all-cases", "--quick", action="store_true", help="run every case of all tests but the slow ones"
-    )
+    parser.addoption("--all-cases", action="store_true", help="run every case of all tests but the slow ones")
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
     parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/api/test_reference_pack.py checks")
 

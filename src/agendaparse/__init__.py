@@ -42,12 +42,10 @@ from agendaparse.errors import (
     ParseTimeoutError,
     SourceError,
     TooLargeError,
-    TruncatedDocumentError,
     UsageError,
 )
 from agendaparse.runtime.forks import delaying_forks as _delaying_forks
 from agendaparse.utils.logs import configure_logging as _configure_logging
-from agendaparse.utils.old_names import register_old_names as _register_old_names
 from agendaparse.version import VERSION
 
 if TYPE_CHECKING:
@@ -178,7 +176,6 @@ __all__ = [
     "Table",
     "TextChunk",
     "TooLargeError",
-    "TruncatedDocumentError",
     "UsageError",
     "Vote",
     "VoteSide",
@@ -232,7 +229,6 @@ _GUESSED_NAMES = {
 }
 
 _configure_logging()
-_register_old_names()
 
 if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any misspelt name
 

@@ -27,7 +27,6 @@ from agendaparse.pipeline.parts import (
     parse_front,
 )
 from agendaparse.pipeline.profile import using_profile
-from agendaparse.pipeline.records import Stages
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.readers import (
     Engine,
@@ -320,19 +319,6 @@ def parse_document(document: Document, second: TableReader | None = None) -> Age
 def parse_layout(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
     """Parse a document after layout, for the given parts or for all."""
     return run_stages(layout, parts).pack
-
-
-def parse_layout_with_stages(
-    layout: DocumentLayout, reader: ModelReader | None, parts: Sequence[PartName] | None = None
-) -> Stages:
-    """`run_stages` for a whole document, with the arguments that earlier releases took."""
-    return run_stages(layout, reader=reader, model_parts=parts)
-
-
-# Their names up to 0.12.
-assemble = parse_document
-gather = parse_layout
-read_layout = parse_layout_with_stages
 
 
 def _warn_of_missing_pages(document: Document, pages: range | PageSelection, name: str) -> None:

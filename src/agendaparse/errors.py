@@ -330,10 +330,6 @@ class DamagedError(AgendaParseError):
     exit_code = 6
 
 
-class TruncatedDocumentError(DamagedError, NotAPdfError):
-    """The end of a Word or OpenDocument file is missing. A handler for either base class catches it."""
-
-
 class TooLargeError(DamagedError):
     """The input exceeds one of the limits in `agendaparse.limits`, all of which are far above real papers."""
 

@@ -248,9 +248,6 @@ class ProfileEntry(NamedTuple):
         return f'{self.key}: "{self.text}"'
 
 
-Entry = ProfileEntry  # the released name
-
-
 class Profile(Displayed, _TomlTable):
     """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
 

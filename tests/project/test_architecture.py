@@ -12,7 +12,6 @@ import pytest
 
 from agendaparse import api
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors import agenda, meeting, membership
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.support.source_files import existing_modules, module_names, source_nodes, source_trees
@@ -111,19 +110,11 @@ def test_the_main_extractors_have_one_shape(folder: str, subject: str) -> None:
         assert name in package.__all__
         assert f"`{name}`" in package.__doc__
         assert getattr(package, name).__module__.startswith(f"{package.__name__}.{module}")
-    assert getattr(package, f"extract_{subject}") is getattr(package, f"build_{subject}")  # its name before 0.19
     assert not hasattr(package, "build_nothing")
 
     first_modules = re.findall(r"^\d\. `(\w+)`", package.__doc__, re.MULTILINE)
     assert first_modules[-1] == "records"
     assert {f"{package.__name__}.{module}" for module in first_modules} <= module_names()
-
-
-def test_the_stages_can_be_imported_by_their_earlier_names() -> None:
-    assert (api.assemble, api.gather) == (api.parse_document, api.parse_layout)
-    assert api.read_layout is api.parse_layout_with_stages
-    assert meeting.label_agenda is agenda.label_agenda
-    assert membership.label.find_members is membership.label_membership
 
 
 def test_modules_that_are_named_in_strings_exist() -> None:

@@ -94,7 +94,6 @@ class Summary(Displayed):
             skipped or the run was interrupted, because the entries may match in the others.
         moved: Files that are no longer where they were read, and that the run found elsewhere.
         conflicts: Names of the archive's files whose editions of a paper differ, where nothing says which is current.
-            It includes `corrections_hidden`.
         not_held: How many of the archive's meetings were cancelled or moved.
         councils: How many councils the archive has papers of.
         gone: Locations of the papers that are no longer in the folders that the run was given. The archive keeps them.
@@ -103,7 +102,7 @@ class Summary(Displayed):
         failed_earlier: How many of the archive's files failed in an earlier run, and were not tried in this one.
         corrections_unplaced: How many of the archive's corrections are not applied, because their record was not found.
         replaced: How many of the archive's files have a paper that is left out for another edition, which differs.
-        corrections_hidden: Those of `conflicts` that only lack a correction of the edition that they replaced.
+        corrections_hidden: Names of the archive's files that lack a correction of the edition that they replaced.
         repaired: The missing or damaged table files and manifests that were rebuilt, as paths in the archive.
         model_rejected: How many of the parsed papers have only the rules' items, because a model's were rejected.
     """

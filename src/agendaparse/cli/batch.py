@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sys
-from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Annotated, Literal, Unpack
 
@@ -155,7 +154,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
             f"{verb} review. Run: agendaparse check {quote(archive)}"
         )
-    elif summary.parsed and not summary.conflicts:
+    elif summary.parsed and not summary.conflicts and not summary.corrections_hidden:
         yield "None of the papers parsed needs review."
     if summary.parsed and summary.skipped:
         yield f"That leaves out the {_counted(summary.skipped, 'unchanged file')}; `check` covers the whole archive."
@@ -170,10 +169,9 @@ def _lines_on_editions(summary: Summary, archive: str) -> Iterator[str]:
             f"Replaced by an edition that differs: {_counted(summary.replaced, 'paper')} in the archive. "
             f"For a list, run: agendaparse query {quote(archive, _REPLACED_QUERY)}"
         )
-    kept = Counter(summary.conflicts) - Counter(summary.corrections_hidden)  # two files may have one name
-    if kept:
+    if summary.conflicts:
         yield (
-            f"Warning: editions of a paper differ in {_files(tuple(kept.elements()))}, and nothing "
+            f"Warning: editions of a paper differ in {_files(summary.conflicts)}, and nothing "
             f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
         )
     if summary.corrections_hidden:

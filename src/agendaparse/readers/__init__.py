@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from typing import Literal
 
 from agendaparse.document import Document
-from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError, TruncatedDocumentError, UsageError
+from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, identify_container, is_truncated_document
 from agendaparse.readers.mail import is_mail, open_mail
 from agendaparse.readers.second_tables import camelot_reader
@@ -115,7 +115,7 @@ def _read_other(source: Source, kind: str, pages: Container[int] | None) -> Docu
     if kind == ENCRYPTED:
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
     if kind == "application/zip" and is_truncated_document(source):
-        raise TruncatedDocumentError(f"{source.called} is a damaged document: its end is missing.")
+        raise DamagedError(f"{source.called} is a damaged document: its end is missing.")
     if kind not in FORMS.values():
         raise unsupported_error(source, kind)
     from agendaparse.readers.text_formats import read_conversion

@@ -31,16 +31,15 @@ from agendaparse.split.papers import (
     last_list_page,
     link_papers,
     paging_before,
-    split,
 )
 from agendaparse.split.repeated_forms import with_form_starts
-from agendaparse.split.sources import initial_starts, rejected_starts, unmarked_starts
+from agendaparse.split.sources import initial_starts, rejected_starts
 from agendaparse.split.starts import Place, Start
 from agendaparse.split.unpaged import break_pages
 
 __all__ = [
     "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "cut_papers", "first_listed_page",
     "first_pack", "front_paper", "infer_printed_pages", "initial_starts", "last_list_page", "link_papers",
-    "paging_before", "papers_to_match", "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper",
+    "paging_before", "papers_to_match", "rejected_starts", "revise_papers", "whole_paper",
     "with_form_starts", "with_listed_starts", "without_own_numbers",
 ]  # fmt: skip

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -25,7 +25,6 @@ class Listing:
         titles: Its title.
         promised: The items that are said to have a paper in the pack.
         last_page: The last PDF page on which an item is printed.
-        match: For `split` only. Takes the papers, and gives the item that each one's title block matches, by place.
         list_end: The last PDF page that was known to list items before the agenda was labelled, or 0.
         unnumbered: The titles of the items that have no number.
     """
@@ -34,7 +33,6 @@ class Listing:
     titles: Mapping[str, str] = field(default_factory=dict)
     promised: Sequence[str] = ()
     last_page: int = 0
-    match: Callable[[Sequence[Paper]], Mapping[Place, str]] = lambda _: {}
     list_end: int = 0
     unnumbered: Sequence[str] = ()
 

@@ -126,16 +126,6 @@ def first_listed_page(layout: DocumentLayout, ranges: Mapping[str, tuple[int, in
     return min((page for page in pages if page is not None and page > 1), default=None)
 
 
-def split(
-    layout: DocumentLayout, unmarked: Sequence[Start], agenda: Listing, given: Mapping[Place, SectionKind] | None = None
-) -> Split:
-    """Run `cut_papers` and `link_papers` in one call, with `agenda.match` between them."""
-    agenda = replace(agenda, list_end=last_list_page(layout, unmarked))
-    cut = cut_papers(layout, unmarked, agenda, given)
-    matches = agenda.match([paper for paper in cut.papers if paper.kind != "blank"])
-    return link_papers(cut, agenda, matches, paged=layout.paged)
-
-
 def cut_papers(
     layout: DocumentLayout,
     unmarked: Sequence[Start],

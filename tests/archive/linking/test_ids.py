@@ -167,7 +167,7 @@ def test_the_timeline_of_a_hit_in_an_appendix(archive):
     with pytest.warns(agendaparse.AgendaParseWarning, match="No item was found"):
         assert archive.timeline("nonsense") is archive.timeline(f"{JUNE}|1").matter_id is None
     assert "Carried 2–1" in timeline._repr_html_()
-    assert list(timeline.to_pandas()["kind"])[-1] == "item"
+    assert list(timeline.to_frame()["kind"])[-1] == "item"
 
 
 def test_the_timeline_on_the_command_line(archive):

@@ -118,7 +118,7 @@ def test_a_correction_is_kept_or_warned_of(tmp_path):
         ("Quay", "That £600 be spent.", True),
     ]  # fmt: skip
     catalogue = load_catalogue(open_store(tmp_path))
-    assert (files_in_conflict(catalogue), count_replaced(catalogue)) == ((("a.md", "a.md"), ("a.md", "a.md")), 2)
+    assert (files_in_conflict(catalogue), count_replaced(catalogue)) == (((), ("a.md", "a.md")), 2)
 
 
 def test_a_report_beside_its_agenda_needs_no_council(tmp_path):

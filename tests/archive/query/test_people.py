@@ -91,7 +91,7 @@ def test_the_attendance_list_identifies_a_mover() -> None:
 
 def test_a_councillor_who_is_also_a_contact_is_noted() -> None:
     (person,) = resolve_people([mention("Ann Hale"), mention("Ann Hale", part="contact", record_table="meetings")])
-    assert person.doubts == ("'Ann Hale' is named as councillor and as officer.",)
+    assert person.warnings == ("'Ann Hale' is named as councillor and as officer.",)
 
 
 def named(people: list[ArchivedPerson]) -> list[tuple[str | None, tuple[str, ...]]]:

@@ -36,13 +36,13 @@ def test_every_table_is_the_same_in_arrow_pandas_and_polars(archive: Archive) ->
     for name, table in archive.tables.items():
         arrow = table.to_arrow()
         assert arrow.schema.names == list(table.columns)
-        assert len(table) == arrow.num_rows == len(table.to_pandas()) == len(table.to_polars()), name
+        assert len(table) == arrow.num_rows == len(table.to_frame()) == len(table.to_polars()), name
     assert repr(archive).endswith(": 7 files, 8 meetings, 4 minutes, 8 rag_rows>")
 
 
 def test_pandas_takes_the_arrow_columns_without_a_copy(archive: Archive) -> None:
     table = archive.tables.paragraphs.to_arrow()
-    frame = archive.tables.paragraphs.to_pandas("text", "page")
+    frame = archive.tables.paragraphs.to_frame("text", "page")
     assert {str(kind) for kind in frame.dtypes} == {"string[pyarrow]", "int32[pyarrow]"}
     assert pa.table(archive.tables.paragraphs).equals(table)  # the Arrow C stream
 
@@ -165,13 +165,13 @@ def test_a_meeting_lists_all_its_documents(
     meeting = archive.meeting(council, committee, date)
     assert meeting is not None
     assert (meeting.council, meeting.committee, meeting.date) == (small.ELMBURY, small.CABINET, small.DAYS[1])
-    assert [(document.kind, document.citation.file) for document in meeting.tellings] == [
+    assert [(document.kind, document.citation.file) for document in meeting.documents] == [
         ("agenda", "elmbury-06.pdf"), ("agenda", "elmbury-06-v2.pdf"), ("minutes", "elmbury-09.pdf"),
     ]  # fmt: skip
     assert [pack.source.name for pack in meeting.packs()] == ["elmbury-06.pdf", "elmbury-06-v2.pdf", "elmbury-09.pdf"]
     assert len(meeting.tables.attendance) == 3
     assert len(meeting.tables.files) == 0  # a table without `meeting_key`
-    assert str(meeting.tellings[0].citation) == "elmbury-06.pdf, printed page 1 (PDF page 3)"
+    assert str(meeting.documents[0].citation) == "elmbury-06.pdf, printed page 1 (PDF page 3)"
 
 
 def test_missing_and_ambiguous_meetings(archive: Archive) -> None:
@@ -197,7 +197,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
         ("amber", "red"),
     ]
     assert elmbury.points[2].citation.label == "9"
-    assert list(elmbury.to_pandas()["status"]) == ["green", "amber", "red"]
+    assert list(elmbury.to_frame()["status"]) == ["green", "amber", "red"]
     assert ashwick.council == small.ASHWICK
     assert archive.rag_history(title="wardens", council="ashwick")[0].points[0].commentary == small.FORMULA
     assert archive.rag_history("CSAP 31") == []

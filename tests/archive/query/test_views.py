@@ -1,7 +1,5 @@
 """The views that answer common questions, on one archive of invented papers."""
 
-from pathlib import Path
-
 import pytest
 
 from agendaparse.grammar.tables.money_columns import read_money
@@ -184,12 +182,6 @@ def test_the_decision_of_one_member_counts_once_on_its_own_date(archive):
     for words in ("boating lake", "maze"):
         assert [str(one.date) for one in archive.timeline(words).events if one.kind == "decision"] == ["2030-05-20"]
     assert not len(archive.meeting("Elmbury", "Cabinet", "2030-06-04").tables.decisions.where(basis="record"))
-
-
-def test_the_released_recipes_still_run(archive):
-    recipes = Path(__file__).with_name("released_recipes.sql").read_text("utf8").split(";")
-    answers = [archive.sql(recipe).fetchall() for recipe in recipes]
-    assert ("Ann Ash", 1) in answers[1]
 
 
 @pytest.mark.parametrize(("header", "expected"), [("Home", 0), ("Payee", 2)])

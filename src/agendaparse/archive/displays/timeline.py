@@ -138,7 +138,7 @@ def _latest_decision(about: Sequence[_Item], subject: str | None) -> str:
     date = decided[-1][0].date
     that_day = [item for item in decided if item[0].date == date]  # the order of their meetings may be unknown
     decisions = (event for item in that_day for event in item if event.kind == "decision")
-    kinds = {"deferred" if _row(event).get("is_deferral") else event.outcome for event in decisions}
+    kinds = {event.outcome for event in decisions}
     kind, *others = kinds - {"noted"} or kinds
     verb = kind if kind in ("noted", "recommended", "deferred") and not others else "taken"
     bodies = dict.fromkeys(filter(None, (body_name(item[0].committee, item[0].council) for item in that_day)))

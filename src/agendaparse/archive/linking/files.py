@@ -316,7 +316,7 @@ def count_replaced(catalogue: Catalogue) -> int:
 
 
 def files_in_conflict(catalogue: Catalogue) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Return the names of the files with a `CONFLICT`, and of those among them that only lack a correction."""
+    """Name the files with a `CONFLICT`: those whose editions differ, and those that lack a correction."""
     files = rows_in(catalogue, "files", "pack", "name", "review_reasons")
     names = {row["pack"]: row["name"] or "" for row in files if CONFLICT in (row["review_reasons"] or ())}
     if not names:
@@ -324,7 +324,8 @@ def files_in_conflict(catalogue: Catalogue) -> tuple[tuple[str, ...], tuple[str,
     warnings = [row for row in rows_in(catalogue, "diagnostics", "pack", "code", "message") if row["code"] == CONFLICT]
     kept = {row["pack"] for row in warnings if not row["message"].startswith(HIDDEN_CORRECTION)}
     uncorrected = (name for pack, name in names.items() if pack not in kept)
-    return tuple(sorted(names.values())), tuple(sorted(uncorrected))
+    differing = (name for pack, name in names.items() if pack in kept)
+    return tuple(sorted(differing)), tuple(sorted(uncorrected))
 
 
 def meetings_not_held(catalogue: Catalogue) -> int:

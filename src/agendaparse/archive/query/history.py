@@ -139,8 +139,6 @@ class RagHistory(ArchiveResult):
             frame = tidy_frame(frame, dates=["date", "as_at", "due_date"])
         return frame_in_released_order("rag_history", frame, tidy=tidy)
 
-    to_pandas = to_frame
-
     def plot(self, ax: Axes | None = None) -> Axes:
         """Draw its results against its target, on `ax` or a new figure; see `display.plots.plot_indicator`."""
         return plot_indicator(self, ax)

@@ -153,7 +153,7 @@ class ArchivedPerson(SourcedResult):
         council: The council.
         spellings: All spellings, the fullest first.
         evidence: Why these are one person; empty when there is one spelling.
-        doubts: The original name of `warnings`.
+        warnings: A sentence for each other spelling that may be this person, and for any conflict in their roles.
         mentions: Every mention, in order of date.
         id: Their `person_id`; None for a spelling that may be any of several people.
         attendance: Their attendance; None if no minutes list them as a member, or as absent.
@@ -164,16 +164,11 @@ class ArchivedPerson(SourcedResult):
     council: str | None
     spellings: tuple[str, ...]
     evidence: tuple[MergeEvidence, ...]
-    doubts: tuple[str, ...]
+    warnings: tuple[str, ...]
     mentions: tuple[Mention, ...] = field(repr=False)
     id: str | None = None
     attendance: AttendanceRate | None = None
     interests: tuple[DeclaredInterest, ...] = field(default=(), repr=False)
-
-    @property
-    def warnings(self) -> tuple[str, ...]:
-        """A sentence for each other spelling that may be this person, and for any conflict in their roles."""
-        return self.doubts
 
     @property
     def committees(self) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, Self
 
 from agendaparse.display.view import DisplayPart
-from agendaparse.models.lists import RecordList, Result
+from agendaparse.models.lists import Result
 
 
 class ArchiveResult(Result):
@@ -40,7 +40,3 @@ class SourcedResult(ArchiveResult):
     def _with_source(self, source: object) -> Self:
         object.__setattr__(self, "_read_from", source)
         return self
-
-
-ResultList = RecordList
-"""The name of `RecordList` in earlier releases' pickles."""

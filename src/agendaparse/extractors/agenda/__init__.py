@@ -39,5 +39,3 @@ from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.agenda.records import build_agenda
 
 __all__ = ["Agenda", "ListedItem", "build_agenda", "label_agenda", "read_agenda"]
-
-extract_agenda = build_agenda  # its name before 0.19

@@ -4,7 +4,6 @@ The papers of a front sheet go in, and a `Meeting` comes out of `records`. Start
 and the membership labelled.
 """
 
-from agendaparse.extractors.agenda import label_agenda  # was defined here up to 0.12
 from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet, with_supplements
 
-__all__ = ["FrontSheet", "label_agenda", "label_front_sheet", "with_supplements"]
+__all__ = ["FrontSheet", "label_front_sheet", "with_supplements"]

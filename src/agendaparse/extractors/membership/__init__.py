@@ -33,5 +33,3 @@ from agendaparse.extractors.membership.label import ListedMember, label_membersh
 from agendaparse.extractors.membership.records import build_membership
 
 __all__ = ["ListedMember", "build_membership", "label_membership", "with_commas_restored", "with_roles"]
-
-extract_membership = build_membership  # its name before 0.19

@@ -152,9 +152,6 @@ def label_membership(lines: Sequence[Block]) -> list[ListedMember]:
     return []
 
 
-find_members = label_membership  # its name up to 0.12
-
-
 def _list_alone(rows: Sequence[list[TextCell]]) -> list[ListedMember]:
     """The members in a text that is nothing but a list, and so needs no heading: "Cllr Ash (Chair), Cllr Elm"."""
     if not all(is_header_row(row) or read_list_label(row[0].text) or _has_names(row) for row in rows):

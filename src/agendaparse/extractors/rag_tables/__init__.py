@@ -52,5 +52,3 @@ __all__ = [
     "label_rag_tables",
     "status_test",
 ]
-
-extract_rag_tables = build_rag_tables  # its name before 0.19

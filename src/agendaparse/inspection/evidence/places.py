@@ -11,7 +11,7 @@ from agendaparse.errors import UsageError
 from agendaparse.models import Record, Where
 
 # The attributes that hold the citations of a record, a hit or row, a person, an indicator and a meeting.
-_CITING_ATTRIBUTES = ("where", "citation", "mentions", "points", "tellings")
+_CITING_ATTRIBUTES = ("where", "citation", "mentions", "points", "documents")
 
 
 class CitedFile(NamedTuple):

@@ -21,6 +21,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.document.reprint import as_printed
+from agendaparse.errors import UsageError
 from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
 from agendaparse.inspection.review.pages import page_blocks, page_images
 from agendaparse.inspection.review.parts import ReviewData, combine_files
@@ -88,7 +89,7 @@ def review(
     with using_profile(profile), reader_of(model_options) as reader:
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         if not given:
-            raise ValueError("There is no file to review. Give at least one.")
+            raise UsageError("There is no file to review.", remedy="Give at least one.")
         for file in (paper for part in given for paper in papers_in(open_source(part))):
             document = read(file, password=password, ocr=ocr, form=form)
             images: Iterator[tuple[int, str]] = iter(())

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.inspection.changes import FactChange, ProfileComparison
+from agendaparse.inspection.check_report import CheckedPaper, CheckReport, ReviewGroup
 from agendaparse.inspection.triage.collect import check
-from agendaparse.inspection.triage.report import CheckedPaper, CheckReport, ReviewGroup
 
 __all__ = ["CheckReport", "CheckedPaper", "FactChange", "ProfileComparison", "ReviewGroup", "check"]
