@@ -24,7 +24,7 @@ from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary, word_or_symbol
-from agendaparse.models.common import FrozenMap, with_new_fields
+from agendaparse.models.common import FrozenMap
 from agendaparse.models.displayed import Displayed
 from agendaparse.readers.source import decode
 from agendaparse.utils.arguments import checks_types
@@ -88,10 +88,6 @@ class _TomlTable(BaseModel):
     """A table of a profile. Unknown keys are errors, because a misspelt key would silently do nothing."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
-
-    def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Unpickle the table. Keys that were added after it was pickled get their defaults."""
-        super().__setstate__(with_new_fields(type(self), state))
 
     @model_validator(mode="before")
     @classmethod

@@ -114,7 +114,12 @@ def test_an_amendment_that_reprints_the_motion_shows_what_it_changes():
             {"kind": "amendment", "text": "To buy • sails", "struck": ["oars"], "outcome": "lost"},
         ]
     )
-    assert list(map(motion_gist, item.motions)) == ["To buy • oars", "… • sails", "… • rope", "Strikes out: oars"]
+    assert [motion_gist(motion, item.motions) for motion in item.motions] == [
+        "To buy • oars",
+        "… • sails",
+        "… • rope",
+        "Strikes out: oars",
+    ]
     assert "3 lines as in the motion• rope" in in_sight(item)
     assert "To buy• oars• sails• rope" in in_sight(item.motions[2])
 
@@ -298,14 +303,14 @@ def test_amendments_with_the_same_long_opening_start_where_they_differ(opening, 
     amendments = [{"kind": "amendment", "text": text, "outcome": outcome} for text in texts]
     item = in_pack(motions=[{"text": f"That the budget be agreed{REASON * 2}"}, *amendments])
     original, *amendments = item.motions
-    assert motion_gist(original).startswith("That the budget")
-    assert [motion_gist(motion)[: len(start)] for motion, start in zip(amendments, starts, strict=True)] == starts
+    assert motion_gist(original, item.motions).startswith("That the budget")
+    assert all(motion_gist(one, item.motions).startswith(start) for one, start in zip(amendments, starts, strict=True))
 
 
 def test_a_short_amendment_is_shown_whole():
     texts = [f"{FORM}the {place}." for place in ("pier", "park")]
     item = in_pack(motions=[{"kind": "amendment", "text": text} for text in texts])
-    assert list(map(motion_gist, item.motions)) == texts
+    assert [motion_gist(motion, item.motions) for motion in item.motions] == texts
 
 
 def test_the_voters_unfold_below_the_wording_of_their_motion():
@@ -347,7 +352,7 @@ def test_only_a_carried_amendment_changes_the_motion_that_the_next_reprints(outc
             {"kind": "amendment", "text": "To buy • oars • sails • rope", "outcome": "carried"},
         ]
     )
-    assert motion_gist(item.motions[2]) == gist
+    assert motion_gist(item.motions[2], item.motions) == gist
 
 
 @pytest.mark.parametrize(

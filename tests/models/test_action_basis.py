@@ -1,7 +1,5 @@
 """`Action.basis` in frames and archives, and in results that were stored without it."""
 
-import pickle
-
 import pytest
 
 import agendaparse
@@ -18,11 +16,9 @@ Action: Clerk to order a chain.
 """
 
 
-def test_older_json_and_pickles_have_a_cue():
+def test_older_json_has_a_cue():
     action = Action.model_validate_json('{"text": "Oil the gate"}')
     assert action.basis == "cue"
-    del action.__dict__["basis"]
-    assert pickle.loads(pickle.dumps(action)).basis == "cue"
 
 
 @pytest.mark.parametrize("tidy", [False, True])

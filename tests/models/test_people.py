@@ -48,17 +48,10 @@ def test_find_gives_every_entry_that_fits_and_in_agrees(kind, name, expected):
         assert (who in LISTS[kind]) == bool(expected)
 
 
-def as_pickled_by_0_19(minutes):
-    old = minutes.model_copy()
-    object.__setattr__(old, "attendance", tuple(old.attendance))
-    return pickle.dumps(old)
-
-
 ROUTES = {
     "JSON": lambda: Minutes.model_validate_json(MINUTES.model_dump_json()).attendance,
     "pickle": lambda: pickle.loads(pickle.dumps(MINUTES)).attendance,
     "pickle of the list": lambda: pickle.loads(pickle.dumps(MINUTES.attendance)),
-    "pickle with a plain tuple": lambda: pickle.loads(as_pickled_by_0_19(MINUTES)).attendance,
     "deep copy": lambda: copy.deepcopy(MINUTES).attendance,
     "slice": lambda: MINUTES.attendance[1:3],
     "sum": lambda: MINUTES.attendance[:1] + MINUTES.attendance[1:],

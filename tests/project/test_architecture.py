@@ -42,7 +42,7 @@ def test_there_is_no_import_cycle() -> None:
 
 @pytest.mark.parametrize(
     ("package", "later"),
-    [("grammar", "models"), ("display", "archive|triage|exporters"), ("archive", "triage|utils.deferred")],
+    [("grammar", "models"), ("display", "archive|triage|exporters"), ("archive", "triage|models.methods")],
 )
 def test_packages_do_not_import_back_even_lazily_or_for_types(package: str, later: str) -> None:
     imports = ((path, node.module) for path, node in source_nodes(ast.ImportFrom) if path.startswith(f"{package}/"))

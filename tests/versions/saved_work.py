@@ -7,7 +7,6 @@ The corrections are made on each release's own review page, so this needs Chromi
 
 import json
 import os
-import pickle
 import re
 import subprocess
 import sys
@@ -113,8 +112,6 @@ def read_by_model(pack):
 
 def run_release(folder):
     """This runs with the release's source on the path."""
-    profile = agendaparse.Profile(council="Orlemoor District Council", posts={"paid": ["Harbour Master"]})
-    (folder / "profile.pickle").write_bytes(pickle.dumps(profile))
     for path in sorted((folder.parent / "packs").iterdir()):
         pack = agendaparse.parse(path, model=model, answers=folder / "answers")
         (folder / f"{path.name}.read.json").write_text(json.dumps(read_by_model(pack)), "utf8")

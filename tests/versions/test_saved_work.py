@@ -4,7 +4,6 @@
 """
 
 import json
-import pickle
 
 import pytest
 
@@ -51,10 +50,3 @@ def test_each_answer_is_used_for_its_own_report(saved, release, name):
     assert all([title, text] in read_by_model(pack) for title, text in before if printed.get(title) == text)
     assert all(report.recommendations[0].text == printed[report.title] for report in pack.reports)
     assert [report.title for report in pack.reports][:4] == list(RECOMMENDATIONS)
-
-
-@pytest.mark.parametrize("release", RELEASES)
-def test_a_pickled_profile_applies(saved, release):
-    profile = pickle.loads((saved / release / "profile.pickle").read_bytes())
-    assert profile == agendaparse.Profile(council="Orlemoor District Council", posts={"paid": ["Harbour Master"]})
-    assert agendaparse.parse(saved / "packs/a-text", profile=profile).minutes[0].council == profile.council

@@ -6,7 +6,6 @@ Version 0.1.0 wrote `pack-1.0.json` and `format-1.tar.xz` from invented records.
 from __future__ import annotations
 
 import json
-import pickle
 from pathlib import Path
 from typing import Any
 
@@ -68,12 +67,6 @@ def test_old_json_that_is_saved_again_keeps_its_version() -> None:
     again = AgendaPack.from_json(AgendaPack.from_json(FIRST_PACK).to_json())
     assert again.schema_version == "1.0"
     assert "decisions in narrative" in str(agendaparse.check(again))
-
-
-def test_an_old_pickle_gets_the_defaults_of_new_fields() -> None:
-    old = agendaparse.Report(title="Pier")
-    del vars(old)["exempt"]
-    assert pickle.loads(pickle.dumps(old)).model_dump_json() == agendaparse.Report(title="Pier").model_dump_json()
 
 
 def test_json_of_a_later_version_is_read_without_what_it_added() -> None:
@@ -157,4 +150,6 @@ def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None
 def test_json_versions_are_ordered_by_number_and_not_as_text() -> None:
     data = example.pack().model_dump(mode="json")
     assert AgendaPack.model_validate(data | {"schema_version": "1.9"}).schema_version == "1.9"
-    assert "decisions in narrative" not in str(agendaparse.check(AgendaPack.model_validate(data | {"schema_version": "1.10"})))
+    assert "decisions in narrative" not in str(
+        agendaparse.check(AgendaPack.model_validate(data | {"schema_version": "1.10"}))
+    )

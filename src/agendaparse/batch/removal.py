@@ -31,7 +31,6 @@ from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
-from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     from agendaparse.batch.stray_copies import StrayCopies
@@ -42,7 +41,6 @@ _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
 _JOURNAL: Final = "removing.json"
 
 
-@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class Removal(Displayed):
     """What a removal deletes. Each file has the `source`, `name` and `pack` of its row in the table `files`.

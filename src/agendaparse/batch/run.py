@@ -53,7 +53,6 @@ from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
-from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     from agendaparse.batch.model import WaitingFiles
@@ -66,7 +65,6 @@ _JOBS_PER_WORKER = 3  # submitted ahead, so that no worker waits
 _POLL_SECONDS = 0.25  # between checks for an interruption
 
 
-@unpickled_with_defaults
 @dataclass(slots=True)
 class Summary(Displayed):
     """The counts for a finished run.

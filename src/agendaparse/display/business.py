@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import takewhile
 
-from agendaparse.display.debates import debate_of
 from agendaparse.display.printed_lines import (
     MAX_GIST_CHARS,
     first_new_line,
     gist,
-    is_same_wording,
     printed_lines,
     split_lines,
     starts_in,
@@ -18,7 +17,7 @@ from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline,
 from agendaparse.display.wording import cited_range, counted, decision_label, joined
 from agendaparse.models import Motion, Recommendation, Resolution, Vote
 from agendaparse.models.context.paper_text import LineStart
-from agendaparse.models.context.parents import Origin, ParentMotion, origin_of
+from agendaparse.models.context.parents import ParentMotion, minute_of, origin_of
 
 MOTION_KINDS = {
     "original": "Motion",
@@ -27,6 +26,7 @@ MOTION_KINDS = {
     "procedural": "Procedural motion",
 }
 NO_WORDING = "its wording was not read"
+WORDING_SOURCES = {"original": "as first moved", "decision": "worded as in the decision"}
 MIN_SHARED_CHARS = MAX_GIST_CHARS // 2  # a shorter common opening leaves room in one line for what differs
 CONTEXT_WORDS = 4  # shown before the first word that differs
 
@@ -77,33 +77,33 @@ def motion_lines(motion: Motion) -> list[OutlineLine]:
 
 
 def _question_lines(record: Motion | Vote, text: str | None) -> list[OutlineLine]:
-    if text:
-        return printed_lines(record, text)
-    decision = debate_of(record).decision
-    return printed_lines(decision, decision.text) if decision else []
+    wording = text or minute_of(record).wording
+    return printed_lines(record, wording) if wording else []
 
 
-def motion_gist(motion: Motion, lines: Sequence[OutlineLine] = ()) -> str:
+def motion_gist(motion: Motion, debate: Sequence[Motion], lines: Sequence[OutlineLine] = ()) -> str:
     """The wording of a motion in one line; nothing if it was not read. An amendment gives what it changes.
 
-    `lines` takes the place of its printed lines, if its pack is not at hand.
+    `debate` has the motions of its minute. `lines` takes the place of its printed lines, if its pack is not at hand.
     """
     lines = lines or motion_lines(motion)
-    reprinted = _text_to_amend(motion)
+    reprinted = _text_to_amend(motion, debate)
     first_new = first_new_line(lines, reprinted)
     if motion.struck and first_new is None:
         return shortened(f"Strikes out: {' … '.join(motion.struck)}", MAX_GIST_CHARS)
     new_text = " ".join(line.full_text for line in lines[first_new:])
-    if difference := _from_difference(new_text, _rivals(motion)):
+    if difference := _from_difference(new_text, _rivals(motion, debate)):
         return f"… {shortened(difference, MAX_GIST_CHARS)}"
     return gist(lines, reprinted)
 
 
-def _rivals(motion: Motion) -> Sequence[str]:
+def _rivals(motion: Motion, debate: Sequence[Motion]) -> Sequence[str]:
     """The wordings to tell an amendment from. If it was carried, later ones may reprint it, and do not count."""
     if motion.kind != "amendment":
         return ()
-    return [_text_to_amend(motion)] if motion.outcome == "carried" else debate_of(motion).questions
+    if motion.outcome == "carried":
+        return [_text_to_amend(motion, debate)]
+    return [other.text for other in debate if other.text and other.kind in ("original", "amendment")]
 
 
 def _from_difference(text: str, others: Iterable[str]) -> str:
@@ -123,16 +123,23 @@ def _shared_words(first: Sequence[str], second: Sequence[str]) -> int:
     return next(differences, min(len(first), len(second)))
 
 
-def _text_to_amend(motion: Motion) -> str:
+def _text_to_amend(motion: Motion, debate: Sequence[Motion]) -> str:
     """For an amendment, the motion as it was moved and as it then stood."""
-    debate = debate_of(motion)
-    return " ".join(filter(None, (debate.original, debate.amended))) if motion.kind == "amendment" else ""
+    if motion.kind != "amendment":
+        return ""
+    original = amended = None
+    for earlier in takewhile(lambda other: other is not motion, debate):
+        if earlier.kind == "original":
+            original, amended = earlier.text, None
+        elif earlier.kind == "amendment" and earlier.outcome == "carried":
+            amended = earlier.text
+    return " ".join(filter(None, (original, amended)))
 
 
-def _wording(motion: Motion, shown: int | None) -> Iterator[Content]:
+def _wording(motion: Motion, debate: Sequence[Motion], shown: int | None) -> Iterator[Content]:
     """The lines of a motion. If only some are shown, those of an amendment start at its first change."""
     lines = motion_lines(motion)
-    first = first_new_line(lines, _text_to_amend(motion)) if shown else None
+    first = first_new_line(lines, _text_to_amend(motion, debate)) if shown else None
     if first:
         yield DisplayPart(f"{counted(first, 'line')} as in the motion", [Outline(lines[:first])]).folded()
     yield Outline(lines[first:], shown=shown)
@@ -141,14 +148,16 @@ def _wording(motion: Motion, shown: int | None) -> Iterator[Content]:
         yield DisplayPart(f"Struck out ({counted(len(motion.struck), 'passage')})", [struck], is_folded=bool(shown))
 
 
-def motion_entry(motion: Motion, shown: int | None = None, *, with_wording: bool = True) -> Entry:
+def motion_entry(
+    motion: Motion, debate: Sequence[Motion], shown: int | None = None, *, with_wording: bool = True
+) -> Entry:
     """A motion with its movers, its wording and its result, which unfolds to the voters.
 
     Without `shown` the wording is whole, and may fill a screen, so the result comes first.
     """
     movers = (("moved by", motion.proposer), ("seconded by", motion.seconder))
     moved = ", ".join(f"{verb} {person}" for verb, person in movers if person)
-    wording = list(_wording(motion, shown)) if with_wording else []
+    wording = list(_wording(motion, debate, shown)) if with_wording else []
     body = [*wording, _result(motion)] if shown else [_result(motion), *wording]
     detail = joined((moved, with_wording and _source_of_wording(motion)))
     return _entry(motion)._replace(body=body, detail=detail, note=_pages(motion))
@@ -164,18 +173,18 @@ def _pages(motion: Motion) -> str:
 
 def vote_entry(vote: Vote, shown: int | None = None) -> Entry:
     """A vote, above the wording of its motion if that is known."""
-    motion = (origin_of(vote) or Origin()).motion or ParentMotion()
+    motion = origin_of(vote).motion or ParentMotion()
     lines = _question_lines(vote, motion.text)
     body: list[Content] = [vote_tally(vote, motion.outcome), Outline(lines, shown=shown)]
     return Entry(MOTION_KINDS.get(motion.kind or "", "Vote"), body, note=cited_range(vote.where))
 
 
-def brief_motion_entry(motion: Motion, *, with_wording: bool) -> Entry:
+def brief_motion_entry(motion: Motion, debate: Sequence[Motion], *, with_wording: bool) -> Entry:
     """A motion with its movers and its result on one line, and the start of its wording below."""
     source = (with_wording or motion.kind == "substantive") and _source_of_wording(motion)
     seconded = motion.seconder and f"seconded by {motion.seconder}"
     detail = joined((", ".join(map(str, filter(None, (motion.proposer, seconded)))), source))
-    body = [Line(motion_gist(motion))] if with_wording else []
+    body = [Line(motion_gist(motion, debate))] if with_wording else []
     return _entry(motion)._replace(body=body, detail=detail, note=_result(motion))
 
 
@@ -185,17 +194,11 @@ def _entry(motion: Motion) -> Entry:
 
 def _result(motion: Motion) -> Tally | None:
     """The tally, which says so if no outcome was read. A motion that is put again later needs none."""
-    return tally_of(motion) or (None if debate_of(motion).put_as else Tally(None))
+    return tally_of(motion) or (None if minute_of(motion).is_put_again else Tally(None))
 
 
 def _source_of_wording(motion: Motion) -> str | None:
     """Where the wording of a motion is from, if it is not printed with the motion."""
-    debate = debate_of(motion)
-    if not motion.text:
-        return "worded as in the decision" if debate.decision else NO_WORDING
-    if motion.kind != "substantive":
-        return None
-    if is_same_wording(motion.text, debate.original):
-        return "as first moved"
-    is_as_decided = debate.decision and is_same_wording(motion.text, debate.decision.text)
-    return "worded as in the decision" if is_as_decided else None
+    if source := minute_of(motion).worded_as:
+        return WORDING_SOURCES[source]
+    return None if motion.text else NO_WORDING

@@ -149,7 +149,7 @@ def _item_text(item: MinuteItem) -> DisplayPart | None:
 def _motions_and_decisions(item: MinuteItem) -> Iterator[Content]:
     """Both in printed order, with each decision after the debate that led to it."""
     motions = [
-        brief_motion_entry(motion, with_wording=not _is_in_decision(item, index))
+        brief_motion_entry(motion, item.motions, with_wording=not _is_in_decision(item, index))
         for index, motion in enumerate(item.motions)
     ]
     given = 0
@@ -257,9 +257,9 @@ def item_view(item: MinuteItem) -> DisplayPart:
 
 def _debate(item: MinuteItem) -> Iterator[Content]:
     if len(item.motions) == 1:
-        yield motion_entry(item.motions[0], LINES_OF_MOTION, with_wording=not _is_in_decision(item, 0))
+        yield motion_entry(item.motions[0], item.motions, LINES_OF_MOTION, with_wording=not _is_in_decision(item, 0))
     else:
-        entries = [motion_entry(motion, LINES_OF_MOTION) for motion in item.motions]
+        entries = [motion_entry(motion, item.motions, LINES_OF_MOTION) for motion in item.motions]
         yield section("Debate", entries, counted(len(entries), "motion"))
 
 
@@ -294,7 +294,7 @@ def business_view(record: Business) -> DisplayPart:
     place = cited(record.where) if isinstance(record, Resolution) else None  # the others cite their own
     context = joined((meeting_of(record), number, place))
     heading = Heading(context, record.minute_title or number or "Minute") if context or record.minute_title else None
-    return DisplayPart("", [heading, warning_line(record), _block(record, is_listed=False), source_line(record)])
+    return DisplayPart("", [heading, warning_line(record), _block(record), source_line(record)])
 
 
 def business_list_view(records: Sequence[Business]) -> DisplayPart:
@@ -304,7 +304,7 @@ def business_list_view(records: Sequence[Business]) -> DisplayPart:
     entries = []
     for (meeting, number, title), group in groupby(shown, _minute_of):
         own = list(group)
-        body = [warning_line(own[0]), *(_block(record, is_listed=True) for record in own)]
+        body = [warning_line(own[0]), *(_block(record, own) for record in own)]
         place = cited(own[0].where) if isinstance(own[0], Resolution) else None
         entries.append(Entry(title or "", body, number or "", "" if has_one_meeting else meeting, place, "ruled"))
     context = Line(meeting_of(shown[0]), "faint") if has_one_meeting else None
@@ -316,8 +316,11 @@ def _minute_of(record: Business) -> tuple[str, str | None, str | None]:
     return meeting_of(record), record.minute_number, record.minute_title
 
 
-def _block(record: Business, *, is_listed: bool) -> Content:
+def _block(record: Business, listed: Sequence[Business] = ()) -> Content:
+    """A record alone, or among those of its minute in a list."""
     if isinstance(record, Resolution):
-        return decision_outline(record, LINES_IN_LIST if is_listed else None)
-    shown = LINES_OF_MOTION if is_listed else None
-    return motion_entry(record, shown) if isinstance(record, Motion) else vote_entry(record, shown)
+        return decision_outline(record, LINES_IN_LIST if listed else None)
+    shown = LINES_OF_MOTION if listed else None
+    if isinstance(record, Vote):
+        return vote_entry(record, shown)
+    return motion_entry(record, [other for other in listed if isinstance(other, Motion)], shown)

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from agendaparse.display.wording import cited, joined
 from agendaparse.grammar.text import lower_case_words
 from agendaparse.models import AgendaPack, RagTable
-from agendaparse.models.context.parents import parent_pack
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.navigation import file_of, meeting_date
 
 MAX_NAMED_FILES = 3
@@ -49,9 +49,9 @@ def bars_title(tables: Sequence[RagTable], by: str | None) -> str:
 
 def source_of(tables: Sequence[RagTable]) -> str:
     """The files of some tables, with the date if they share one, and the page of a single table."""
-    names = list(filter(None, dict.fromkeys(file_of(table) or parent_pack(table).file for table in tables)))
+    names = list(filter(None, dict.fromkeys(file_of(table) or origin_of(table).file for table in tables)))
     files = ", ".join(names) if len(names) <= MAX_NAMED_FILES else f"{len(names):,} files"
-    dates = {parent_pack(table).date for table in tables}
+    dates = {origin_of(table).reported for table in tables}
     date = dates.pop() if len(dates) == 1 else None
     source = joined((files, cited(tables[0].where) if len(tables) == 1 else None, date and date_label(date)))
     return f"Source: {source}" if source else ""

@@ -14,6 +14,7 @@ from itertools import pairwise
 from agendaparse.display.view import OutlineLine, shortened
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, continues_series, is_first_label
 from agendaparse.grammar.numbers.labels import BULLET
+from agendaparse.grammar.text import letters_of
 from agendaparse.models.context.paper_text import LABEL_PUNCTUATION, LineStart, checksum
 from agendaparse.models.context.parents import line_starts_of
 
@@ -134,19 +135,10 @@ def gist(lines: Sequence[OutlineLine], original: str | None = None) -> str:
 
 def first_new_line(lines: Sequence[OutlineLine], original: str | None) -> int | None:
     """The index of the first line that is not in an earlier text; None if they all are."""
-    known = _letters(original or "")
-    return next((index for index, line in enumerate(lines) if _letters(line.text) not in known), None)
-
-
-def is_same_wording(first: str | None, second: str | None) -> bool:
-    """Whether two texts differ at most in case, spaces and punctuation."""
-    return bool(first and second and _letters(first) == _letters(second))
+    known = letters_of(original or "")
+    return next((index for index, line in enumerate(lines) if letters_of(line.text) not in known), None)
 
 
 def contains_wording(text: str | None, part: str | None) -> bool:
     """Whether a text has all of another, whatever their case, spaces and punctuation."""
-    return _letters(part or "") in _letters(text or "")
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalnum, text.casefold()))
+    return letters_of(part or "") in letters_of(text or "")

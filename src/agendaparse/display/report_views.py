@@ -27,7 +27,7 @@ from agendaparse.display.wording import cited, contact_line, joined, meeting_of,
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Part, Recommendation, Report
 from agendaparse.models.common import Record
-from agendaparse.models.context.parents import Origin, origin_of
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.overlap import reading_position
 from agendaparse.models.prose import with_number, without_repeats
 
@@ -152,4 +152,4 @@ def recommendations_view(recommendations: Sequence[Recommendation]) -> DisplayPa
 
 
 def _report_title(recommendation: Recommendation) -> str:
-    return (origin_of(recommendation) or Origin()).parent_title or ""
+    return origin_of(recommendation).parent_title or ""

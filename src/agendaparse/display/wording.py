@@ -16,7 +16,7 @@ from agendaparse.models import (
     Where,
 )
 from agendaparse.models.common import Record
-from agendaparse.models.context.parents import Origin, origin_of
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.minute_warnings import warning_codes
 from agendaparse.models.navigation import file_of
 from agendaparse.utils.plurals import plural
@@ -50,7 +50,7 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
 
 def warning_line(record: object) -> Line | None:
     """The mark of a record whose minute has a warning."""
-    origin = origin_of(record) or Origin()
+    origin = origin_of(record)
     return review_line(warning_codes(record), first_messages(origin.diagnostics))
 
 
@@ -72,13 +72,13 @@ def first_messages(diagnostics: Sequence[Diagnostic]) -> dict[str, str]:
 
 def meeting_of(record: object) -> str:
     """The body and the date of a record's meeting, or nothing if it is in no pack."""
-    origin = origin_of(record) or Origin()
+    origin = origin_of(record)
     return joined((body_name(origin.committee, origin.council), short_date(origin.date)))
 
 
 def source_line(record: Record) -> Line:
     """The name of the file that a record is from, if that is known."""
-    origin = origin_of(record) or Origin()
+    origin = origin_of(record)
     return Line(file_of(record) or origin.file or "", "faint")
 
 

@@ -11,7 +11,7 @@ from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.display.frames import DTYPES, cell_value, check_repeats, warning_column
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models.common import line_span
-from agendaparse.models.context.parents import Origin, ParentMotion, origin_of, set_origin
+from agendaparse.models.context.parents import ParentMotion, origin_of, set_origin
 from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
 from agendaparse.tabular.columns import Column, columns_of, is_internal, minute_columns
@@ -148,28 +148,24 @@ def _column(kind: type, name: str, records: Sequence[Any]) -> pd.Series:
         return text_column(list(map(compute, records)))
     fields: dict[str, Column] = {column.name: column for column in (*columns_of(kind), *minute_columns(kind))}
     if name in _PARENT_TITLES and name not in fields:
-        return text_column([_origin(record).parent_title for record in records])
+        return text_column([origin_of(record).parent_title for record in records])
     field = fields.get(name) or fields[_FIELD_OF_COLUMN[name]]
     values = [cell_value(field, record) for record in records]
     return import_pandas().Series(values, dtype=DTYPES[field.kind]) if field.kind in DTYPES else text_column(values)
 
 
-def _origin(record: object) -> Origin:
-    return origin_of(record) or Origin()
-
-
 def _motion_of(vote: models.Vote) -> ParentMotion:
-    return _origin(vote).motion or ParentMotion()
+    return origin_of(vote).motion or ParentMotion()
 
 
 def _is_in(record: object, parent_type: str) -> bool:
-    return _origin(record).parent_type == parent_type
+    return origin_of(record).parent_type == parent_type
 
 
 def _meeting_of(record: Any, council: str | None) -> tuple[dt.date | None, str | None]:
     """The date and committee of a record's meeting, as an archive has them. The result of a query has its own."""
     origin = origin_of(record)
-    if origin is None:
+    if not origin.is_in_pack:
         has_meeting = hasattr(record, "committee") or hasattr(record, "citation")
         return (getattr(record, "date", None), getattr(record, "committee", None)) if has_meeting else (None, None)
     context = context_of_origin(origin if origin.council else origin._replace(council=council))
@@ -184,5 +180,5 @@ def _citation_of(record: Any) -> Citation:
         place: Mapping[str, Any] = record.metadata
         page, label = place.get("first_page"), place.get("printed_page")
         return Citation("", place.get("file"), page, label, lines=lines_of_row(place))
-    where = getattr(record, "where", ()) or _origin(record).parent_where or (models.Where(),)
-    return Citation("", where[0].file or _origin(record).file, where[0].page, where[0].label, lines=line_span(where))
+    where = getattr(record, "where", ()) or origin_of(record).parent_where or (models.Where(),)
+    return Citation("", where[0].file or origin_of(record).file, where[0].page, where[0].label, lines=line_span(where))

@@ -11,7 +11,7 @@ from agendaparse.errors import UsageError
 from agendaparse.exporters.brief import brief_frame
 from agendaparse.exporters.pack_lists import LISTS, records_of
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
-from agendaparse.models.context.parents import parent_pack
+from agendaparse.models.context.parents import origin_of
 from agendaparse.tabular.brief import TABLE_CONTENT
 from agendaparse.tabular.cells import flat
 from agendaparse.tabular.meeting_context import context_of
@@ -139,7 +139,7 @@ def rag_frame(pack: AgendaPack, *, tidy: bool = False, repeats: bool | None = No
     context: dict[str, list[object]] = {name: [] for name in CONTEXT_COLUMNS}
     own_meeting = _meeting_of(pack)
     for table in pack.rag_tables:
-        meeting = Meeting() if parent_pack(table).is_later_pack else own_meeting
+        meeting = Meeting() if origin_of(table).is_later_pack else own_meeting
         item = pack.item(table.agenda_item) if table.agenda_item is not None else None
         values = (
             meeting.council,

@@ -326,3 +326,8 @@ def in_capitals(text: str) -> bool:
         return False
     letters = sum(map(str.isalpha, text))
     return letters > 1 and sum(map(str.isupper, text)) >= UPPER_CASE_SHARE * letters
+
+
+def letters_of(text: str) -> str:
+    """The letters and digits of a text in lower case, by which wordings are compared."""
+    return "".join(filter(str.isalnum, text.casefold()))

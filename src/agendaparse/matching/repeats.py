@@ -13,7 +13,7 @@ from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.periods import find_period, last_day
 from agendaparse.grammar.text import fold, words_in
 from agendaparse.models import FrozenMap, RagRow, RagTable
-from agendaparse.models.context.parents import parent_pack
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.values import end_date
 
 MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
@@ -107,17 +107,17 @@ def _candidates(tables: Sequence[RagTable]) -> Iterator[tuple[float, _ComparedRo
     """The pairs of rows with one pack, item, period and status that may be one indicator, with their similarity."""
     groups: dict[object, list[_ComparedRow]] = defaultdict(list)
     for number, table in enumerate(tables):
-        pack = parent_pack(table)
-        if pack.sha256 is None:
+        origin = origin_of(table)
+        if not origin.is_in_pack:
             continue  # tables that the caller built may be from different reports
-        date = table_date(table, pack.date)
+        date = table_date(table, origin.reported)
         statuses: dict[frozenset[str], str | None] = {}
         for index, row in enumerate(table.rows):
             words = frozenset(words_in(fold(row.title or ""))) - _STOP_WORDS
             if words:
                 statuses[words] = row.status
                 candidate = _ComparedRow((number, index), row, table.columns, words, statuses)
-                groups[pack.sha256, pack.is_later_pack, table.agenda_item, date, row.status].append(candidate)
+                groups[origin.sha256, origin.is_later_pack, table.agenda_item, date, row.status].append(candidate)
     for group in groups.values():
         if group[0].position[0] == group[-1].position[0]:  # all are in one table
             continue

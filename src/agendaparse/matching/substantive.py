@@ -5,9 +5,11 @@ from __future__ import annotations
 from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.grammar.debates.questions import says_amended
 from agendaparse.grammar.numbers.sums import have_other_sums
-from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.text import folded_words, letters_of
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
 from agendaparse.models.common import by_page
+from agendaparse.models.context.debates import printed_decisions
+from agendaparse.models.context.parents import WordingSource
 
 
 def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
@@ -86,12 +88,24 @@ def own_decision(item: MinuteItem, index: int) -> Resolution | None:
     return None
 
 
-def printed_decisions(item: MinuteItem, index: int) -> list[Resolution]:
-    """The decisions that record a motion, apart from any whose basis it is: those may say only "It was carried"."""
-    return [decision for decision in item.resolutions if decision.motion_index == index and decision.basis != "motion"]
+def wording_source(item: MinuteItem, index: int) -> tuple[WordingSource | None, str | None]:
+    """The record that is worded as a substantive motion is, or that words it if it has no text, and its wording."""
+    text = item.motions[index].text
+    original = next((motion for motion in reversed(item.motions[:index]) if motion.kind == "original"), None)
+    if original and _is_same_wording(text, original.text):
+        return "original", original.text
+    decision = own_decision(item, index)
+    if decision and (not text or _is_same_wording(text, decision.text)):
+        return "decision", decision.text
+    return None, None
 
 
 def has_repeated_wording(item: MinuteItem, index: int) -> bool:
     """Whether a motion's text only repeats that of its original or of its printed decision."""
     source = source_of_wording(item, index)
     return source is not None and source.text == item.motions[index].text
+
+
+def _is_same_wording(first: str | None, second: str | None) -> bool:
+    """Whether two texts differ at most in case, spaces and punctuation."""
+    return bool(first and second and letters_of(first) == letters_of(second))

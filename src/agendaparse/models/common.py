@@ -26,9 +26,9 @@ from pydantic import (
 
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.docstrings import docstring_with_fields, remove_fields_from_description
+from agendaparse.models.methods import deferred
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.deferred import deferred
 from agendaparse.utils.plurals import plural
 
 REPR_FIELDS = 4  # fields that a repr shows
@@ -126,10 +126,6 @@ class Model(Displayed, BaseModel):
         super().__pydantic_init_subclass__(**kwargs)
         if cls.__module__.startswith("agendaparse."):
             cls.__doc__ = docstring_with_fields(cls)
-
-    def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Unpickle the model. Fields that were added after it was pickled get their defaults."""
-        super().__setstate__(with_new_fields(type(self), state))
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Return a copy with new values for the fields in `update`. They are not validated.
@@ -464,15 +460,3 @@ def best_match(names: list[str | None], query: str) -> int | None:
             if name is not None and matches(name, wanted):
                 return index
     return None
-
-
-def with_new_fields(model: type[BaseModel], state: dict[Any, Any]) -> dict[Any, Any]:
-    """Return the pickled state of a model, with the defaults of the fields that were added since."""
-    stored = state["__dict__"]
-    if stored.keys() >= model.model_fields.keys():
-        return state
-    values = {
-        name: stored[name] if name in stored else field.get_default(call_default_factory=True, validated_data=stored)
-        for name, field in model.model_fields.items()
-    }
-    return state | {"__dict__": values | stored}

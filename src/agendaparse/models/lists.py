@@ -27,9 +27,9 @@ from agendaparse.errors import UsageError
 from agendaparse.models.common import Model, Person
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.guesses import call_for_list, no_attribute
+from agendaparse.models.methods import deferred
 from agendaparse.models.people import PersonEntry, entries_named, name_of
 from agendaparse.utils.arguments import wrong_type
-from agendaparse.utils.deferred import deferred
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -302,11 +302,6 @@ class WithRecordTuples(Model):
         copy = super().model_copy(update=update, deep=deep)
         copy._prepare_records()
         return copy
-
-    def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Unpickle the model. An earlier version's pickle has plain tuples."""
-        super().__setstate__(state)
-        self._prepare_records()
 
     def _prepare_records(self) -> None:
         """Convert the tuples. A subclass may also give its records their parent."""

@@ -10,20 +10,17 @@ from agendaparse.models.context.parents import origin_of
 WARNING_CODES: Final = "warning_codes"
 """The name of the column."""
 
-LINKED_SINCE: Final = 14
-"""The minor version of the JSON that linked diagnostics to their minutes."""
-
 
 def warning_codes(*records: object) -> str | None:
     """The codes of the warnings and errors about the minutes of some records, in alphabetical order; None if none.
 
     An example is "decision-unclaimed; vote-count-mismatch". It is text so that a frame can be sorted and grouped by it.
     """
-    origins = filter(None, map(origin_of, records))
+    origins = map(origin_of, records)
     codes = {found.code for origin in origins for found in origin.diagnostics if found.severity != "info"}
     return "; ".join(sorted(codes)) or None
 
 
 def are_warnings_known(records: Iterable[object]) -> bool:
     """False if a record is in no pack."""
-    return all(map(origin_of, records))
+    return all(origin_of(record).is_in_pack for record in records)

@@ -15,9 +15,9 @@ from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
+from agendaparse.models.methods import deferred
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.utils.column_order import frame_in_released_order
-from agendaparse.utils.deferred import deferred
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:

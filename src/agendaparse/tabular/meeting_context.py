@@ -17,6 +17,7 @@ from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
+from agendaparse.models.context.origins import printed_meeting
 from agendaparse.models.context.parents import Origin
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
@@ -134,21 +135,13 @@ def context_of(
     if name and spelling and name != spelling:
         council_from = "spelling" if council_from == "front" else council_from
         base = replace(base, council=spelling, council_from=council_from, printed_council=name)
-    if pack.meeting or pack.minutes:
-        heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
-        own = base.for_meeting(heading.council, heading.committee, heading.date) if heading else base
+    printed = printed_meeting(pack)
+    own = base.for_meeting(printed.council, printed.committee, printed.date)
+    if printed.has_heading:
         return replace(own, meeting_from="front")
-    return _with_meeting_of_papers(base, pack, source or "")
-
-
-def _with_meeting_of_papers(base: MeetingContext, pack: AgendaPack, source: str) -> MeetingContext:
-    """Add the meeting that all reports of a file name. A work plan or the path may supply a missing date."""
-    written_for = {(report.committee, report.date) for report in pack.reports}
-    committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
-    date = date or next((plan.as_at for plan in pack.work_plans if plan.as_at), None)
-    if date is None and (hinted := date_from_path(source)):
-        return replace(base.for_meeting(None, committee, hinted), meeting_from="folder")
-    return replace(base.for_meeting(None, committee, date), meeting_from="text" if date else None)
+    if own.date is None and (hinted := date_from_path(source or "")):
+        return replace(own, date=hinted, meeting_from="folder")
+    return replace(own, meeting_from="text" if own.date else None)
 
 
 @lru_cache(maxsize=1024)

@@ -1,13 +1,11 @@
-"""Search works with a damaged or read-only index, and its results outlive a release."""
+"""Search works with a damaged or read-only index."""
 
 import os
 import sqlite3
 from contextlib import closing
-from dataclasses import fields
 
 import pytest
 
-from agendaparse.archive.query.search import SearchResults
 from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from tests.archive.papers import archive_of, minutes
 
@@ -51,17 +49,3 @@ def test_an_index_with_earlier_tokens_is_renewed(archive, tmp_path, monkeypatch,
         monkeypatch.setattr(os, "access", lambda path, _: not str(path).endswith("archive"))
     assert len(archive.search("quay")) == 1
     assert earlier.exists() == is_read_only
-
-
-def unpickled(value, first_new_field):
-    names = [field.name for field in fields(value)]
-    loaded = object.__new__(type(value))
-    loaded.__setstate__([getattr(value, name) for name in names[: names.index(first_new_field)]])
-    return loaded
-
-
-def test_results_that_were_pickled_without_the_newer_fields_print(archive):
-    results = SearchResults([unpickled(archive.search("quay")[0], "snippet")])
-    results.__dict__ = {"by_item": results.by_item, "more": 0}
-    assert "the quay be let" in results._repr_html_()
-    assert "is_about=True" in repr(unpickled(archive.timeline("quay").events[0], "is_about"))

@@ -61,7 +61,40 @@ def test_a_kept_record_does_not_keep_its_paper_or_its_minute():
     del pack, item
     gc.collect()
     assert not any(reference() for reference in others)
-    assert [has(record, "Whelk") for record in kept] == [True, False, False]
+    assert not any(has(record, "unwell") for record in kept)
+
+
+AMENDED = """Minutes of the Harbour Committee held on 7 May 2030
+
+1. Pier
+
+Cllr Elm moved, seconded by Cllr Oak, that the pier be let.
+
+Cllr Yew moved an amendment, seconded by Cllr Fir, that the lease be short. The amendment was carried.
+
+The substantive motion was carried by 4 votes to 1.
+
+RESOLVED that the pier be let on a short lease.
+"""
+
+
+@pytest.mark.parametrize(("text", "count"), [(MINUTES, 3), (AMENDED, 3)])
+def test_a_motion_and_its_vote_look_the_same_without_their_pack(text, count):
+    pack = parse_text(text)
+    motions = [motion for item in pack.minutes[0].items for motion in item.motions]
+    kept = [*motions, *filter(None, (motion.vote for motion in motions))]
+    views = list(map(str, kept))
+    assert len(motions) == count
+    assert "worded as in the decision" in views[2]
+    assert not any("was read" in view or "not read" in view for view in views)
+    del pack
+    gc.collect()
+    for records in (kept, copy.deepcopy(kept), pickle.loads(pickle.dumps(kept))):
+        assert list(map(str, records)) == views
+
+
+def test_a_motion_that_is_given_a_text_forgets_that_of_its_decision(pack):
+    assert not has(pack.minutes[0].items[1].motions[0].model_copy(update={"text": "that a rent be waived."}), "Whelk")
 
 
 def test_a_pickle_has_no_text_of_other_records(pack):
@@ -70,7 +103,7 @@ def test_a_pickle_has_no_text_of_other_records(pack):
         (pier, b"Whelk"),
         (pier.motions[1], b"Sprat"),
         (pier.motions[1].vote, b"Sprat"),
-        (boathouse.motions[0], b"Whelk"),
+        (boathouse.motions[0], b"unwell"),
         (boathouse.resolutions[0], b"unwell"),
     ]:
         assert word not in pickle.dumps(record)

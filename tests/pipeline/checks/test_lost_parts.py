@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pickle
-
 import pytest
 
 from agendaparse import parse_text
@@ -78,12 +76,6 @@ def test_a_second_table_is_not_hidden_by_the_first():
 def test_a_code_implies_its_part():
     assert Diagnostic(code="vote-unclaimed", message="A vote.").part == "minutes"
     assert Diagnostic(code="no-text-layer", message="A scan.").part is None
-
-
-def test_a_diagnostic_that_was_pickled_without_a_part_loads():
-    old = Diagnostic(code="vote-unclaimed", message="A vote.")
-    del old.__dict__["part"]
-    assert pickle.loads(pickle.dumps(old)).part is None
 
 
 @pytest.mark.parametrize(("line", "count"), [("Weir | Amber | late", 1), ("Key: Red, Amber, Green", 0)])

@@ -10,9 +10,9 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
-from agendaparse.display.debates import debate_of
 from agendaparse.display.view import OutlineLine, Tally
 from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
+from agendaparse.models.context.debates import substantive_motions
 
 _SIDES = ("ayes", "noes", "abstentions")
 _LINE_START = re.compile(
@@ -54,8 +54,8 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
     summaries = {}
     for minute, rows in grouped(motions, "minute").items():
         item = _item(rows, votes, decisions[minute])
-        for row, motion in zip(rows, item.motions, strict=True):
-            summaries[row["id"]] = _summary(motion, with_names=with_names)
+        for index, row in enumerate(rows):
+            summaries[row["id"]] = _summary(item.motions, index, with_names=with_names)
     return summaries
 
 
@@ -87,14 +87,15 @@ def _vote(row: Row | None) -> Vote | None:
     return Vote(ayes=ayes, noes=noes, abstentions=abstentions, unanimous=bool(row["unanimous"]))
 
 
-def _summary(motion: Motion, *, with_names: bool) -> MotionSummary:
+def _summary(debate: Sequence[Motion], index: int, *, with_names: bool) -> MotionSummary:
+    motion = debate[index]
     wording = " ".join(line.full_text for line in motion_lines(motion))
     return MotionSummary(
         kind=MOTION_KINDS[motion.kind],
         wording=wording,
-        gist=motion_gist(motion, _likely_lines(wording)),
+        gist=motion_gist(motion, debate, _likely_lines(wording)),
         tally=tally_of(motion, with_names=with_names),
-        later_tallies=[tally_of(later, with_names=with_names) for later in debate_of(motion).put_as],
+        later_tallies=[tally_of(later, with_names=with_names) for later in substantive_motions(debate, index)],
     )
 
 

@@ -10,12 +10,10 @@ from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.display.view import DisplayPart, Line
 from agendaparse.models.common import describe_lines
 from agendaparse.models.lists import Result
-from agendaparse.utils.pickling import unpickled_with_defaults
 
 T = TypeVar("T")
 
 
-@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class Citation(Result):
     """A page of a document, or some lines of a text file.

@@ -26,14 +26,12 @@ from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_c
 from agendaparse.tabular.tidy import tidy_frame
 from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
-from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
 
-@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class RagPoint(ArchiveResult):
     """The status of an action in one period.

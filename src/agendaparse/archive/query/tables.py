@@ -91,11 +91,6 @@ class TableReader(ArchiveResult):
         compute = self.compute and partial(pa.concat_tables, [self.compute()])
         return {"name": self.name, "catalogue": self.catalogue, "condition": self.condition, "compute": compute}
 
-    def __setstate__(self, state: dict[str, object]) -> None:
-        """Unpickle without the cached dataset, which has only the columns of the version that opened it."""
-        vars(self).update(state)
-        vars(self).pop("dataset", None)
-
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
         """Export the rows through the Arrow C stream interface."""
         return self.to_arrow().__arrow_c_stream__(requested_schema)
@@ -270,8 +265,6 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
 
     Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
     """
-
-    _known: Collection[str] = ()  # for tables that an earlier version pickled
 
     def __init__(
         self, catalogue: Catalogue, only: Mapping[str, pc.Expression] | None = None, known: Collection[str] = ()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.exporters.markdown import syntax as md
+from agendaparse.grammar.text import letters_of
 from agendaparse.models import AgendaItem, Attendance, MinuteItem, Minutes, RagRow, RagTable, Resolution, WorkPlan
 from agendaparse.models.prose import with_number
 
@@ -54,25 +55,25 @@ def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
     yield md.heading(with_number(item.number, item.title) or "Untitled minute", depth)
     for paragraph in item.paragraphs:
         yield md.labelled(paragraph.label, paragraph.text)
-    printed = md.comparable("".join(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs))
+    printed = letters_of("".join(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs))
     for table in item.tables:
-        cells = md.comparable("".join(cell for row in table.rows for cell in row))
+        cells = letters_of("".join(cell for row in table.rows for cell in row))
         if not cells or table.colours or cells not in printed:
             yield from md.table(table)
             printed += cells
     for resolution in item.resolutions:
-        if not _is_printed(resolution, md.comparable(item.title or ""), printed):
+        if not _is_printed(resolution, letters_of(item.title or ""), printed):
             word = "decided" if resolution.kind == "resolved" and resolution.basis != "cue" else resolution.kind
             yield md.labelled(f"{word.capitalize()}:", resolution.text)
     for action in item.actions:
         details = [action.text, action.owner, action.due]
-        if missing := [text for text in details if text and md.comparable(text) not in printed]:
+        if missing := [text for text in details if text and letters_of(text) not in printed]:
             yield md.labelled("Action:", "; ".join(missing))
 
 
 def _is_printed(resolution: Resolution, title: str, body: str) -> bool:
     """Whether a minute's text has a decision. One without a cue may start in the heading, or with a row's label."""
-    texts = [md.comparable(clause.text) for clause in resolution.clauses] or [md.comparable(resolution.text)]
+    texts = [letters_of(clause.text) for clause in resolution.clauses] or [letters_of(resolution.text)]
     if resolution.basis == "cue":
         return all(text in body for text in texts)
     return all(text[len(text) // 4 :] in title + body for text in texts)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.exporters.markdown import syntax as md
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import BULLET
+from agendaparse.grammar.text import letters_of
 from agendaparse.models import Contact, Part, Recommendation, Report
 from agendaparse.models.prose import with_number, without_repeats
 
@@ -37,7 +38,7 @@ def report_blocks(report: Report) -> Iterator[str]:
 
 def _title_block(report: Report) -> str:
     """Every printed label with its value, then the fields that were found without a label."""
-    printed = {md.comparable(value) for value in report.header.values()}
+    printed = {letters_of(value) for value in report.header.values()}
     unlabelled = (
         ("Council", report.council),
         ("Meeting", ", ".join(str(value) for value in (report.committee, report.date) if value)),
@@ -49,7 +50,7 @@ def _title_block(report: Report) -> str:
         ("Supports", report.supports),
         ("Portfolio holder", ", ".join(f"{p.office or ''} {p.name}".strip() for p in report.portfolio_holders)),
     )
-    others = [(label, value) for label, value in unlabelled if value and md.comparable(value) not in printed]
+    others = [(label, value) for label, value in unlabelled if value and letters_of(value) not in printed]
     return md.fields([*report.header.items(), *others])
 
 
@@ -62,7 +63,7 @@ def _recommendations(recommendations: Sequence[Recommendation]) -> Iterator[str]
         clauses = [
             clause.text if clause.label == BULLET else f"({clause.label}) {clause.text}" for clause in entry.clauses
         ]
-        only_clauses = clauses and md.comparable("".join(clauses)) == md.comparable(entry.text)
+        only_clauses = clauses and letters_of("".join(clauses)) == letters_of(entry.text)
         if not only_clauses:
             yield md.paragraph(entry.full_text)
             continue

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from agendaparse.document.blocks import is_bullet
 from agendaparse.exporters.full_text.passages import passages_of
 from agendaparse.exporters.markdown import syntax as md
+from agendaparse.grammar.text import letters_of
 from agendaparse.models import AgendaPack, Section, SectionBlock
 
 _ORDINAL = re.compile(r"([1-9][0-9]{0,8})([.)])")  # a label that Markdown has a list syntax for: "1.", "2)"
@@ -57,8 +58,8 @@ def with_minute_headings(pack: AgendaPack) -> Iterator[Section]:
 
 
 def _is_title(block: SectionBlock, number: str | None, title: str) -> bool:
-    wanted = (md.comparable(title), md.comparable(f"{number or ''}{title}"))
-    return block.table is None and (md.comparable(block.text) in wanted or md.comparable(block.full_text) in wanted)
+    wanted = (letters_of(title), letters_of(f"{number or ''}{title}"))
+    return block.table is None and (letters_of(block.text) in wanted or letters_of(block.full_text) in wanted)
 
 
 def _as_heading(block: SectionBlock, level: int) -> SectionBlock:

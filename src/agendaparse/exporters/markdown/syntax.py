@@ -109,8 +109,3 @@ def link(title: str, url: str | None) -> str:
     if not _SAFE_URL.match(url):
         return f"{paragraph(title)} ({inline(url)})"
     return f"[{_escaped(' '.join(title.split()))}]({_UNSAFE_IN_URL.sub(lambda found: quote(found[0], safe=''), url)})"
-
-
-def comparable(text: str) -> str:
-    """Only the letters and digits of a text, in lower case, so that punctuation does not affect a comparison."""
-    return "".join(filter(str.isalnum, text.casefold()))

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Callable, Iterable, Sequence
 from itertools import repeat
 from operator import is_
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
@@ -16,16 +17,17 @@ from agendaparse.models.context.parents import (
     ParentMotion,
     WithParent,
     add_line_starts,
+    in_minute,
+    minute_of,
     origin_of,
     set_origin,
-    with_parent,
 )
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.meeting import Meeting
 from agendaparse.models.minute_links import in_item, position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
-from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.navigation import SectionIndex, meeting_date
 from agendaparse.models.rag import RagRow, RagTable
 from agendaparse.models.report import Recommendation, Report
 from agendaparse.models.section import Section
@@ -50,8 +52,8 @@ _INNER_LISTS: Final[dict[type, tuple[str, ...]]] = {
 }
 _OUTLINED_TEXTS: Final[dict[type, Callable[[Any], Iterable[str | None]]]] = {
     MinuteItem: lambda item: _texts(item.paragraphs),
-    Motion: lambda motion: [motion.text],
-    Vote: lambda vote: _texts([(origin_of(vote) or Origin()).motion]),
+    Motion: lambda motion: [motion.text or minute_of(motion).wording],
+    Vote: lambda vote: [*_texts([origin_of(vote).motion]), minute_of(vote).wording],
     Resolution: lambda decision: [decision.text],
     Recommendation: lambda recommendation: [recommendation.text],
     Report: lambda report: [
@@ -64,18 +66,36 @@ _OUTLINED_TEXTS: Final[dict[type, Callable[[Any], Iterable[str | None]]]] = {
 }
 
 
-def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
-    """Set the origin of the records of a pack that is being built.
+class PrintedMeeting(NamedTuple):
+    """The meeting that a whole file is for. `has_heading` means that the file has a front sheet or minutes."""
 
-    `is_linked` is false if the pack has diagnostics from before they named their minutes.
-    """
+    council: str | None = None
+    committee: str | None = None
+    date: dt.date | None = None
+    has_heading: bool = True
+
+
+def printed_meeting(pack: AgendaPack) -> PrintedMeeting:
+    """The meeting on the front sheet, or of the only minutes, or that all the reports name. A work plan may date it."""
+    headings = [pack.meeting] if isinstance(pack.meeting, Meeting) else _records(pack, "minutes")
+    if len(headings) == 1:
+        return PrintedMeeting(headings[0].council, headings[0].committee, headings[0].date)
+    if headings:
+        return PrintedMeeting()
+    written_for = {(report.committee, report.date) for report in _records(pack, "reports")}
+    committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
+    date = date or next((plan.as_at for plan in _records(pack, "work_plans") if plan.as_at), None)
+    return PrintedMeeting(None, committee, date, has_heading=False)
+
+
+def pass_on_origins(pack: AgendaPack) -> None:
+    """Set the origin of the records of a pack that is being built."""
     own = _origin_of_pack(pack)
     all_minutes = _records(pack, "minutes")
     diagnostics = [_with_origin(_with_heading(found, all_minutes), own) for found in _records(pack, "diagnostics")]
     _set_if_changed(pack, "diagnostics", diagnostics)
     by_minutes = group_by(diagnostics, lambda found: found.minutes_index)
-    has_unlinked = not is_linked and any(found.severity != "info" for found in diagnostics)
-    later = Origin(own.file)
+    later = Origin(own.sha256, own.file, is_later_pack=True)
     has_sections = bool(_records(pack, "sections"))
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
@@ -85,7 +105,7 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
             origin = later if has_later_pack and _is_in_later_pack(record, sections) else own
             origin = _for_paper(record, origin)
             if name == "minutes":
-                origin = origin._replace(diagnostics=tuple(by_minutes[index]), has_unlinked_warnings=has_unlinked)
+                origin = origin._replace(diagnostics=tuple(by_minutes[index]))
             paper = None
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
                 paper = PaperText(section.blocks or ())
@@ -95,18 +115,18 @@ def pass_on_origins(pack: AgendaPack, *, is_linked: bool) -> None:
 
 def renew_origins(record: WithParent) -> None:
     """Make the origins in a new, edited copy of a record agree with its values."""
-    origin = origin_of(record) or Origin()
+    origin = origin_of(record)
     if isinstance(record, Minutes):  # items may have been removed or reordered
-        of_items = [(origin_of(item) or Origin()).diagnostics for item in _records(record, "items")]
+        of_items = [origin_of(item).diagnostics for item in _records(record, "items")]
         diagnostics = tuple(found for index, own in enumerate(of_items) for found in in_item(index, own))
-        origin = _for_paper(record, origin)._replace(
-            diagnostics=diagnostics, has_unlinked_warnings=origin.has_unlinked_warnings
-        )
+        origin = _for_paper(record, origin)._replace(diagnostics=diagnostics)
     elif origin.diagnostics:
         diagnostics = tuple(map(_without_quotations, origin.diagnostics))
         if isinstance(record, MinuteItem):
-            diagnostics = tuple(with_parent(found, ParentMinute(record.number, record.title)) for found in diagnostics)
+            diagnostics = tuple(in_minute(found, ParentMinute(record.number, record.title)) for found in diagnostics)
         origin = origin._replace(diagnostics=diagnostics)
+    if isinstance(record, Motion) and record.text and origin.minute and origin.minute.wording:
+        origin = origin._replace(minute=origin.minute._replace(worded_as=None, wording=None))
     _with_origin(set_origin(record, origin), origin)
 
 
@@ -116,20 +136,14 @@ def _without_quotations(diagnostic: Diagnostic) -> Diagnostic:
     return diagnostic.model_copy(update={"message": entry.meaning if entry else diagnostic.code})
 
 
-def find_line_starts(record: WithParent, paper: PaperText | None) -> None:
-    """Give a record the starts of the printed lines in those of its texts that views show as outlines."""
-    if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
-        add_line_starts(record, paper.line_starts(texts(record)))
-
-
 def _with_heading(diagnostic: Diagnostic, minutes: Sequence[Minutes]) -> Diagnostic:
     """Give a diagnostic the number and title of its minute."""
     if position := position_of(diagnostic):
         minutes_index, item_index = position
         if minutes_index < len(minutes) and item_index < len(minutes[minutes_index].items):
             item = minutes[minutes_index].items[item_index]
-            return with_parent(diagnostic, ParentMinute(item.number, item.title))
-    return with_parent(diagnostic, ParentMinute())
+            return in_minute(diagnostic, ParentMinute(item.number, item.title))
+    return in_minute(diagnostic, ParentMinute())
 
 
 def _records(model: object, name: str) -> Sequence[Any]:
@@ -151,28 +165,25 @@ def _is_in_later_pack(record: object, sections: SectionIndex) -> bool:
 
 
 def _origin_of_pack(pack: AgendaPack) -> Origin:
-    """The meeting on the front sheet, or of the only minutes, or that all the reports name, as in an archive."""
-    meeting = pack.meeting if isinstance(pack.meeting, Meeting) else None
-    minutes = _records(pack, "minutes")
-    reports = _records(pack, "reports")
-    file = getattr(vars(pack).get("source"), "name", None)  # `model_construct` needs no source
-    council = next((paper.council for paper in (meeting, *minutes, *reports) if paper and paper.council), None)
-    if meeting:
-        return Origin(file, council, meeting.committee, meeting.date)
-    if len(minutes) == 1:
-        return Origin(file, council, minutes[0].committee, minutes[0].date)
-    if minutes:
-        return Origin(file, council)
-    written_for = {(report.committee, report.date) for report in reports}
-    committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
-    date = date or next((plan.as_at for plan in _records(pack, "work_plans") if plan.as_at), None)
-    return Origin(file, council, committee, date, is_dated_by_file=date is None)
+    meeting = printed_meeting(pack)
+    papers = (meeting, *_records(pack, "minutes"), *_records(pack, "reports"))
+    source = vars(pack).get("source")  # `model_construct` needs none
+    return Origin(
+        sha256=getattr(source, "sha256", ""),
+        file=getattr(source, "name", None),
+        council=next((paper.council for paper in papers if paper.council), None),
+        committee=meeting.committee,
+        date=meeting.date,
+        is_dated_by_file=meeting.date is None and not meeting.has_heading,
+        reported=meeting_date(pack) if pack.rag_tables else None,
+    )
 
 
 def _for_paper(paper: object, origin: Origin) -> Origin:
     """Minutes are of their own meeting, and so is a report in a file that is not for one meeting."""
     if isinstance(paper, Minutes):
-        return Origin(origin.file, paper.council or origin.council, paper.committee, paper.date)
+        council = paper.council or origin.council
+        return origin._replace(council=council, committee=paper.committee, date=paper.date, is_dated_by_file=False)
     if origin.date is None and isinstance(paper, Report):
         return origin._replace(committee=paper.committee, date=paper.date)
     return origin
@@ -180,11 +191,14 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
 
 def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
-    if origin_of(record) not in (None, origin):
+    own = origin_of(record)
+    if own.minute != origin.minute:  # a minute gives that to its records itself
+        origin = origin._replace(minute=own.minute)
+    if own.is_in_pack and own != origin:
         record = record.model_copy()
     set_origin(record, origin)
-    if paper:
-        find_line_starts(record, paper)
+    if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
+        add_line_starts(record, paper.line_starts(texts(record)))
     inner = None
     values = vars(record)
     for name in _INNER_LISTS.get(type(record), ()):
@@ -192,15 +206,23 @@ def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R
             inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
             _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
-            if paper and name == "resolutions" and values["tables"]:
-                for decision in _records(record, name):
-                    add_line_starts(decision, paper.line_starts([decision.text], values["tables"]))
+    if paper and isinstance(record, MinuteItem) and record.tables:
+        _add_starts_of_rows(record, paper)
     if values.get("vote") and isinstance(record, Motion) and isinstance(record.vote, Vote):
-        vote = with_parent(record.vote, ParentMinute(record.minute_number, record.minute_title))
+        vote = in_minute(record.vote, origin.minute)
         motion = ParentMotion(record.text, record.kind, record.outcome)
         inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)
         object.__setattr__(record, "vote", _with_origin(vote, inner, paper))
     return record
+
+
+def _add_starts_of_rows(item: MinuteItem, paper: PaperText) -> None:
+    """Find the rows of a minute's tables in its decisions, and in the motions and votes that have their wording."""
+    for decision in _records(item, "resolutions"):
+        add_line_starts(decision, paper.line_starts([decision.text], item.tables))
+    for motion in _records(item, "motions"):
+        for record in filter(None, (motion, motion.vote)):
+            add_line_starts(record, paper.line_starts([minute_of(motion).wording], item.tables))
 
 
 def _inside(record: WithParent, origin: Origin) -> Origin:
@@ -213,7 +235,7 @@ def _inside(record: WithParent, origin: Origin) -> Origin:
 def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
     """The origin of each record in a list. The diagnostics of a set of minutes are divided among its items."""
     if name == "attendance":
-        return [origin._replace(diagnostics=(), has_unlinked_warnings=False)] * count
+        return [origin._replace(diagnostics=())] * count
     if name == "items" and origin.diagnostics:
         by_item = group_by(origin.diagnostics, lambda found: found.item_index)
         return [origin._replace(diagnostics=tuple(by_item[index])) for index in range(count)]

@@ -43,7 +43,7 @@ def checksum(text: str) -> int:
 
 
 class PaperText:
-    """The text of a paper, in which to find the lines of its records. Pickles of 0.20.0 name this class."""
+    """The text of a paper, in which to find the lines of its records."""
 
     def __init__(self, blocks: Sequence[SectionBlock]) -> None:
         """Join the blocks of a section. Each row of a table is a line, and has the table as its block."""

@@ -1,40 +1,49 @@
-"""What a record knows of its parent, so that a list of records can be understood without it.
+"""What a record knows of its origin, so that a list of records can be understood without their pack.
 
-This is not a field: it is not stored or compared. The parent passes it on whenever it is built, so the results of any
-version have it. A record may outlive its pack, so it holds no other text than headings, warnings and, for a vote, the
-wording of its motion.
+This is not a field: it is not stored or compared. A minute and a pack pass it on whenever they are built, so the
+results of any version have it. A record may outlive its pack, so it holds no other text than headings, warnings and
+the wording of the motion that it is or that it is a vote on.
 """
 
 from __future__ import annotations
 
 import datetime as dt
-import weakref
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Literal, NamedTuple, Self, TypeVar
 
 from agendaparse.models.common import Model
-from agendaparse.utils.deferred import deferred
+from agendaparse.models.methods import deferred
 
 if TYPE_CHECKING:
     from agendaparse.models.common import Where
-    from agendaparse.models.context.paper_text import LineStarts, PaperText
+    from agendaparse.models.context.paper_text import LineStarts
     from agendaparse.models.diagnostic import Diagnostic
-    from agendaparse.models.minutes import MinuteItem, Motion
 
 R = TypeVar("R", bound="WithParent")
 
-_PARENT = "_parent"
+WordingSource = Literal["original", "decision"]
+"""The other record of a minute that has a motion's wording."""
+
 _ORIGIN = "_origin"
 _LINE_STARTS = "_line_starts"
-_DEBATE = "_debate"  # a weak reference to the minute of a motion or a vote
-_PICKLED = (_PARENT, _ORIGIN, _LINE_STARTS)
 
 
 class ParentMinute(NamedTuple):
-    """The heading of the minute that a record is in."""
+    """The heading of the minute that a record is in and, for a motion and its vote, what the minute adds to them.
+
+    Attributes:
+        number: The minute's number.
+        title: The minute's title.
+        worded_as: The record that words a substantive motion, or a motion without a text.
+        wording: For a motion without a text, that of its decision.
+        is_put_again: Whether an original motion later became a substantive one.
+    """
 
     number: str | None = None
     title: str | None = None
+    worded_as: WordingSource | None = None
+    wording: str | None = None
+    is_put_again: bool = False
 
 
 class ParentMotion(NamedTuple):
@@ -45,67 +54,68 @@ class ParentMotion(NamedTuple):
     outcome: str | None = None
 
 
-class ParentPack(NamedTuple):
-    """The pack that a RAG table is in, the date of its meeting or report, and the name of its file."""
-
-    sha256: str | None = None
-    date: dt.date | None = None
-    is_later_pack: bool = False
-    file: str | None = None
-
-
-class Debate(tuple[object, ...]):
-    """Takes the place of the wordings that a motion had in a pickle of 0.20.0, and discards them."""
-
-    __slots__ = ()
-
-    def __new__(cls, *_: object) -> Self:
-        """Accept the pickled values."""
-        return super().__new__(cls)
-
-
 class Origin(NamedTuple):
-    """The file that a record is from, its meeting as printed, and the type, title and place of its parent.
+    """Where a record is from.
 
-    `is_dated_by_file` means that no paper dates the meeting, so a date in the name of the file may.
-    `diagnostics` are those of the record's minute or, for a set of minutes, of all its items. `has_unlinked_warnings`
-    means that the pack has warnings, but is too old to say which minutes they are about.
-    `debate` and `paper_text` receive the values of a pickle of 0.20.0, and are emptied when it is loaded.
+    Attributes:
+        sha256: The hash of its pack's source; None if it is in no pack.
+        file: The name of that source.
+        council: The council, as printed.
+        committee: The body that meets, as printed.
+        date: The date of the meeting.
+        is_dated_by_file: Whether no paper dates the meeting, so that a date in the name of the file may.
+        is_later_pack: Whether it is from a second pack in the same file.
+        reported: In a pack with RAG tables, the date of its meeting, or else of its first dated report.
+        parent_type: The name of the type of the record that lists it.
+        parent_title: The title of that record.
+        parent_where: The place of the nearest record around it that has one.
+        diagnostics: Those of its minute or, for a set of minutes, of all its items.
+        minute: Its minute, if it is in one.
+        motion: For a vote, its motion.
     """
 
+    sha256: str | None = None
     file: str | None = None
     council: str | None = None
     committee: str | None = None
     date: dt.date | None = None
     is_dated_by_file: bool = False
+    is_later_pack: bool = False
+    reported: dt.date | None = None
     parent_type: str | None = None
     parent_title: str | None = None
-    diagnostics: tuple[Diagnostic, ...] = ()
-    has_unlinked_warnings: bool = False
-    motion: ParentMotion | None = None
-    debate: Debate | None = None
-    paper_text: PaperText | None = None
     parent_where: tuple[Where, ...] = ()
+    diagnostics: tuple[Diagnostic, ...] = ()
+    minute: ParentMinute | None = None
+    motion: ParentMotion | None = None
+
+    @property
+    def is_in_pack(self) -> bool:
+        """False for a record that was built or loaded alone."""
+        return self.sha256 is not None
+
+
+_NO_ORIGIN: Final = Origin()
 
 
 class WithParent(Model):
-    """A record that keeps its parent and its origin when it is copied or pickled."""
+    """A record that keeps its origin when it is copied or pickled."""
 
-    __slots__ = (*_PICKLED, _DEBATE)  # so that `vars(record)` has only the fields
+    __slots__ = (_LINE_STARTS, _ORIGIN)  # so that `vars(record)` has only the fields
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Copy the record. If it is changed, the records in it forget its old values."""
         copy = super().model_copy(update=update, deep=deep)
-        if update and origin_of(copy):
+        if update and origin_of(copy).is_in_pack:
             deferred("renew_origins")(copy)
         return copy
 
     def __copy__(self) -> Self:
-        """Return a copy with the same parent."""
+        """Return a copy with the same origin."""
         return super().__copy__()._placed_like(self)
 
     def __deepcopy__(self, memo: dict[int, Any] | None = None) -> Self:
-        """Return a deep copy with the same parent."""
+        """Return a deep copy with the same origin."""
         return super().__deepcopy__(memo)._placed_like(self)
 
     def _placed_like(self, original: Self) -> Self:
@@ -114,19 +124,14 @@ class WithParent(Model):
         return self
 
     def __getstate__(self) -> dict[Any, Any]:
-        """Pickle the parent too."""
-        return super().__getstate__() | {name: _slot(self, name) for name in _PICKLED}
+        """Pickle the origin too."""
+        return super().__getstate__() | {name: _slot(self, name) for name in WithParent.__slots__}
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Unpickle the record. An earlier version's pickle has no parent or, from 0.20.0, has its whole paper."""
+        """Unpickle the origin too."""
         super().__setstate__(state)
-        for name in _PICKLED:
-            object.__setattr__(self, name, state.get(name))
-        if (stored := origin_of(self)) and len(stored) < len(Origin._fields):  # as in protocols 0 and 1
-            set_origin(self, Origin(*stored))
-        if (origin := origin_of(self)) and (origin.debate is not None or origin.paper_text):
-            set_origin(self, origin._replace(debate=None, paper_text=None))
-            deferred("find_line_starts")(self, origin.paper_text)
+        for name in WithParent.__slots__:
+            object.__setattr__(self, name, state[name])
 
 
 def _slot(record: object, name: str) -> Any:
@@ -136,13 +141,12 @@ def _slot(record: object, name: str) -> Any:
         return None
 
 
-def origin_of(record: object) -> Origin | None:
-    """The origin of a record, or None if it is in no pack."""
-    origin: Origin | None = _slot(record, _ORIGIN)
-    return origin
+def origin_of(record: object) -> Origin:
+    """The origin of a record. Whatever is not known is empty."""
+    return _slot(record, _ORIGIN) or _NO_ORIGIN
 
 
-def set_origin(record: R, origin: Origin | None) -> R:
+def set_origin(record: R, origin: Origin) -> R:
     """Set the origin of a record, and return the record."""
     object.__setattr__(record, _ORIGIN, origin)
     return record
@@ -159,42 +163,21 @@ def add_line_starts(record: WithParent, starts: LineStarts) -> None:
         object.__setattr__(record, _LINE_STARTS, {**line_starts_of(record), **starts})
 
 
-def minute_of(record: object) -> MinuteItem | None:
-    """The minute that a motion or a vote was last put in, unless the program has discarded that."""
-    reference = _slot(record, _DEBATE)
-    return reference() if reference else None
+def minute_of(record: object) -> ParentMinute:
+    """The minute that a record is in. Its values are empty for a record that is in none."""
+    return origin_of(record).minute or ParentMinute()
 
 
-def in_debate(motion: Motion, item: MinuteItem) -> Motion:
-    """Link a motion and its vote to their minute. One that is in another is copied, so that it stays in that too."""
-    motion = _linked(motion, item)
-    if vote := getattr(motion, "vote", None):
-        object.__setattr__(motion, "vote", _linked(vote, item))
-    return motion
-
-
-def _linked(record: R, item: MinuteItem) -> R:
-    if not isinstance(record, WithParent):
-        return record  # type: ignore[unreachable]
-    if (other := minute_of(record)) is not None and other is not item:
-        record = record.model_copy()
-    object.__setattr__(record, _DEBATE, weakref.ref(item))
-    return record
-
-
-def with_parent(record: R, parent: ParentMinute | ParentPack) -> R:
-    """Give a record its parent. A record that already has another is copied, so that the other is not changed."""
+def in_minute(record: R, minute: ParentMinute | None) -> R:
+    """Put a record, with any vote on it, in a minute. One that is in another is copied, so that it stays there too."""
     if not isinstance(record, WithParent):  # `model_copy` and `model_construct` accept any value
         return record  # type: ignore[unreachable]
-    if _slot(record, _PARENT) not in (None, parent):
-        record = record.model_copy()
-    object.__setattr__(record, _PARENT, parent)
+    origin = origin_of(record)
+    if origin.minute != minute:
+        record = set_origin(record.model_copy() if origin.minute else record, origin._replace(minute=minute))
+    if vote := vars(record).get("vote"):
+        object.__setattr__(record, "vote", in_minute(vote, minute))
     return record
-
-
-def parent_pack(table: WithParent) -> ParentPack:
-    """The pack of a RAG table. Its values are empty for a table that is in none."""
-    return _slot(table, _PARENT) or ParentPack()
 
 
 class InMinute(WithParent):
@@ -203,12 +186,9 @@ class InMinute(WithParent):
     @property
     def minute_number(self) -> str | None:
         """The number of its minute, or None."""
-        return self._minute().number
+        return minute_of(self).number
 
     @property
     def minute_title(self) -> str | None:
         """The title of its minute, or None."""
-        return self._minute().title
-
-    def _minute(self) -> ParentMinute:
-        return _slot(self, _PARENT) or ParentMinute()
+        return minute_of(self).title

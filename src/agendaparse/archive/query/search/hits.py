@@ -20,13 +20,11 @@ from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import AgendaParseWarning
 from agendaparse.models.lists import RecordList, RecordTuple, Result
-from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     import pandas as pd
 
 
-@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class Hit(Result):
     """A search result.

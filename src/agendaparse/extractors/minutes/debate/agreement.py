@@ -129,12 +129,16 @@ def is_consistent(question: Question, ballot: Ballot) -> bool:
         return False
     if _aims_differ(question.aim, ballot.decided) and (not ballot.tally or ballot.tally.majority == "carried"):
         return False  # such counts are those of the decision that was taken instead
-    if is_vote_on_resolution(ballot) and question.kind == "original" and _opposes(question, aim_of(ballot.resolution)):
+    if (
+        only_tallies_next_resolution(ballot)
+        and question.kind == "original"
+        and _opposes(question, aim_of(ballot.resolution))
+    ):
         return False
     return question.tally.is_completed_by(ballot.tally)
 
 
-def is_vote_on_resolution(ballot: Ballot) -> bool:
+def only_tallies_next_resolution(ballot: Ballot) -> bool:
     """Return whether a ballot names no question, and only gives the votes for the resolution after it."""
     is_unnamed = ballot.reference.kind is None and not ballot.with_movers
     return is_unnamed and bool(ballot.resolution and ballot.tally) and ballot.result == "carried"
@@ -146,7 +150,7 @@ def only_counts_decision(ballot: Ballot, question: Question) -> bool:
     return bool(ballot.decision) and is_bare_count and question.text is None and question.aim is None
 
 
-def is_vote_of_decision(ballot: Ballot) -> bool:
+def is_printed_with_decision(ballot: Ballot) -> bool:
     """Return whether a ballot is printed with a decision, and says nothing of a motion: "RESOLVED unanimously"."""
     is_on_motion = ballot.put or ballot.has_term_of_voting or ballot.reference.kind is not None
     return bool(ballot.decision) and not is_on_motion

@@ -26,9 +26,8 @@ from agendaparse.extractors.minutes.debate.agreement import (
     is_described_by,
     is_moved_by,
     is_note_on,
+    is_printed_with_decision,
     is_same_person,
-    is_vote_of_decision,
-    is_vote_on_resolution,
     lists_votes_on,
     matches_reference,
     may_be_worded,
@@ -37,6 +36,7 @@ from agendaparse.extractors.minutes.debate.agreement import (
     names_none_of,
     only_counts_decision,
     only_names,
+    only_tallies_next_resolution,
     outcome_of_decision,
     recalls_another,
     rejects,
@@ -230,7 +230,7 @@ class Debate:
             ballot = replace(ballot, tally=tally, outcome="carried")
         question.tally.update(ballot.tally)
         question.decision = question.decision or ballot.decision or ballot.resolution
-        question.has_vote_of_decision = question.outcome is None and is_vote_of_decision(ballot)
+        question.has_vote_of_decision = question.outcome is None and is_printed_with_decision(ballot)
         question.formal = question.formal or shows_motion(ballot, question)
         outcome = ballot.outcome or outcome_of_decision(question, ballot.decided)
         if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
@@ -564,7 +564,7 @@ class Debate:
         yield from self._named(ballot.reference)
         if ballot.result == "carried" and ballot.reference.kind in (None, "motion", "original"):
             yield from self._rivals_resolved(ballot)
-        if is_vote_on_resolution(ballot) and (closest := self._closest_in_wording(ballot.resolution)):
+        if only_tallies_next_resolution(ballot) and (closest := self._closest_in_wording(ballot.resolution)):
             yield closest
         if ballot.unmoved and ballot.unmoved.wording:  # "the amendment that it be sold"
             yield from summed_up_by(ballot.unmoved.wording, list(self._pending_that_fit(ballot.reference)))

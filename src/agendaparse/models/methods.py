@@ -1,4 +1,4 @@
-"""Deferred imports of the functions behind methods such as `to_markdown`.
+"""The functions behind methods such as `to_markdown`.
 
 Exporters import the models, so the models cannot import the exporters. They look the function up here when the method
 is called, which also keeps `import agendaparse.models` quick.
@@ -25,7 +25,7 @@ _FUNCTIONS: Final = {
     "upgrade": ("agendaparse.matching.upgrade", "upgrade"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
-    "find_line_starts": ("agendaparse.models.context.origins", "find_line_starts"),
+    "wording_source": ("agendaparse.matching.substantive", "wording_source"),
     "chunks": ("agendaparse.exporters.full_text.chunks", "chunks_of"),
     "search": ("agendaparse.archive.pack_methods", "search"),
     "export": ("agendaparse.archive.pack_methods", "export"),
