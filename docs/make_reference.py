@@ -26,7 +26,7 @@ from pydantic import BaseModel
 import agendaparse
 from agendaparse import models
 from agendaparse.cli import app
-from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT
+from agendaparse.tabular.brief import CONTENT
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
 NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link
@@ -199,13 +199,13 @@ def commands() -> str:
 
 
 def frames() -> str:
-    """The first and last columns of each brief frame."""
+    """The first columns of each brief frame."""
 
     def listed(names: Sequence[str]) -> str:
         return ", ".join(f"`{name}`" for name in names)
 
-    rows = [(f"`{kind}`", listed(names), listed(AFTER_CONTEXT.get(kind, ()))) for kind, names in CONTENT.items()]
-    return table(("records", "first columns", "last columns"), rows)
+    rows = [(f"`{kind}`", listed(names)) for kind, names in CONTENT.items()]
+    return table(("records", "first columns"), rows)
 
 
 def regenerated(page: str) -> str:

@@ -19,7 +19,7 @@ from agendaparse import models
 README = Path(__file__).parents[1] / "README.md"
 QUERY_CLASSES = (
     "search.SearchResults", "search.ItemHits", "search.Hit",
-    "citations.Citation", "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
+    "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
     "tables.TableReader", "people.ArchivedPerson", "people.Mention", "history.RagHistory", "history.RagPoint",
     "persons.AttendanceRate", "persons.DeclaredInterest", "timeline.Timeline", "timeline.TimelineEvent",
 )  # fmt: skip
@@ -37,6 +37,7 @@ def reference_pages() -> dict[str, list[str]]:
         "Archives": [
             "agendaparse.batch.run.Summary",
             "agendaparse.archive.reader.Archive",
+            "agendaparse.tabular.citation.Citation",
             *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),
         ],
         "Checking": [

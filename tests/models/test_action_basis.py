@@ -22,11 +22,10 @@ def test_older_json_has_a_cue():
 
 
 @pytest.mark.parametrize("tidy", [False, True])
-def test_it_follows_the_earlier_columns_of_a_frame(tidy):
+def test_a_frame_has_it(tidy):
     pytest.importorskip("pandas")
     pack = agendaparse.parse(PAPER)
     for frame in (pack.to_frame("actions", tidy=tidy), pack.minutes[0].actions().to_frame(tidy=tidy)):
-        assert list(frame.columns[-2:]) == ["basis", "warning_codes"]
         assert list(frame["basis"]) == ["cue", "narrative"]
 
 

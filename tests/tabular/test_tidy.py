@@ -4,7 +4,6 @@ import datetime as dt
 import gc
 import pickle
 import weakref
-from dataclasses import replace
 from unittest.mock import Mock
 
 import pandas as pd
@@ -15,7 +14,6 @@ from agendaparse.archive.export import rowsets
 from agendaparse.archive.export.rowsets import linked_tables
 from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
-from agendaparse.archive.query.tidy import _tidy_columns
 from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.tidy import readable
@@ -145,10 +143,3 @@ def test_a_row_of_a_merged_pack_names_its_own_file(tmp_path):
         frame = pack.to_frame(table, tidy=True)
         assert set(frame.page_file) == set(frame.file) == {name}
     assert pack.to_frame("decisions").file.tolist() == ["may.md"]
-
-
-@pytest.mark.parametrize("name", ["members", "rag_rows"])
-def test_a_new_column_leaves_the_others_in_their_positions(name):
-    table = TABLES[name]
-    grown = replace(table, columns=(*table.columns, replace(table.columns[-1], name="badge")))
-    assert _tidy_columns(grown, ["file"]) == [*_tidy_columns(table, ["file"]), "badge"]

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import Citation, citation
+from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistories, find_histories
 from agendaparse.archive.query.known_records import known_records
@@ -43,6 +43,7 @@ from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, RecordList
 from agendaparse.readers import Source, open_source
+from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import is_users_call, warn_caller
 from agendaparse.utils.arguments import checks_types

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from agendaparse.display.citations import citation_line
 from agendaparse.display.minutes_views import business_list_view, items_view
 from agendaparse.display.pack_views import part_of
 from agendaparse.display.record_tables import table_of
@@ -39,6 +40,7 @@ from agendaparse.models.context.parents import InMinute
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
+from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.columns import Column, fields_of, is_internal, minute_columns, one_line
 
 MAX_ENTRIES = 20  # of a list or a dictionary in one cell
@@ -47,6 +49,8 @@ MAX_FIELD_CHARS = 5000  # of a text in the view of a single record
 
 def view_of(result: object) -> DisplayPart:
     """The view of a single result."""
+    if isinstance(result, Citation):
+        return DisplayPart("", [citation_line(result)._replace(style="")])
     if isinstance(result, Profile):
         entries = result.model_dump(exclude_defaults=True)
         return DisplayPart(

@@ -7,13 +7,13 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse import models
-from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.display.frames import DTYPES, cell_value, check_repeats, warning_column
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models.common import line_span
 from agendaparse.models.context.parents import ParentMotion, origin_of, set_origin
 from agendaparse.models.minute_warnings import WARNING_CODES
-from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
+from agendaparse.tabular.brief import CONTENT, CONTEXT, MAX_CONTENT_COLUMNS, text_column
+from agendaparse.tabular.citation import Citation, lines_of_row
 from agendaparse.tabular.columns import Column, columns_of, is_internal, minute_columns
 from agendaparse.tabular.meeting_context import context_of_origin
 from agendaparse.utils.extras import import_pandas
@@ -87,22 +87,20 @@ def brief_frame(
     """
     pandas = import_pandas()
     columns: dict[str, pd.Series] = {}
-    last: dict[str, pd.Series] = {}
     if kind is not None:
         check_repeats(kind, repeats)
         kind, records = _rows_of(kind, records, repeats=bool(repeats))
         table = table or _table_of(kind, records)
         content = CONTENT[table] if table else _first_fields(kind)
-        columns = {name: _column(kind, name, records) for name in content}
-        for name in AFTER_CONTEXT.get(table or "", ()):
-            last |= warning_column(records) if name == WARNING_CODES else {name: _column(kind, name, records)}
+        for name in content:
+            columns |= warning_column(records) if name == WARNING_CODES else {name: _column(kind, name, records)}
     meetings = [_meeting_of(record, council) for record in records]
     context = (
         pandas.Series([date for date, _ in meetings], dtype=DTYPES[dt.date]),
         text_column([committee for _, committee in meetings]),
         text_column([str(_citation_of(record)) or None for record in records]),
     )
-    return pandas.DataFrame(columns | dict(zip(CONTEXT, context, strict=True)) | last)
+    return pandas.DataFrame(columns | dict(zip(CONTEXT, context, strict=True)))
 
 
 def _rows_of(kind: type, records: Sequence[Any], *, repeats: bool) -> tuple[type, Sequence[Any]]:

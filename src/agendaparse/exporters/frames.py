@@ -18,7 +18,6 @@ from agendaparse.tabular.meeting_context import context_of
 from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
 from agendaparse.tabular.tidy import readable, tidy_frame
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -43,7 +42,7 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False, brief: bool 
     if name in _FIELDS_WITHOUT_TABLE:
         if brief:
             return _brief_field_frame(pack, name)
-        return frame_in_released_order(name, _field_frame(pack, name, tidy=tidy), tidy=tidy)
+        return _field_frame(pack, name, tidy=tidy)
     table = TABLE_OF_FIELD.get(name, name)
     if table not in TABLE_CONTENT:
         names = [*TABLE_CONTENT, *TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE]
@@ -155,7 +154,7 @@ def rag_frame(pack: AgendaPack, *, tidy: bool = False, repeats: bool | None = No
     frame = rag_rows_frame(pack.rag_tables, context, tidy=False, repeats=repeats)
     if tidy:
         frame = tidy_frame(frame, dates=["date"])
-    return frame_in_released_order("rag_frame", frame, tidy=tidy)
+    return frame[[*CONTEXT_COLUMNS, *frame.columns.drop(list(CONTEXT_COLUMNS))]]
 
 
 def _meeting_of(pack: AgendaPack) -> Meeting:

@@ -17,7 +17,6 @@ from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.methods import deferred
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
-from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -285,4 +284,5 @@ class RagTable(MarkdownMixin, Record, WithParent, WithRecordTuples):
             frame = frame.astype(dict.fromkeys(fields, import_pandas().Series([""]).dtype))
         for aspect in self.aspects:
             frame[rating_column(aspect)] = [row.ratings.get(aspect) for row in self.rows]
-        return frame_in_released_order("RagRow", frame.astype(DERIVED_COLUMNS), tidy=tidy)
+        first = ["ref", "title", "status", "direction", "target", "actual", "due", "lead", "commentary"] if tidy else []
+        return frame.astype(DERIVED_COLUMNS)[[*first, *frame.columns.drop(first)]]

@@ -14,37 +14,37 @@ if TYPE_CHECKING:
 MAX_CONTENT_COLUMNS: Final = 9
 
 _MINUTE: Final = ("minute_number", "minute_title")
-_DECISION: Final = ("number", "title", "text", "kind", "basis")
+_DECISION: Final = ("number", "title", "text", "kind", "basis", WARNING_CODES)
 _APPLICATION: Final = ("reference", "site", "proposal", "applicant")
 
 TABLE_CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
     "meetings": ("council", "time", "venue", "kind", "not_held"),
     "members": ("name", "role", "party", "ward"),
     "agenda_items": ("number", "title", "description", "exempt", "withdrawn"),
-    "agenda_applications": (*_APPLICATION, "item_title"),
-    "minutes": ("number", "title", "text", "exempt", "deferred"),
+    "agenda_applications": (*_APPLICATION, "item_title", "outcome_raw"),
+    "minutes": ("number", "title", "text", "exempt", "deferred", WARNING_CODES),
     "attendance": ("name", "status", "role", "position", "substituting_for"),
     "declarations": ("name", "who", "interest", "kind", "withdrew", *_MINUTE),
     "decisions": _DECISION,
     "resolutions": _DECISION,
-    "motions": ("text", "kind", "proposer", "seconder", "outcome", *_MINUTE),
-    "votes": ("motion", "ayes", "noes", "abstentions", "unanimous", *_MINUTE),
-    "actions": ("text", "owner", "due", "due_date", *_MINUTE),
+    "motions": ("text", "kind", "proposer", "seconder", "outcome", *_MINUTE, WARNING_CODES),
+    "votes": ("motion", "ayes", "noes", "abstentions", "unanimous", *_MINUTE, "motion_kind", "outcome", WARNING_CODES),
+    "actions": ("text", "owner", "due", "due_date", *_MINUTE, WARNING_CODES),
     "reports": ("title", "author", "status", "key_decision", "wards", "agenda_item"),
     "recommendations": ("lead_in", "text", "addressed_to", "report_title"),
-    "rag_rows": ("ref", "title", "status", "target", "actual", "due", "lead", "commentary", "table_title"),
+    "rag_rows": ("ref", "title", "status", "target", "actual", "due", "lead", "commentary", "table_title", "ratings"),
     "rag_periods": ("rag_row", "period", "status", "target", "actual"),
-    "applications": (*_APPLICATION, "outcome", "recommendation", "record_title"),
+    "applications": (*_APPLICATION, "outcome", "recommendation", "record_title", "outcome_raw", WARNING_CODES),
     "work_plan_entries": ("title", "planned_date", "planned_date_raw", "decision_taker", "lead_officer", "plan_title"),
     "table_cells": ("text", "header", "pounds", "is_total", "row", "column", "table_title"),
     "payments": ("payee", "pounds", "row_text", "complete", "table_title"),
     "sections": ("title", "kind", "agenda_item", "first_page", "last_page"),
-    "diagnostics": ("code", "severity", "message"),
+    "diagnostics": ("code", "severity", "message", *_MINUTE),
     "people": ("name", "person_name", "part", "party", "position"),
     "paragraphs": ("number", "title", "text", "kind", "agenda_item"),
-    "items": ("number", "title", "reference", "decided", "deferred"),
+    "items": ("number", "title", "reference", "decided", "deferred", WARNING_CODES),
     "interests": ("name", "interest", "kind", "withdrew", "number", "title", "decision", "vote"),
-    "member_votes": ("name", "vote", "title", "motion_text", "motion_kind", "outcome"),
+    "member_votes": ("name", "vote", "title", "motion_text", "motion_kind", "outcome", WARNING_CODES),
     "recommendation_outcomes": ("title", "recommendation", "decision", "state"),
     "plan_outcomes": ("title", "planned_date", "taken_on", "decision", "state"),
     "attendance_rates": ("name", "year", "attended", "expected", "not_read", "to_review", "council"),
@@ -65,18 +65,6 @@ CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
 
 CONTEXT: Final = ("meeting_date", "committee", "citation")
 """The columns that follow the content in every brief frame."""
-
-_WARNED: Final = (WARNING_CODES,)
-
-AFTER_CONTEXT: Final[Mapping[str, tuple[str, ...]]] = {
-    **dict.fromkeys(("minutes", "items", "decisions", "resolutions", "motions", "actions", "member_votes"), _WARNED),
-    "votes": ("motion_kind", "outcome", WARNING_CODES),
-    "applications": ("outcome_raw", WARNING_CODES),
-    "agenda_applications": ("outcome_raw",),
-    "rag_rows": ("ratings",),
-    "diagnostics": _MINUTE,
-}
-"""The last columns. Released columns keep their positions, so a new one goes here. A frame has at most fourteen."""
 
 
 def text_column(values: Sequence[object]) -> pd.Series:

@@ -8,9 +8,9 @@ import pytest
 
 from agendaparse import UsageError
 from agendaparse.archive.people import surname_of
-from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.people import ArchivedPerson, Mention, resolve_people
 from agendaparse.archive.reader import Archive
+from agendaparse.tabular.citation import Citation
 from tests.archive import small
 
 pytestmark = pytest.mark.extended

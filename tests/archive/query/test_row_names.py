@@ -41,11 +41,9 @@ def test_a_name_of_several_people_stays_as_printed(tables):
     assert frame.iloc[0].tolist() == ["Mr Elm", "Mrs A Ash"]
 
 
-def test_a_vote_names_its_minute_after_the_released_columns(tables):
+def test_a_vote_names_its_minute(tables):
     frame = tables["votes"].to_frame(tidy=True)
-    assert list(frame)[-8:-3] == ["page_file", "file", "minute_number", "minute_title", "sequence"]
-    assert list(frame)[-3:] == ["motion_kind", "outcome", "warning_codes"]
-    assert frame.iloc[0, -6:-3].tolist() == ["2", "Pier", 1]
+    assert frame.loc[0, ["minute_number", "minute_title", "sequence"]].tolist() == ["2", "Pier", 1]
     assert "rebuilt" in frame.motion[0]
 
 

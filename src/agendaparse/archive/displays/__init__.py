@@ -10,7 +10,6 @@ from agendaparse.archive.displays.meeting import meeting_view
 from agendaparse.archive.displays.overview import archive_view
 from agendaparse.archive.displays.person import people_view, person_view
 from agendaparse.archive.displays.timeline import events_view, timeline_view
-from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.history import RagHistory, RagPoint
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
@@ -19,6 +18,7 @@ from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.tidy import first_rows
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
+from agendaparse.display.citations import citation_line
 from agendaparse.display.results import fields_view, parts_view
 from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import in_pounds, joined

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.display import minutes_views
+from agendaparse.display.citations import citation_line
 from agendaparse.display.view import (
     MAX_PARTS,
     MAX_ROWS,

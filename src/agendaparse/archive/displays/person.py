@@ -12,13 +12,13 @@ from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
 from agendaparse.archive.query.people import LISTED_APART
 from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import NO_WORDING
+from agendaparse.display.citations import citation_line
 from agendaparse.display.printed_lines import contains_wording, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,

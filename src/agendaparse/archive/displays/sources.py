@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.archive.query.citations import Citation, pages_line
+from agendaparse.display.citations import pages_line
 from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart
+from agendaparse.tabular.citation import Citation
 
 
 class Sources:

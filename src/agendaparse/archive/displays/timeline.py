@@ -12,11 +12,11 @@ from agendaparse.archive.displays.messages import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import citation_line
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables, load_pack
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
+from agendaparse.display.citations import citation_line
 from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,

@@ -26,7 +26,7 @@ PRINTED_FOLDER: Final = "printed"
 _HEAD_BYTES: Final = 1 << 16
 _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which may be a whole report
 _SHEET_LIST_BYTES: Final = 1 << 20
-_PACK_OF_ROW: Final = re.compile(rb'^"[^"\n]*","([0-9a-f]{64})"', re.MULTILINE)
+_HASH: Final = re.compile(rb',"([0-9a-f]{64})"')
 _DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
 _DATABASE_SIGNATURE: Final = b"SQLite format 3\0"
 _JOURNAL_SUFFIXES: Final = ("-wal", "-shm", "-journal")
@@ -54,8 +54,8 @@ def unverified_csv_files(folder: Path) -> list[str]:
     tables = [name for name in _table_files(folder) if _has_exported_header(folder / name)]
     if "files.csv" not in tables:
         return []
-    packs = set(_PACK_OF_ROW.findall((folder / "files.csv").read_bytes()))
-    tables = [name for name in tables if packs.issuperset(_PACK_OF_ROW.findall(_head(folder / name)))]
+    packs = set(_HASH.findall((folder / "files.csv").read_bytes()))
+    tables = [name for name in tables if packs.issuperset(_HASH.findall(_head(folder / name)))]
     return [*tables, *(name for name in _printed_files(folder) if _head(folder / name).startswith(b'"'))]
 
 
@@ -68,9 +68,9 @@ def _printed_files(folder: Path) -> list[str]:
 
 
 def _has_exported_header(path: Path) -> bool:
-    """Whether a file starts with the quoted columns of its table. An earlier version lacked the last of them."""
+    """Whether a file starts with quoted columns of its table, in any order. An earlier version had fewer."""
     header = _head(path).partition(b"\n")[0].decode(errors="replace").rstrip().split(",")
-    return header == [f'"{name}"' for name in TABLES[path.stem].names[: len(header)]]
+    return {'"id"', '"pack"'} <= set(header) <= {f'"{name}"' for name in TABLES[path.stem].names}
 
 
 def is_exported_file(path: Path, form: str) -> bool:

@@ -11,12 +11,11 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.export.worksheet import SheetColumn
 from agendaparse.archive.query.row_names import is_internal, lookups_of
-from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.tabular.definitions.columns import ArchiveTable
-from agendaparse.utils.column_order import in_released_order
 
 FILTER_BUTTON_CHARS: Final = 2
 DATE_CHARS: Final = 10  # also enough for a decimal
+TIMESTAMP_CHARS: Final = 16
 LIST_ENTRY_CHARS: Final = 15
 MAX_NAME_CHARS: Final = 16
 MAX_NAME_LINES: Final = 6
@@ -47,15 +46,14 @@ def sheet_columns(table: ArchiveTable, batches: Iterable[pa.Table]) -> list[Shee
         longest |= Counter({name: _longest_chars(batch[name]) for name in batch.column_names})
     hidden = {column.name for column in table.columns if is_internal(column)}.union(_REDUNDANT.get(table.name, ()))
     columns = []
-    names = sorted([*table.names, *lookups_of(table)], key=lambda name: name == WARNING_CODES)
-    for name in in_released_order(f"sheet {table.name}", names):
+    for name in (*table.names, *lookups_of(table)):
         chars = max(len(name) + FILTER_BUTTON_CHARS, _width(name, longest[name]))
         columns.append(SheetColumn(name, chars, hidden=name in hidden or not longest[name]))
     return columns
 
 
 def _width(name: str, longest: int) -> int:
-    """Most columns are narrow, so that the content is on the first screen although its context comes first."""
+    """Most columns are narrow, so that more of them are on the first screen."""
     if name in _PROSE:
         return min(longest, MAX_PROSE_CHARS)
     if name in _TITLES or longest > MAX_NAME_LINES * MAX_NAME_CHARS:
@@ -69,6 +67,8 @@ def _longest_chars(values: pa.ChunkedArray) -> int:
         return 0
     if pa.types.is_list(values.type):
         return LIST_ENTRY_CHARS * int(pc.max(pc.list_value_length(values)).as_py())
+    if pa.types.is_timestamp(values.type):
+        return TIMESTAMP_CHARS
     if pa.types.is_temporal(values.type) or pa.types.is_floating(values.type):
         return DATE_CHARS
     return int(pc.max(pc.utf8_length(values.cast(pa.string()))).as_py())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain, groupby, islice, zip_longest
@@ -33,6 +34,8 @@ TRUNCATION_MARK: Final = " […]"
 """Appended to a text that was too long for its cell."""
 MAX_NUMBER_DIGITS: Final = 15
 """Excel rounds a longer number."""
+FIRST_YEAR: Final = 1900
+"""Excel cannot show an earlier date."""
 MIN_COLUMN_CHARS: Final = 7
 
 _BATCH_ROWS: Final = 10_000  # that are converted to cells together
@@ -56,7 +59,6 @@ _CONTENTS: Final = (
 _STATUS_COLUMNS: Final = {"rag_rows": ("status", "previous_status"), "rag_periods": ("status",)}
 _STATUS_FILLS: Final = CELL_FILLS | {"complete": CELL_FILLS["blue"], "not_started": CELL_FILLS["grey"]}
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
-_DATE_COLUMNS: Final = frozenset({"due_date", "period_end"})  # other dates were released as ISO text
 _UNCONVERTED: Final = (type(None), int, float)
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
 _SCALE_SUFFIXES: Final = {"£000": '"k"', "£m": '"m"', "£bn": '"bn"'}
@@ -229,7 +231,11 @@ def _filled(cell: Any, fill: str | None) -> Any:
 
 def _cell(column: str, value: Any) -> Any:
     """Convert a value to a type that Excel accepts, with formulas escaped and overlong text truncated."""
-    if isinstance(value, _UNCONVERTED) or column in _DATE_COLUMNS:
+    if isinstance(value, _UNCONVERTED):
+        return value
+    if isinstance(value, dt.datetime):
+        return value.replace(tzinfo=None)  # Excel has no time zones
+    if isinstance(value, dt.date) and value.year >= FIRST_YEAR:
         return value
     if column == "pounds":
         return _pounds_cell(value)

@@ -48,7 +48,11 @@ class SheetColumn(NamedTuple):
 
 
 _PLAIN: Final = Style()
-_STYLES: Final = {dt.date: Style(number_format="yyyy-mm-dd"), bool: Style(number_format='"TRUE";"TRUE";"FALSE"')}
+_STYLES: Final = {
+    dt.date: Style(number_format="yyyy-mm-dd"),
+    dt.datetime: Style(number_format="yyyy-mm-dd hh:mm"),
+    bool: Style(number_format='"TRUE";"TRUE";"FALSE"'),
+}
 _HEADER: Final = Style(fill="E3E8EE", bold=True)
 
 

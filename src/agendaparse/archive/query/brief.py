@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.row_names import lookups_of
 from agendaparse.archive.query.tidy import in_date_order, read_columns, with_pandas_types
-from agendaparse.tabular.brief import AFTER_CONTEXT, CONTENT, CONTEXT
+from agendaparse.tabular.brief import CONTENT, CONTEXT
+from agendaparse.tabular.citation import Citation, lines_of_row
 from agendaparse.tabular.columns import one_line
 
 if TYPE_CHECKING:
@@ -36,10 +36,11 @@ def brief_table(reader: TableReader, *, by_date: bool = False) -> pd.DataFrame:
     content = {name: renamed.get(name, name) for name in CONTENT[reader.name]}
     available = {*reader.columns, *lookups_of(reader.about)}
     others = [name for name in (*CONTEXT, *_PLACE, "resolution_kind") if name in available]
-    last = AFTER_CONTEXT.get(reader.name, ())
-    table = read_columns(reader, [*content.values(), *others, *last], as_cited=True)
+    table = read_columns(reader, [*content.values(), *others], as_cited=True)
 
     columns = {name: table[tidy_name] for name, tidy_name in content.items()}
+    if "ratings" in columns:
+        columns["ratings"] = _ratings(reader)
     if reader.name == "decisions":  # the view's own kind is "carried" where a list of decisions has "resolved"
         columns["kind"] = pc.coalesce(table["resolution_kind"], table["kind"])
     for name, arrow_type in (("meeting_date", pa.date32()), ("committee", pa.string())):
@@ -49,8 +50,6 @@ def brief_table(reader: TableReader, *, by_date: bool = False) -> pd.DataFrame:
         for row in table.select([name for name in _PLACE if name in available]).to_pylist()
     )
     columns["citation"] = pa.array([str(citation) or None for citation in citations], pa.string())
-    for name in last:
-        columns[name] = _ratings(reader) if name == "ratings" else table[name]
     brief = pa.table(columns)
     return with_pandas_types(in_date_order(brief, reader) if by_date else brief)
 

@@ -115,7 +115,8 @@ def _decision(resolution: Row | None, motion: Row | None) -> Row:
     row["resolution_kind"] = resolution["kind"] if resolution else None
     if row["basis"] == "motion":
         row["kind"] = "procedural" if motion and motion["kind"] == "procedural" else "carried"
-    return row | {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
+    row |= {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
+    return row | {"id": row["resolution"] or row["motion"]}
 
 
 def _decisions_of(resolutions: Sequence[Row], motions: Sequence[Row]) -> Iterator[tuple[Row | None, Row | None]]:

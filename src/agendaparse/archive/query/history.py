@@ -11,7 +11,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
-from agendaparse.archive.query.citations import Citation, from_row
+from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
@@ -23,8 +23,8 @@ from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
 from agendaparse.models.lists import RecordList, RecordTuple
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
+from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.tidy import tidy_frame
-from agendaparse.utils.column_order import frame_in_released_order
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -135,7 +135,7 @@ class RagHistory(ArchiveResult):
         frame = import_pandas().DataFrame(records, columns=[*names, *FIGURE_COLUMNS]).astype(FIGURE_COLUMNS)
         if tidy:
             frame = tidy_frame(frame, dates=["date", "as_at", "due_date"])
-        return frame_in_released_order("rag_history", frame, tidy=tidy)
+        return frame
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Draw its results against its target, on `ax` or a new figure; see `display.plots.plot_indicator`."""
@@ -162,7 +162,7 @@ class RagHistories(RecordList[RagHistory]):
             history.to_frame(tidy=tidy).assign(ref=history.ref, committee=history.committee, council=history.council)
             for history in histories
         ]
-        return frame_in_released_order("rag_histories", import_pandas().concat(frames, ignore_index=True), tidy=tidy)
+        return import_pandas().concat(frames, ignore_index=True)
 
 
 def find_histories(

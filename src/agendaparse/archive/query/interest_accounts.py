@@ -11,7 +11,6 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import Citation, lines_of_row
 from agendaparse.archive.query.persons import DeclaredInterest
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
@@ -19,6 +18,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import has_open_bracket, sentences
+from agendaparse.tabular.citation import Citation, lines_of_row
 from agendaparse.tabular.definitions.schema import PART_ID
 
 OPENING_CHARS: Final = 40  # of an interest, by which its sentence is found

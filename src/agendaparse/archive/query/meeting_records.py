@@ -8,10 +8,11 @@ from collections.abc import Iterator, Mapping
 from functools import cache, partial
 from typing import Any, NamedTuple
 
-from agendaparse.archive.query.citations import Citation, citation
+from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import Tables, cited_files, load_pack
 from agendaparse.models import Minutes
+from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import RECORD_ID
 
 

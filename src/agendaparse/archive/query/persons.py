@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.results import SourcedResult
 from agendaparse.models.lists import Result
+from agendaparse.tabular.citation import Citation
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

@@ -34,6 +34,7 @@ from agendaparse.models import AgendaPack
 from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.tabular.names import ID_HASH_CHARS, name_patterns
+from agendaparse.tabular.rows import with_column
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
@@ -455,7 +456,7 @@ def combine_meetings(documents: pa.Table, superseded: Container[str] = ()) -> pa
     groups: dict[str, list[dict[str, Any]]] = {}
     for row in sorted(documents.filter(several).to_pylist(), key=lambda row: _preference(row, superseded)):
         groups.setdefault(row["meeting_key"], []).append(row | {"id": row["meeting_key"]})
-    documents = documents.set_column(0, documents.schema.field(0), ids)
+    documents = with_column(documents, "id", ids)
     rows = []
     for first, *others in groups.values():
         agenda = next((row for row in (first, *others) if row["source"] == "agenda"), first)

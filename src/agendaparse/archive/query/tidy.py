@@ -9,10 +9,8 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.query.row_names import Lookup, RowNames, is_internal, lookups_of
-from agendaparse.models.minute_warnings import WARNING_CODES
 from agendaparse.tabular.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable
 from agendaparse.tabular.tidy import NumbersCell, readable
-from agendaparse.utils.column_order import in_released_order
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -128,8 +126,7 @@ def _tidy_columns(table: ArchiveTable, derived: Sequence[str] = ()) -> list[str]
     shown = [column.name for column in table.columns if column.name == parent_key or not is_internal(column)]
     content = [name for name in shown if name not in _LAST]
     context = [name for name in _LAST if name in shown]
-    names = sorted(dict.fromkeys([*content, *context, *derived]), key=lambda name: name == WARNING_CODES)
-    return in_released_order(f"tidy table {table.name}", names)
+    return list(dict.fromkeys([*content, *context, *derived]))
 
 
 def _readable_column(values: pa.ChunkedArray) -> pa.ChunkedArray | pa.Array:

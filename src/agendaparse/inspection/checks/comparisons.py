@@ -17,7 +17,6 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import LINK_WARNINGS
 from agendaparse.archive.people import surname_of
-from agendaparse.archive.query.citations import lines_of_row
 from agendaparse.archive.query.rows import Row
 from agendaparse.exporters.full_text.passages import passages_of
 from agendaparse.grammar import lazy_regex as regex
@@ -29,6 +28,7 @@ from agendaparse.inspection.checks.approvals import YEAR, Approval, find_approva
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.pipeline.checks.minutes import stems_and_counts
+from agendaparse.tabular.citation import lines_of_row
 from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.utils.grouping import group_by, group_pairs
 

@@ -9,8 +9,6 @@ from typing import Final
 
 import pyarrow as pa
 
-from agendaparse.utils.column_order import in_released_order
-
 SCHEMA_VERSION: Final = 2
 """Format of the archive. Older formats are read through `storage.migrations`, and later ones are refused.
 Columns and tables that a later version added to this format are ignored."""
@@ -60,7 +58,7 @@ class ArchiveTable:
     Attributes:
         name: Its name, which is also its folder.
         meaning: What a row is, in a sentence.
-        columns: Its columns in order.
+        columns: Its columns, in the order in which a person reads them.
         label: The column to display as a row's name.
     """
 
@@ -98,18 +96,16 @@ ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
 
 
 def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "id") -> ArchiveTable:
-    """Build a table from the specifications of its columns. Released columns keep their positions."""
-    by_name = {column[0]: ArchiveColumn(*column) for column in columns}
-    ordered = tuple(by_name[column] for column in in_released_order(f"table {name}", by_name))
-    return ArchiveTable(name, meaning, ordered, label)
+    """Build a table from the specifications of its columns."""
+    return ArchiveTable(name, meaning, tuple(ArchiveColumn(*column) for column in columns), label)
 
 
 _ID = ("id", TEXT, "Primary key: the prefix of the pack's hash and the record's path in its JSON.")
 _PACK = ("pack", TEXT, "SHA-256 of the document it was read from, in hexadecimal; see `files.pack`.")
 _MEETING = (
-    ("council", TEXT, "Council of the meeting, under one name whatever its capitals and punctuation."),
-    ("committee", TEXT, "Committee, under one name. A meeting of the full council has the council's name."),
     ("meeting_date", DATE, "Date of the meeting."),
+    ("committee", TEXT, "Committee, under one name. A meeting of the full council has the council's name."),
+    ("council", TEXT, "Council of the meeting, under one name whatever its capitals and punctuation."),
     ("meeting_key", TEXT, "Normalised council, committee and date (and time, for a second meeting), or null."),
 )
 _EVIDENCE = (
@@ -151,5 +147,5 @@ def define_record_table(
     label: str = "title",
     key: ColumnSpec = _ID,
 ) -> ArchiveTable:
-    """Build a table of records: the keys, the meeting, the given columns and the evidence."""
-    return define_table(name, meaning, (key, _PACK, *_MEETING, *columns, *_EVIDENCE), label)
+    """Build a table of records: the given columns, the meeting, the evidence and the keys."""
+    return define_table(name, meaning, (*columns, *_MEETING, *_EVIDENCE, key, _PACK), label)

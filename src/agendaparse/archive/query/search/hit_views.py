@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from agendaparse.archive.query.citations import citation_line
+from agendaparse.display.citations import citation_line
 from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
 from agendaparse.display.wording import body_name, joined, short_date, without_pipes
 

@@ -10,7 +10,6 @@ from functools import cached_property
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.rows import grouped
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
 from agendaparse.archive.query.search.index import item_key
@@ -20,6 +19,7 @@ from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import AgendaParseWarning
 from agendaparse.models.lists import RecordList, RecordTuple, Result
+from agendaparse.tabular.citation import Citation
 
 if TYPE_CHECKING:
     import pandas as pd
