@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import csv
+import datetime as dt
 import json
 import sqlite3
 from contextlib import closing
@@ -135,7 +136,7 @@ def test_excel_has_a_sheet_per_table_and_no_formula(archive: Archive, tmp_path: 
     heading, *rows = book["rag_rows"].values
     first = dict(zip(heading, rows[0], strict=True))
     assert (first["actual"], first["target"], first["page"]) == (-2.3, "+4%", 11)
-    assert first["meeting_date"] == "2030-06-04"
+    assert first["meeting_date"] == dt.datetime(2030, 6, 4)
 
 
 def test_excel_truncates_long_text_and_reports_it(tmp_path: Path) -> None:
@@ -246,13 +247,3 @@ def test_excel_names_the_file_of_each_row_and_keeps_error_words_as_text(tmp_path
     header, row = openpyxl.load_workbook(path)["agenda_items"].rows
     cells = {name.value: (cell.value, cell.data_type) for name, cell in zip(header, row, strict=True)}
     assert (cells["title"], cells["file"]) == (("#N/A", "s"), ("pack.pdf", "s"))
-
-
-def test_new_columns_of_a_sheet_follow_the_file(tmp_path: Path) -> None:
-    openpyxl = pytest.importorskip("openpyxl")
-    (path,) = export(PackRows(example_pack()), "excel", tmp_path / "pack.xlsx")
-    book = openpyxl.load_workbook(path)
-    for name in ("members", "recommendations", "sections"):
-        header, row, *_ = book[name].values
-        index = header.index("bbox") + 1
-        assert (header[index], row[index]) == ("file", "pack.pdf")

@@ -56,7 +56,7 @@ def cells_under(sheet, header):
 
 def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
     sheet = book["resolutions"]
-    assert list(visible_widths(sheet)) == ["kind", "text", "basis", "file", "minute_number", "minute_title"]
+    assert list(visible_widths(sheet)) == ["text", "kind", "basis", "file", "minute_number", "minute_title"]
     assert [cell.value for cell in sheet[1]][-7:-3] == ["file", "first_line", "last_line", "page_file"]
     assert sheet[1][-1].value == sheet_columns(TABLES["votes"], [])[-1].header == "warning_codes"
     assert "position" not in visible_widths(book["minutes"])

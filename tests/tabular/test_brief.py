@@ -127,13 +127,13 @@ def test_a_record_without_a_place_is_cited_where_its_parent_is():
     assert_routes_agree(pack)
 
 
-def test_a_brief_frame_ends_with_the_result():
+def test_a_brief_frame_has_the_result():
     pack = agendaparse.parse_text(DEBATE)
     votes = pack.to_frame("votes", brief=True)[["ayes", "motion_kind", "outcome"]]
     assert sorted(votes.to_numpy().tolist()) == [[1, "amendment", "lost"], [4, "original", "carried"]]
     assert pack.to_frame("applications", brief=True).outcome_raw[0].startswith("No objection")
     rows = agendaparse.parse_text(DASHBOARD).to_frame("rag_rows", brief=True)
-    assert rows.iloc[0, -1] == "Cost: red; Time: green; Quality: green"
+    assert rows.ratings[0] == "Cost: red; Time: green; Quality: green"
 
 
 def test_applications_are_listed_by_an_agenda_and_only_recommended_by_a_report(pack):

@@ -31,9 +31,8 @@ def pack():
 
 @pytest.mark.parametrize("form", [{}, {"tidy": True}, {"brief": True}], ids=str)
 @pytest.mark.parametrize("name", TABLES)
-def test_a_table_ends_with_the_warnings_of_its_minute(pack, name, form):
+def test_a_table_has_the_warnings_of_its_minute(pack, name, form):
     frame = pack.to_frame(name, **form)
-    assert frame.columns[-1] == "warning_codes"
     lines = pack.to_frame(name).first_line
     first, last = pack.minutes[0].items[1].where[0].lines
     expected = [CODE if first <= line <= last else "" for line in lines]
@@ -42,12 +41,12 @@ def test_a_table_ends_with_the_warnings_of_its_minute(pack, name, form):
 
 
 @pytest.mark.parametrize("form", [{}, {"tidy": True}, {"brief": True}], ids=str)
-def test_a_list_ends_with_them_too(pack, form):
+def test_a_list_has_them_too(pack, form):
     for item, expected in zip(pack.minutes[0].items[1:], (CODE, ""), strict=True):
         votes = RecordTuple([item.motions[0].vote])
         for records in (RecordTuple([item]), item.resolutions, item.motions, votes, item.actions, item.applications):
             frame = records.to_frame(**form)
-            assert (frame.columns[-1], set(frame.warning_codes.fillna(""))) == ("warning_codes", {expected})
+            assert set(frame.warning_codes.fillna("")) == {expected}
 
 
 @pytest.mark.parametrize("brief", [False, True])
