@@ -127,7 +127,7 @@ def grids_of(
     grids: list[RuledGrid] = []
     loose: list[Edge] = []
     for rows, columns in _connected_components(horizontal, vertical):
-        grid = _make_grid(shapes, rows, columns) if rows and columns else None
+        grid = make_grid(shapes, rows, columns) if rows and columns else None
         if grid is None:
             loose.extend(rows)
         else:
@@ -159,7 +159,7 @@ def _connected_components(horizontal: list[Edge], vertical: list[Edge]) -> list[
     return list(groups.values())
 
 
-def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Edge]) -> RuledGrid | None:
+def make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Edge]) -> RuledGrid | None:
     """Make a grid of connected edges and add its missing outer borders; None if they enclose nothing."""
     drawn_xs = distinct_positions(edge.at for edge in vertical)
     drawn_ys = distinct_positions(edge.at for edge in horizontal)

@@ -12,6 +12,7 @@ from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.joined_grids import join_grids
+from agendaparse.layout.tables.parted_grids import parted
 from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns, with_continued_rows
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
 from agendaparse.layout.wording import NO_WORDING, Wording
@@ -41,7 +42,8 @@ def find_ruled_tables(
     if taken:
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
-    grids = join_grids(_without_bands(grids), runs, page.number)
+    grids = [part for grid in _without_bands(grids) for part in parted(grid)]
+    grids = join_grids(grids, runs, page.number)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
