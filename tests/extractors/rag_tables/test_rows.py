@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import pytest
+
+import agendaparse
 from agendaparse.document import Box, Line, Segment
 from tests.extractors.rag_tables.builders import codes, heading, paragraph, read_one, read_tables, stacked, table
 
@@ -383,3 +386,30 @@ def test_an_update_with_a_lead_is_a_row_and_one_with_a_remark_is_commentary() ->
     rows = read_one(table(["Action", "Lead", "RAG"], *pier, *hall)).rows
     assert [row.title for row in rows] == ["Mend the pier", "Update", "Paint the hall"]
     assert [row.commentary for row in rows] == [None, None, "Paint ordered"]
+
+
+def plan_with(first, second, refs):
+    rows = [
+        f"| {first} | Keeping homes safe | | |",
+        f"| {refs[0]} | Service every boiler | Estates | Red |",
+        f"| {second} | Listening to tenants | | |",
+        f"| {refs[1]} | Answer letters | Office | Green |",
+    ]
+    text = "\n".join(["| Ref | Activity | Lead | Status |", "|---|---|---|---|", *rows])
+    return agendaparse.extract_rag_tables(text=text)[0].rows
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "refs"), [("#", "#", ("1", "2")), ("1", "2", ("1.1", "2.1")), ("A", "B", ("A1", "B1"))]
+)
+def test_a_heading_with_the_mark_of_its_section_is_no_row(first, second, refs):
+    rows = plan_with(first, second, refs)
+    assert [(row.ref, row.group) for row in rows] == [
+        (refs[0], "Keeping homes safe"),
+        (refs[1], "Listening to tenants"),
+    ]
+
+
+@pytest.mark.parametrize(("first", "second", "refs"), [("1", "3", ("2", "4")), ("1", "2", ("10", "20"))])
+def test_an_unrated_action_with_its_own_reference_is_a_row(first, second, refs):
+    assert [row.ref for row in plan_with(first, second, refs)] == [first, refs[0], second, refs[1]]

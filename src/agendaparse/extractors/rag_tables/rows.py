@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import reduce
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import (
@@ -43,6 +43,7 @@ COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""
 
 CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
+_REFERENCE_PART = regex.compile(r"\d+|\p{L}+")
 MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
@@ -329,15 +330,16 @@ def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[Co
     values = [fields[role] for role in ("status", "actual", "target") if role in fields]
     resolved: list[BodyRow] = []
     group: str | None = None
-    headings = _plain_headings(rows, title)
-    for row in rows:
+    names = [_name_in(row, below, title) for row, below in pairwise(rows)]
+    headings = _plain_headings(rows, names)
+    for row, name in zip(rows, [*names, ""], strict=False):
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
         is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
         is_unnamed = bool(resolved) and not row.text(fields.get("ref")) and _is_remainder(row.text(title))
         if (is_unnamed and is_partial) or (resolved and _overflows(row, resolved[-1], fields)):
             _extend(resolved[-1], filled, row.own)
-        elif id(row) in headings or (is_partial and row is not rows[-1] and _name_in(row, title)):
-            group = next(iter(filled.values())).text
+        elif id(row) in headings or (is_partial and name):
+            group = name
         else:
             resolved.append(replace(row, group=row.group or group))
     return resolved
@@ -365,28 +367,36 @@ def _is_remainder(title: str) -> bool:
     return not title or title[0].islower() or title[0] == "("
 
 
-def _plain_headings(rows: Sequence[BodyRow], title: int) -> set[int]:
+def _plain_headings(rows: Sequence[BodyRow], names: Sequence[str]) -> set[int]:
     """The identities of the rows that head groups in a table that has no style for them.
 
     A name alone may also be an action that has no lead or rating yet. So the table must start with such a row and
     have another, and a heading in capitals shows that the others are in capitals too.
     """
-    first = _name_in(rows[0], title) if len(rows) > 1 else ""
+    first = names[0] if names else ""
     if not first or any(row.group for row in rows):
         return set()
-    names = ((row, _name_in(row, title)) for row in rows[:-1])
-    headings = {id(row) for row, name in names if name and (name.isupper() or not first.isupper())}
+    named = zip(rows, names, strict=False)
+    headings = {id(row) for row, name in named if name and (name.isupper() or not first.isupper())}
     return headings if len(headings) > 1 else set()
 
 
-def _name_in(row: BodyRow, title: int) -> str:
-    """A row's only content, if that is a few words in the title column or left of it; otherwise empty."""
+def _name_in(row: BodyRow, below: BodyRow, title: int) -> str:
+    """A row's only content but a section's mark, if that is a few words in the title column or left of it."""
     filled = [(column, cell) for column, cell in row.cells.items() if has_content(cell)]
+    if len(filled) == 2 and _marks_section(filled[0][1].text, below.text(filled[0][0])):
+        del filled[0]
     if len(filled) != 1 or len(row.cells) < MIN_GROUPED_COLUMNS:
         return ""
     column, cell = filled[0]
     is_short = has_words(cell.text) and len(cell.text.split()) < MIN_COMMENT_WORDS
     return cell.text if is_short and column <= title and not cell.text[-1].isdecimal() else ""
+
+
+def _marks_section(text: str, reference_below: str) -> bool:
+    """Whether a text in the place of a reference is only a sign, or starts the next: "#", or "2" above "2.1"."""
+    parts, parts_below = (_REFERENCE_PART.findall(reference) for reference in (text, reference_below))
+    return bool(text) and len(parts) < len(parts_below) and parts == parts_below[: len(parts)]
 
 
 def _extend(above: BodyRow, cells: Mapping[int, Cell], own: Sequence[Cell]) -> None:
