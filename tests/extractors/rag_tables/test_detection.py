@@ -145,7 +145,7 @@ OTHER_TABLES = {
 @pytest.mark.parametrize("rag_table", RAG_TABLES.values(), ids=RAG_TABLES)
 def test_rag_tables_are_detected(rag_table: Table) -> None:
     assert read_structure(rag_table) is not None
-    tables, _ = read_tables(rag_table)
+    tables, _ = read_tables(rag_table, title="Progress")
     assert len(tables) == 1
     with_status = [row for row in tables[0].rows if row.status is not None or row.status_raw is not None]
     assert len(with_status) == len(tables[0].rows)

@@ -7,6 +7,7 @@ from agendaparse.document import Box
 from tests.extractors.rag_tables.builders import (
     COLOURS,
     disc,
+    heading,
     paragraph,
     read_one,
     read_tables,
@@ -100,7 +101,7 @@ def test_a_few_bare_colours_give_no_rows():
     ],
 )
 def test_similar_tables_keep_their_rows(printed):
-    row = read_one(*tables(printed)).rows[0]
+    row = read_one(heading("Progress"), *tables(printed)).rows[0]
     assert (row.title, row.status) == ("Yachts", "red")
 
 

@@ -11,7 +11,7 @@ from agendaparse.extractors.rag_tables.refs import repair_refs
 from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import HEADERS
 from agendaparse.limits import MAX_RATED_COLUMNS
-from tests.extractors.rag_tables.builders import codes, read_one, read_tables, status_findings, table, tables
+from tests.extractors.rag_tables.builders import codes, heading, read_one, read_tables, status_findings, table, tables
 
 
 def statuses(*items, kind="appendix"):
@@ -214,7 +214,7 @@ UNRATED = {
 
 @pytest.mark.parametrize(("text", "expected"), RATED.values(), ids=RATED)
 def test_the_status_is_found(text, expected):
-    assert statuses(*tables(text)) == expected
+    assert statuses(heading("Progress"), *tables(text)) == expected
 
 
 @pytest.mark.parametrize("text", UNRATED.values(), ids=UNRATED)

@@ -29,7 +29,8 @@ The steps are:
 4. `structure` takes the rows of either. `evidence` finds the rated `columns`, `status_choice` picks one, and
    `objections` rejects keys and the like. `field_columns` assigns the rest, with `roles`, `title_columns` and
    `target_spans`. `subtotals` drops the sums. `dashboards` and `charts` recognise tables that have no one status.
-5. `reporting_period` and `status_counts` give each table its period and its printed totals.
+5. `explained` drops a table whose colours nothing calls ratings. `reporting_period` and `status_counts` give each of
+   the others its period and its printed totals.
 6. `records` and `values` build the models, with `aspects`, `refs`, `leads` and `cell_texts`.
 
 `cell_status`, `cells` and `arrows` read a single cell. `unrated` tells the check why a coloured table gave no rows.

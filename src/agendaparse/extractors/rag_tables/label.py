@@ -123,6 +123,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     for paper, tables in zip(papers, by_paper, strict=True):
         if paper.parent is None:
             totals = []
+        is_rated = False  # the last table
         for found in tables:
             if isinstance(found, Totals):
                 totals.append(found)
@@ -130,9 +131,21 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
             if _is_proceedings(paper) and (found.is_prose or not _uses_colours(found.structure)):
                 continue
             title, _ = found.title(paper)
+            is_continued = is_rated and not any(found.structure.header.columns)
+            is_rated = is_continued or key.defines_grades or _is_explained(found, title, paper)
+            if not is_rated:
+                continue
             period = own_period(found, title) if found.is_given else periods.period(found, title, paper)
             yield LabelledRagTable(found, paper, period, _summary(totals, title))
             totals = [total for total in totals if total.label is not None]
+
+
+def _is_explained(found: FoundRagTable, title: str | None, paper: Paper) -> bool:
+    """Whether the table or the paper's words on it say that its colours are ratings."""
+    from agendaparse.extractors.rag_tables.explained import announces_ratings, explains_its_colours
+
+    titles = [text for text in (title, paper.title) if text]
+    return explains_its_colours(found.structure) or announces_ratings(titles, found.above.text if found.above else "")
 
 
 def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:

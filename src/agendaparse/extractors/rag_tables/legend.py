@@ -47,6 +47,7 @@ class Key:
         shades: The status of each fill, where shades of one colour differ: dark green for complete.
         status_headers: The headers of the status columns of the paper's other RAG tables.
         tints: The status of pale grey and pale blue, which are otherwise only shading.
+        defines_grades: Whether it says what at least two of red, amber and green mean.
         lacks_colours: Whether another library read the table, so that any colours are lost.
     """
 
@@ -57,6 +58,7 @@ class Key:
     shades: Mapping[int, Status] = field(default_factory=dict)
     status_headers: frozenset[str] = frozenset()
     tints: Mapping[str, Status] = field(default_factory=dict)
+    defines_grades: bool = False
     lacks_colours: bool = False
 
     def status_of_fill(self, cell: Cell) -> Status | None:
@@ -90,6 +92,7 @@ def read_key(items: Sequence[Item]) -> Key:
     arrows: list[tuple[Arrow, Direction]] = []
     fills: list[tuple[int, Status]] = []
     tints: list[tuple[str, Status]] = []
+    grades: set[Status] = set()
     for entry in chain(*map(_entries, items), _loose_entries(items)):
         if entry.arrow and (direction := defined_direction(entry.definition)):
             arrows.append((entry.arrow, direction))
@@ -99,6 +102,8 @@ def read_key(items: Sequence[Item]) -> Key:
         status = grade if grade in GRADES else defined
         if status is None:
             continue
+        if entry.colour and status in GRADES:
+            grades.add(status)
         if entry.symbol and defined:
             symbols.append((entry.symbol, status))
         if entry.colour and grade not in GRADES:
@@ -117,6 +122,7 @@ def read_key(items: Sequence[Item]) -> Key:
         _unambiguous(arrows),
         _shades(fills),
         tints=_unambiguous(tints),
+        defines_grades=len(grades) > 1,
     )
 
 

@@ -9,6 +9,7 @@ from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.charts import may_be_diagram
 from agendaparse.extractors.rag_tables.columns import is_value
+from agendaparse.extractors.rag_tables.explained import explains_its_colours
 from agendaparse.extractors.rag_tables.legend import NO_KEY, key_strip, read_key
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
 from agendaparse.extractors.rag_tables.status_choice import MIN_ASPECTS
@@ -49,7 +50,9 @@ def reason_for(table: Table) -> Objection:
         return Objection.TOTALS
     found = structure_or_objection(table, NO_KEY)
     if not isinstance(found, Objection):
-        found = Objection.CRITERIA if is_one_scale(found.main_rating, found.columns) else Objection.NO_COLUMN
+        if is_one_scale(found.main_rating, found.columns):
+            return Objection.CRITERIA
+        found = Objection.NO_COLUMN if explains_its_colours(found) else Objection.UNEXPLAINED
     if found.is_certain:
         return found
     if key_strip(table) or read_key([table]) != NO_KEY:
