@@ -7,6 +7,7 @@ from tests.layout.build import layout_pages, page, rule, run, vertical_rule
 
 FIRST = (60, 120, 300, 400, 500)
 OTHER = (60, 160, 260, 400, 500)
+THIRD = (60, 100, 220, 440, 500)
 MERGED = (60, 300, 500)
 
 
@@ -24,17 +25,19 @@ def shapes_of_tables(*parts, gap=0):
 
 @pytest.mark.parametrize("gap", [0, 2, 4, 8])
 def test_tables_with_other_columns_are_parted(gap):
-    assert shapes_of_tables((FIRST, 3), (OTHER, 2), (FIRST, 2), gap=gap) == [(3, 4), (2, 4), (2, 4)]
+    assert shapes_of_tables((FIRST, 3), (OTHER, 2), (THIRD, 2), gap=gap) == [(3, 4), (2, 4), (2, 4)]
 
 
 @pytest.mark.parametrize(
     "parts",
     [
-        [(FIRST, 2), (MERGED, 2), (FIRST, 2)],
-        [(FIRST, 3), (OTHER, 1), (FIRST, 2)],
+        [(FIRST, 2), (OTHER, 2), (FIRST, 2)],
+        [(FIRST, 3), (MERGED, 3)],
+        [(FIRST, 5), (OTHER, 1)],
+        [(OTHER, 1), (FIRST, 5)],
         [(FIRST, 3), ((60, 160, 300, 400, 500), 3)],
     ],
-    ids=["merged cells", "one odd row", "one moved line"],
+    ids=["an inner table", "merged cells", "an odd last row", "an odd first row", "one moved line"],
 )
 def test_one_table_with_irregular_rows_stays_whole(parts):
     assert [rows for rows, _ in shapes_of_tables(*parts)] == [6]

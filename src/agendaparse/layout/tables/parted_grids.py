@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.layout.tables.edges import SNAP
@@ -14,8 +15,8 @@ MIN_MOVED_LINES = 2  # of each table, that the other lacks; merged or divided ce
 def parted(grid: RuledGrid) -> list[RuledGrid]:
     """The tables of a grid. One ends where two rows with the same columns are followed by two with other columns."""
     rows = [row for row in range(grid.rows) if grid.ys[row + 1] - grid.ys[row] > MAX_GAP]
-    lines = _lines_by_row(grid)
-    cuts = [n for n in range(2, len(rows) - 1) if _columns_change(*(lines[row] for row in rows[n - 2 : n + 2]))]
+    lines = _lines_by_row(grid, rows)
+    cuts = [row for row in range(2, len(rows) - 1) if _columns_change(lines, row)]
     if not cuts:
         return [grid]
     spans = pairwise([0, *cuts, len(rows)])
@@ -23,17 +24,21 @@ def parted(grid: RuledGrid) -> list[RuledGrid]:
     return [part for part in parts if part is not None]
 
 
-def _lines_by_row(grid: RuledGrid) -> list[set[int]]:
-    """For each row, the vertical lines at which its cells start."""
+def _lines_by_row(grid: RuledGrid, rows: Sequence[int]) -> list[set[int]]:
+    """For each of some rows, the vertical lines at which its cells start."""
     lines: list[set[int]] = [set() for _ in range(grid.rows)]
     for region in grid.regions:
         for row in range(region.row, region.row + region.rowspan):
             lines[row].add(region.column)
-    return lines
+    return [lines[row] for row in rows]
 
 
-def _columns_change(earlier: set[int], above: set[int], below: set[int], later: set[int]) -> bool:
-    return earlier == above and below == later and min(len(above - below), len(below - above)) >= MIN_MOVED_LINES
+def _columns_change(lines: Sequence[set[int]], row: int) -> bool:
+    """Whether the columns change for good at a row. Around a table that is inside another, they come back."""
+    earlier, above, below, later = lines[row - 2 : row + 2]
+    if earlier != above or below != later or min(len(above - below), len(below - above)) < MIN_MOVED_LINES:
+        return False
+    return above not in lines[row:] and below not in lines[:row]
 
 
 def _part(grid: RuledGrid, top: float, bottom: float) -> RuledGrid | None:
