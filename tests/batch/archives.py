@@ -7,7 +7,7 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -59,10 +59,10 @@ def wait_for_packs(archive: Path, count: int, is_running: Callable[[], bool]) ->
         time.sleep(0.01)
 
 
-def start_script(script: str, *arguments: object) -> subprocess.Popen[str]:
-    """Run Python code in a new process that can import the tests' helpers."""
+def start_script(script: str, *arguments: object, prefix: Sequence[str] = ()) -> subprocess.Popen[str]:
+    """Run Python code in a new process that can import the tests' helpers. `prefix` is a command that starts it."""
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
-    command = [sys.executable, "-c", script, *map(str, arguments)]
+    command = [*prefix, sys.executable, "-c", script, *map(str, arguments)]
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environment)
 
 

@@ -1,8 +1,14 @@
-"""Ray runs in a subprocess, so that its processes and files do not affect other tests."""
+"""Runs on a real Ray cluster, which must not contact the metadata addresses of cloud providers.
+
+A new head node asks them unless it finds a cluster's configuration in the home folder. So each cluster gets one, and
+it also runs in a network namespace that has only the loopback interface. Without namespaces, the tests are skipped.
+"""
 
 from __future__ import annotations
 
+import shutil
 import signal
+import subprocess
 from concurrent.futures import Future
 from importlib.util import find_spec
 from pathlib import Path
@@ -20,11 +26,19 @@ from tests.runtime.papers import needs_ocr
 
 pytestmark = pytest.mark.extended
 
+ONLY_LOOPBACK = ("unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh")
+
+START_CLUSTER = """
+from ray.cluster_utils import Cluster
+head = {"num_cpus": 2, "include_dashboard": False, "object_store_memory": 80 << 20}
+address = Cluster(initialize_head=True, head_node_args=head).address
+"""
+
 RUN = """
 import sys
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
-engine = make_engine("ray", workers=2)
+engine = make_engine("ray", cluster=address)
 for _ in range(2):
     summary = run_batch([sys.argv[1]], sys.argv[2], engine=engine, parser="tests.batch.parsers:gated", chunk=8)
     print(summary.interrupted)
@@ -36,18 +50,21 @@ LONG_SCAN = """
 import contextlib, pathlib, sys
 from agendaparse.batch.engines import make_engine
 from tests.batch.slow_scans import check_partial_result_and_retry
-with contextlib.closing(make_engine("ray", workers=1)) as engine:
+with contextlib.closing(make_engine("ray", cluster=address)) as engine:
     check_partial_result_and_retry(engine, pathlib.Path(sys.argv[1]))
 """
 
 
-@pytest.fixture(autouse=True)
-def _ray_stays_on_this_machine(tmp_path_factory, monkeypatch):
-    """Without a cluster's configuration, Ray asks the metadata addresses of cloud providers where it runs."""
+@pytest.fixture
+def start_with_cluster(tmp_path_factory, monkeypatch):
+    """A function that runs a script in a new process, in which `address` is that of an isolated cluster."""
+    if not shutil.which("unshare") or subprocess.run([*ONLY_LOOPBACK, "true"], capture_output=True).returncode:
+        pytest.skip("needs a network namespace")
     home = tmp_path_factory.mktemp("home")
     (home / "ray_bootstrap_config.yaml").write_text("provider: {type: local}\n", "utf8")
     monkeypatch.setenv("HOME", str(home))
     monkeypatch.setenv("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER", "0")  # makes it use the loopback address, on Linux too
+    return lambda script, *arguments: start_script(START_CLUSTER + script, *arguments, prefix=ONLY_LOOPBACK)
 
 
 class SilentEngine:
@@ -79,13 +96,13 @@ def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(tmp_path: Pa
 
 @pytest.mark.cluster
 @pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
-def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path) -> None:
+def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path, start_with_cluster) -> None:
     """This is one test because Ray takes many seconds to start."""
     minutes, profiled = tmp_path / "minutes.md", tmp_path / "profiled"
     minutes.write_bytes(MINUTES)
     out, gate = tmp_path / "archive", tmp_path / "gate"
     papers = write_gated_papers(tmp_path / "papers", gate, free=5, waiting=15)
-    process = start_script(RUN, papers, out, minutes, profiled)
+    process = start_with_cluster(RUN, papers, out, minutes, profiled)
     wait_for_packs(out, 4, lambda: process.poll() is None)
     press_ctrl_c(process)
     gate.touch()
@@ -101,7 +118,7 @@ def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path)
 @needs_ocr
 @pytest.mark.cluster
 @pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
-def test_a_partial_result_is_stored_and_completed_on_ray(tmp_path: Path) -> None:
-    process = start_script(LONG_SCAN, tmp_path)
+def test_a_partial_result_is_stored_and_completed_on_ray(tmp_path: Path, start_with_cluster) -> None:
+    process = start_with_cluster(LONG_SCAN, tmp_path)
     _, errors = process.communicate(timeout=600)
     assert process.returncode == 0, errors

@@ -8,34 +8,37 @@ import pytest
 
 from agendaparse import UsageError
 from agendaparse.batch import engines
-from tests.cli.commands import run
 
-pytestmark = pytest.mark.extended
-
-MULTI_NODE = "RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"
 CONSTANTS = "ray._private.ray_constants"
+UPLOAD = "RAY_ENABLE_UV_RUN_RUNTIME_ENV"
 
 
 class StandIn:
-    """Like Ray on Linux, it reads the variable once, when it is imported."""
+    """Like Ray, it reads the variable once, when it is imported."""
 
     def __init__(self, monkeypatch):
         self._monkeypatch = monkeypatch
-        self.constants = None
-        self.error = None
+        self.constants = self.error = self.options = None
+        self.is_connected = False
 
     def load(self, name="ray"):
         if self.constants is None:
-            self.constants = SimpleNamespace(ENABLE_RAY_CLUSTER=os.environ.get(MULTI_NODE, "1") == "1")
+            self.constants = SimpleNamespace(**{UPLOAD: os.environ.get(UPLOAD, "1") == "1"})
             self._monkeypatch.setitem(sys.modules, CONSTANTS, self.constants)
         return self
 
     def init(self, **options):
+        if self.error or self.is_connected:
+            raise self.error or RuntimeError("Maybe you called ray.init twice by accident?")
         self.options = options
-        self.is_on_network = self.constants.ENABLE_RAY_CLUSTER
-        self.inherited = os.environ.get(MULTI_NODE)
-        if self.error:
-            raise self.error
+        self.uploads_folder = getattr(self.constants, UPLOAD)
+        self.is_connected = True
+
+    def is_initialized(self):
+        return self.is_connected
+
+    def shutdown(self):
+        self.is_connected = False
 
     def cluster_resources(self):
         return {"CPU": 3}
@@ -51,51 +54,44 @@ def ray(monkeypatch):
     monkeypatch.setitem(sys.modules, CONSTANTS, None)
     monkeypatch.setattr(engines, "import_module", stand_in.load)
     monkeypatch.setattr(os, "environ", {})  # the real environment stays as it is
-    monkeypatch.setattr(sys, "platform", "linux")
     return stand_in
+
+
+@pytest.mark.parametrize(
+    ("cluster", "variable"),
+    [(None, None), ("", None), (None, ""), (None, "local"), ("auto", "local"), ("local", "head.invalid:6379")],
+)
+def test_no_cluster_is_started(ray, cluster, variable):
+    os.environ.update({} if variable is None else {"RAY_ADDRESS": variable})
+    with pytest.raises(UsageError, match="needs a running cluster") as raised:
+        engines.make_engine("ray", workers=3, cluster=cluster)
+    assert "leave out --engine" in raised.value.remedy
+    assert ray.options is None
 
 
 @pytest.mark.parametrize("is_imported", [False, True])
 @pytest.mark.parametrize(
-    ("cluster", "environment"),
-    [
-        (None, {}),
-        (None, {MULTI_NODE: "1"}),
-        (None, {"RAY_ADDRESS": ""}),
-        (None, {"RAY_ADDRESS": "local"}),
-        ("auto", {"RAY_ADDRESS": "local"}),
-        ("local", {"RAY_ADDRESS": "head.invalid:6379"}),
-    ],
+    ("cluster", "variable", "address"),
+    [("head.invalid:1", "local", "head.invalid:1"), ("auto", "", "auto"), (None, "head.invalid:2", "head.invalid:2")],
 )
-def test_a_new_cluster_is_on_loopback_and_the_setting_is_undone(ray, cluster, environment, is_imported):
-    os.environ.update(environment)
+def test_a_running_cluster_is_joined_and_gets_no_folder(ray, cluster, variable, address, is_imported):
+    os.environ["RAY_ADDRESS"] = variable
     if is_imported:
         ray.load()
-    engines.make_engine("ray", workers=3, cluster=cluster)
-    assert (ray.is_on_network, ray.inherited) == (False, "0")
-    assert ray.options == {"address": cluster, "log_to_driver": False, "num_cpus": 3, "include_dashboard": False}
-    assert os.environ.get(MULTI_NODE) == environment.get(MULTI_NODE)
-    assert ray.constants.ENABLE_RAY_CLUSTER
+    engines.make_engine("ray", workers=3, cluster=cluster).close()
+    assert ray.options == {"address": address, "log_to_driver": False}
+    assert not ray.uploads_folder
+    assert not ray.is_connected
 
 
-@pytest.mark.parametrize(
-    ("cluster", "environment"),
-    [("head.invalid:6379", {}), ("auto", {}), (None, {"RAY_ADDRESS": "head.invalid:6379"})],
-)
-def test_a_running_cluster_is_joined_with_the_users_settings(ray, cluster, environment):
-    os.environ.update(environment)
-    engines.make_engine("ray", cluster=cluster)
-    assert (ray.is_on_network, ray.inherited) == (True, None)
-    assert ray.options == {"address": cluster, "log_to_driver": False}
-
-
-def test_a_users_own_restriction_outlasts_a_failed_start(ray):
-    os.environ[MULTI_NODE] = "0"
+def test_the_error_for_a_missing_cluster_points_to_the_default_engine(ray):
     ray.error = ConnectionError("refused")
-    with pytest.raises(UsageError, match="refused"):
-        engines.make_engine("ray")
-    assert (os.environ[MULTI_NODE], ray.constants.ENABLE_RAY_CLUSTER) == ("0", False)
+    with pytest.raises(UsageError, match="refused") as raised:
+        engines.make_engine("ray", cluster="auto")
+    assert "leave out --engine" in raised.value.remedy
 
 
-def test_the_help_mentions_the_requests_that_cannot_be_prevented():
-    assert "metadata" in run("batch", "--help").output
+def test_the_programs_own_connection_is_used_and_left_open(ray):
+    ray.is_connected = True
+    engines.make_engine("ray", cluster="auto").close()
+    assert ray.is_connected

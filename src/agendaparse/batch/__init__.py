@@ -73,8 +73,7 @@ def run_batch(
         redo: Parse every file again, not only those that are new, changed or parsed by an older version.
         retry: Also parse the files that failed or were only partly read before, for example with a longer timeout.
         ocr: Whether to read scanned pages. By default they are read if OCR is installed.
-        engine: "local", "dask" or "ray"; or an existing engine, which is left open. A local Ray cluster listens only on
-            loopback, but as it starts, Ray asks cloud providers' metadata addresses where it runs.
+        engine: "local", "dask" or "ray"; or an existing engine, which is left open. Ray needs a running cluster.
         cluster: Address of a running cluster.
         chunk: Number of files that are committed together.
         parser: The function to call instead of `agendaparse.parse`, as "module:name".

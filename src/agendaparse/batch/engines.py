@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import os
+import sys
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import nullcontext
 from importlib import import_module
 from typing import Any, Protocol
 
-from agendaparse.batch.ray_settings import loopback_only, ray_address
 from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.utils.extras import how_to_install
+
+_RAY_REMEDY = (
+    "To parse on this machine, leave out --engine. Otherwise give --cluster the address of a running cluster, "
+    "or auto if this machine is part of it."
+)
 
 
 class Engine(Protocol):
@@ -104,22 +108,21 @@ class Dask:
 
 
 class Ray:
-    """A Ray cluster."""
+    """A running Ray cluster. None is ever started, because a new one contacts cloud providers' metadata addresses."""
 
-    def __init__(self, cluster: str | None, workers: int) -> None:
-        """Connect to the cluster at `cluster` or `RAY_ADDRESS`, or start a local one with `workers` workers."""
-        address = ray_address(cluster)
-        options = {} if address else {"num_cpus": workers, "include_dashboard": False}
-        os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # no telemetry unless the user opts in
-        with nullcontext() if address else loopback_only():
-            try:
-                ray: Any = import_module("ray")
-            except ImportError as error:
-                raise MissingExtraError("Ray is not installed.", remedy=how_to_install("ray")) from error
-            try:
-                ray.init(address=cluster, log_to_driver=False, **options)
-            except (ConnectionError, ValueError) as error:
-                raise UsageError(f"There is no Ray cluster at {address!r}: {error}.") from error
+    def __init__(self, cluster: str | None) -> None:
+        """Join the cluster at `cluster` or `RAY_ADDRESS`, unless the program is already connected to one."""
+        address = (os.environ.get("RAY_ADDRESS") or cluster) if cluster in (None, "auto") else cluster
+        if not address or address == "local":  # for these, Ray may start a cluster
+            raise UsageError("The engine ray needs a running cluster.", remedy=_RAY_REMEDY)
+        ray = _import_ray()
+        self._has_connected = True
+        try:
+            ray.init(address=address, log_to_driver=False)
+        except (ConnectionError, RuntimeError, ValueError) as error:
+            if not ray.is_initialized():
+                raise UsageError(f"There is no Ray cluster at {address!r}: {error}", remedy=_RAY_REMEDY) from error
+            self._has_connected = False
         self._ray = ray
         self.width = max(1, int(ray.cluster_resources().get("CPU", 1)))
         self._call = ray.remote(max_retries=3)(_call)
@@ -133,8 +136,22 @@ class Ray:
         """Do nothing. Running calls finish, and the next run finds their results in the staging folder."""
 
     def close(self) -> None:
-        """Disconnect, and stop the cluster if it is local."""
-        self._ray.shutdown()
+        """Disconnect, unless the connection is the program's own."""
+        if self._has_connected:
+            self._ray.shutdown()
+
+
+def _import_ray() -> Any:
+    """Import Ray without its telemetry, and without its upload of the current folder under `uv run`."""
+    os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")
+    os.environ["RAY_ENABLE_UV_RUN_RUNTIME_ENV"] = "0"
+    constants: Any = sys.modules.get("ray._private.ray_constants")
+    if constants is not None:  # Ray reads the variable only when it is first imported
+        constants.RAY_ENABLE_UV_RUN_RUNTIME_ENV = False
+    try:
+        return import_module("ray")
+    except ImportError as error:
+        raise MissingExtraError("Ray is not installed.", remedy=how_to_install("ray")) from error
 
 
 def make_engine(name: str, *, workers: int | None = None, cluster: str | None = None) -> Engine:
@@ -158,7 +175,7 @@ def make_engine(name: str, *, workers: int | None = None, cluster: str | None = 
     if name == "dask":
         return Dask(cluster, count)
     if name == "ray":
-        return Ray(cluster, count)
+        return Ray(cluster)
     raise UsageError(f"There is no engine {name!r}.", remedy="The engines are local, dask and ray.")
 
 

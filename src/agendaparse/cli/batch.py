@@ -66,11 +66,7 @@ def batch(
     ] = None,
     engine: Annotated[
         Literal["local", "dask", "ray"],
-        typer.Option(
-            "--engine",
-            help="Parse locally, or with Dask or Ray. "
-            "As a local Ray cluster starts, Ray asks cloud providers' metadata addresses where it runs.",
-        ),
+        typer.Option("--engine", help="Parse locally, with Dask, or on a running Ray cluster."),
     ] = "local",
     cluster: Annotated[
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
