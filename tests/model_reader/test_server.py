@@ -168,6 +168,15 @@ def test_a_timeout_and_a_closed_port(ask, monkeypatch):
         (error(400, "Invalid model: m"), "has no model 'm'"),
         (error(429, "You exceeded your quota", "insufficient_quota"), "no credit"),
         (error(400, "Your credit balance is too low"), "no credit"),
+        (error(400, "API key expired. Please renew it."), "it has expired"),
+        (error(400, "Bad request", "API_KEY_INVALID"), "refused the key"),
+        (error(400, "You have reached your specified API usage limits."), "no credit.*usage limits"),
+        (error(403, "The team has reached its monthly spending limit."), "no credit.*spending limit"),
+        (error(400, "No more", "billing_hard_limit_reached"), "no credit"),
+        (error(403, "Key limit exceeded"), "no credit"),
+        (error(400, "This organization has been disabled."), "access.*disabled"),
+        (error(400, "User location is not supported."), "access.*location"),
+        (error(429, "Quota exceeded for requests per day, limit: 0, model: m"), "no credit, quota"),
         (error(404, "Nothing fits your data policy"), "your data policy"),
     ],
 )
@@ -175,6 +184,24 @@ def test_an_error_that_every_request_would_get_is_raised(ask, response, message)
     with chat_server(lambda body: response) as server, pytest.raises(ModelError, match=message) as raised:
         ask(server)
     assert KEY not in str(raised.value)
+
+
+@pytest.mark.parametrize(
+    ("status", "message", "cause"),
+    [
+        (429, "Quota exceeded, limit: 10. Check your plan and billing details.", "rate"),
+        (429, "Requests have exceeded token rate limit. Please retry after 20 seconds.", "rate"),
+        (429, "Requests have exceeded token rate limit. Please retry after 86400 seconds.", "size"),
+        (422, "Invalid input: 'The spending limit of the Clerk is £500'", "other"),
+    ],
+)
+def test_errors_that_do_not_stop_the_run(status, message, cause):
+    assert Failure.of(status, {"error": {"message": message}}, {}).cause == cause
+
+
+def test_a_filter_that_gives_its_reason_is_a_refusal(ask):
+    with chat_server(lambda body: completion("", "content_filter: RECITATION")) as server:
+        assert any("declined" in diagnostic.message for diagnostic in ask(server).diagnostics)
 
 
 @pytest.mark.parametrize("finish", ["length", "error", "content_filter", "abort", None])

@@ -17,14 +17,20 @@ from agendaparse.grammar import lazy_regex as regex
 MIN_CONTEXT_TOKENS = 2_048  # the smallest that servers use
 CONTEXT_SLACK_TOKENS = 4  # that a server keeps or reserves when it cuts a request
 MIN_TOKENS_PER_PIECE = 0.9  # a word, a number or a run of punctuation is nearly always a token or more
+NEVER_SECONDS = 86_400  # the delay that Azure states if one request has more tokens than a minute allows
 
-Cause = Literal["key", "model", "credit", "filter", "quota", "size", "rate", "loading", "crowded", "context", "other"]
+Cause = Literal["key", "model", "account", "filter", "quota", "size", "rate", "loading", "crowded", "context", "other"]
 
 _ENDED = "ended"  # the finish of a reply whose server marks its end, but gives no reason
 _PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
 _JSON_STRING = regex.compile(r'"(?:[^"\\]++|\\.)*+"?', regex.DOTALL)  # perhaps cut off
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
-_KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
+_KEY = regex.compile(
+    r"""(?:invalid|incorrect|valid|expired)\ api[ _]key
+      | api[ _]key [ _] (?:is\ |has\ )? (?:been\ )? (?:not\ valid|invalid|expired|revoked)     # "API_KEY_INVALID"
+    """,
+    regex.IX,
+)
 _MODEL = regex.compile(
     r"""model_not_found
       | (?:invalid|unknown|not\ a\ valid)\ model            # "small-1 is not a valid model ID"
@@ -33,7 +39,17 @@ _MODEL = regex.compile(
     """,
     regex.IX,
 )
-_CREDIT = regex.compile(r"insufficient_quota|credit balance", regex.I)
+_ACCOUNT = regex.compile(  # waiting does not help
+    r"""insufficient_quota | credit\ balance | billing_(?:hard_limit|not_active) | enable\ billing
+      | (?:reached|exceeded)\ (?:your|its)\ .{0,30} (?:spend(?:ing)?|specified\ api\ usage)\ (?:limit|cap)
+      | key\ limit\ exceeded
+      | (?:account|organi[sz]ation) [ _] (?:is\ |has\ been\ )? (?:deactivated|disabled|suspended)
+      | location\ is\ not\ supported
+      | \blimit:\ 0\b                                           # a quota of nothing
+    """,
+    regex.IX,
+)
+_TOKEN_RATE = regex.compile(r"token rate limit", regex.I)
 _DAILY = regex.compile(r"per ?day", regex.I)
 _TOO_LARGE = regex.compile(r"request too large", regex.I)
 _LOADING = regex.compile(r"\b(?:loading|being loaded|starting|warming up)\b", regex.I)
@@ -144,13 +160,14 @@ class Failure:
         text = self.text
         if status in (400, 403) and _FILTER.search(text):
             return "filter"
+        if status == 402 or _ACCOUNT.search(text):
+            return "account"
         if status in (401, 403) or _KEY.search(text):
             return "key"
         if status == 404 or _MODEL.search(text):
             return "model"
-        if status == 402 or _CREDIT.search(text):
-            return "credit"
-        if status in (413, 429) and _TOO_LARGE.search(text):
+        exceeds_rate = _TOKEN_RATE.search(text) and (self.delay or 0) >= NEVER_SECONDS
+        if status in (413, 429) and (exceeds_rate or _TOO_LARGE.search(text)):
             return "size"
         if status == 429:
             return "quota" if _DAILY.search(text) else "rate"
@@ -220,7 +237,7 @@ def _read_completion(body: Any, headers: Mapping[str, str], *, is_event: bool) -
     if choice.get("error") or finish in ("error", "abort"):
         return Failure.of(200, choice.get("error") or INTERRUPTED.message, headers)
     message = choice.get("message") or choice.get("delta") or {}
-    if finish == "content_filter" or message.get("refusal"):
+    if finish.startswith("content_filter") or message.get("refusal"):
         return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
     usage = body.get("usage") or {}
     prompt_tokens = int(usage.get("prompt_tokens") or 0)

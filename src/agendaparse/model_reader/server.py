@@ -217,19 +217,21 @@ class Server:
         match failure.cause:
             case "key":  # without the server's message, which may quote a part of the key
                 remedy = f"Set {KEY_VARIABLE} to a key that may use {self._model!r}."
-                return ModelError(f"{host} refused the key (HTTP {status}).", remedy=remedy)
+                why = " because it has expired" if "expired" in failure.text.lower() else ""
+                return ModelError(f"{host} refused the key{why} (HTTP {status}).", remedy=remedy)
             case "model":
                 remedy = "Follow that message, or check the model's name and the URL, which usually ends in /v1."
                 return ModelError(f"{host} has no model {self._model!r} for this request ({detail}).", remedy=remedy)
-            case "credit":
-                remedy = "Add credit, and run the command again."
-                return ModelError(f"The account at {host} has no credit left ({detail}).", remedy=remedy)
+            case "account":
+                remedy = "Add credit or raise the account's limit, as that message says, or use another model."
+                return ModelError(f"The account at {host} has no credit, quota or access ({detail}).", remedy=remedy)
             case "filter":
                 message = f"{host} declined to answer ({words}). Use another model for this paper."
             case "quota":
                 message = f"The daily quota at {host} is spent. Run the command again when it is renewed."
             case "size":
-                message = f"The request is too large for the account at {host} ({detail}). Raise the account's limit."
+                remedy = f"Raise the account's limit, or lower {MAX_TOKENS_VARIABLE}."
+                message = f"The request is too large for the account at {host} ({detail}). {remedy}"
             case "rate":
                 message = f"{host} limits the rate of requests ({detail}). Lower --concurrent-requests, or try later."
             case "loading":
