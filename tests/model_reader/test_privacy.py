@@ -137,3 +137,53 @@ def test_papers_are_withheld_until_the_public_return(tmp_path, items, is_sent):
     pack.save(tmp_path / "pack.pdf")
     assert not agendaparse.parse(tmp_path / "pack.pdf", model=model, answers=tmp_path / "answers").item("5").exempt
     assert any("Quigley" in request.prompt for request in model.requests) == is_sent
+
+
+EXCLUSION = "## 4. Exclusion of the public\n\nRESOLVED that the press and public be excluded."
+STAFFING = "He has lumbago.\n\n| Name | Days |\n| --- | --- |\n| Quigley | 9 |\n\nRESOLVED that sick pay be extended."
+LAMPS = "## 6. Lamps\n\nRESOLVED that the lamps be lit."
+CLOSED_ITEMS = {
+    "last": f"{EXCLUSION}\n\n## 5. Staffing\n\n{STAFFING}",
+    "marked": f"## 4. Gates\n\nNoted.\n\n## 5. Staffing (Confidential)\n\n{STAFFING}\n\n{LAMPS}",
+    "cites the next": f"## 4. Gates\n\nNoted.\n\n## 5. Staffing (Exempt)\n\nSee 6. Lamps.\n\n{STAFFING}\n\n{LAMPS}",
+}
+
+
+@pytest.mark.parametrize("closed", CLOSED_ITEMS.values(), ids=CLOSED_ITEMS)
+def test_an_exempt_minute_is_not_sent_and_keeps_the_rules_reading(tmp_path, closed):
+    model, paper = Scripted(UNFAMILIAR_ANSWER), f"{UNFAMILIAR}\n{closed}\n"
+    pack = parse(paper, model, tmp_path / "open")
+    (request,) = model.requests
+    assert not any(word in request.prompt for word in ("Staffing", "lumbago", "Quigley", "sick pay"))
+    assert "the roof is mended" in request.text
+    assert ("the lamps be lit" in request.text) == (LAMPS in closed)
+    assert "model-withheld" in codes(pack)
+    items = pack.minutes[0].items
+    assert items[0].resolutions  # which only the model reads
+    assert [item for item in items if item.exempt] == [agendaparse.parse_text(paper).minutes[0].items[4]]
+    assert "model-withheld" not in codes(parse(paper, model, tmp_path / "all", send_exempt=True))
+    assert "lumbago" in model.requests[-1].text
+
+
+def test_the_request_for_starts_does_not_show_an_exempt_minute(tmp_path):
+    pages = (
+        "Ambry Town Council|Minutes of the meeting held on 6 May 2031|Present: Cllrs Ash and Elm|1. Pier|"
+        "RESOLVED that the pier be let.|2. Exclusion of the Public|RESOLVED that the public be excluded.",
+        "3. Staffing|Quigley is unwell.|RESOLVED that sick pay be extended.",
+        "Agenda Item 5|Report to: Cabinet|Subject: Pier Lease|Report of: Clerk|Recommendation|That the rent be paid.",
+    )
+    pack, model = Pdf.new(), Scripted("{}")
+    for page in pages:
+        content = "".join(text(line, y=760 - 30 * row) for row, line in enumerate(page.split("|")))
+        source = Pdf.open(BytesIO(pdf_of(content)))
+        pack.pages.extend(source.pages)
+    pack.save(tmp_path / "pack.pdf")
+    agendaparse.parse(tmp_path / "pack.pdf", model=model, answers=tmp_path / "answers")
+    assert model.requests[0].key.endswith("starts")
+    assert any("the pier be let" in request.text for request in model.requests)
+    assert not any("Quigley" in request.prompt for request in model.requests)
+
+
+def test_minutes_without_an_open_item_are_not_sent(tmp_path):
+    model, paper = Scripted("{}"), f"{UNFAMILIAR.partition('## 1.')[0]}## 1. Staffing (Confidential)\n\n{STAFFING}"
+    assert (codes(parse(paper, model, tmp_path)), model.requests) == (["model-withheld"], [])

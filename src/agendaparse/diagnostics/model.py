@@ -39,7 +39,7 @@ ENTRIES = (
     CatalogueEntry(
         "model-withheld",
         "info",
-        "A paper is marked confidential, exempt or not for publication, so it was not sent to the model.",
+        "A paper or minute is confidential, exempt or not for publication, so it was not sent to the model.",
         "If the server may see it, add --send-exempt.",
     ),
     CatalogueEntry(

@@ -1,8 +1,8 @@
-"""Find the papers that are confidential, so that they are not sent to a model."""
+"""Find the papers and minutes that are confidential, so that they are not sent to a model."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
@@ -14,7 +14,9 @@ from agendaparse.grammar.reports.markings import (
     mentions_exemption,
     read_markings,
 )
-from agendaparse.models import AgendaPack
+from agendaparse.model_reader.merge.placement import LOCATING_WORDS, place_minutes
+from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
+from agendaparse.models import AgendaPack, MinuteItem
 from agendaparse.models.section import FRONT_KINDS
 
 TOP_BLOCKS = 3  # of any page, which can be a protective marking
@@ -39,9 +41,30 @@ def is_withheld(pages: Sequence[PageLayout], paper: AgendaPack) -> bool:
     public_titles = [report.title for report in paper.reports if report.title and report.exempt is False]
     return (
         any(report.exempt for report in paper.reports)
+        or any(minutes.items and all(item.exempt for item in minutes.items) for minutes in paper.minutes)
         or _is_private_file(paper.source.title or "")
         or any(_is_marked(page, public_titles, first=has_title_block and page is pages[0]) for page in pages)
     )
+
+
+def exempt_entries(items: Sequence[MinuteItem], text: NumberedText) -> Iterator[NumberedEntry]:
+    """Yield the entries of the exempt minutes of a paper, each from its heading to the next."""
+    headings = [minute.heading for minute in place_minutes(items, text)]
+    for index, (item, start, _) in enumerate(headings):
+        if item.exempt:
+            later = (heading.start.entry for heading in headings[index + 1 :] if heading.start < heading.end)
+            # The next heading is found too early if the minute, or a list of contents, quotes it.
+            last = max(next(later, text.entries[-1].number + 1) - 1, _last_entry(item, text, start))
+            yield from (entry for entry in text.entries if entry.block and start.entry <= entry.number <= last)
+
+
+def _last_entry(item: MinuteItem, text: NumberedText, start: Position) -> int:
+    """The number of the entry in which the last of a minute's paragraphs and decisions ends."""
+    ends = [start.entry]
+    for record in (*item.paragraphs, *item.resolutions):
+        found = text.occurrences(words := words_of(record.text)[-LOCATING_WORDS:])
+        ends += [text.entry_of(first + len(words) - 1).number for first in found if text.start_of(first) >= start][:1]
+    return max(ends)
 
 
 def _is_marked(page: PageLayout, public_titles: Sequence[str], *, first: bool) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import groupby
+from itertools import chain, groupby
 from typing import Any, NamedTuple
 
 from agendaparse.document import PageLayout
@@ -117,8 +117,9 @@ class Question:
 
 
 def paper_question(
-    sha256: str, index: int, pages: range | None, entries: Sequence[NumberedEntry], *, excerpt: bool
-) -> Question:
+    sha256: str, index: int, pages: range | None, entries: Sequence[NumberedEntry], *, excerpt: bool,
+    withheld: Collection[int] = (),
+) -> Question:  # fmt: skip
     """The requests for one paper.
 
     Args:
@@ -127,11 +128,13 @@ def paper_question(
         pages: Its PDF pages; None in such a source.
         entries: Its text.
         excerpt: Whether, if it is long, the parts that a report's fields are in are enough.
+        withheld: The numbers of the entries that the requests do not show.
     """
-    by_page = _by_page(entries, pages) if pages else list(_runs(entries))
+    whole = _by_page(entries, pages) if pages else _runs(entries)
+    by_page = [[entry for entry in page if entry.number not in withheld] for page in whole]
     key = Key(f"{sha256[:HASH_CHARS]}-{f'p{pages[0]}-{pages[-1]}' if pages else f'paper{index + 1}'}", pages)
     if len(by_page) <= WINDOW_PAGES:
-        return Question([_request(str(key), prompts.PAPER, entries)], entries, pages)
+        return Question([_request(str(key), prompts.PAPER, list(chain(*by_page)))], entries, pages)
     if excerpt:
         return Question([_request(str(key._replace(excerpt=True)), prompts.PAPER, _excerpt(by_page))], entries, pages)
     requests: list[Request] = []

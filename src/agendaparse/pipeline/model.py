@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.document import DocumentLayout
+from agendaparse.document import Box, DocumentLayout
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
-from agendaparse.model_reader.confidential import is_withheld
+from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
 from agendaparse.model_reader.merge import is_other_kind, merge_paper, merge_starts, rejection_of
@@ -29,7 +29,7 @@ from agendaparse.model_reader.requests import (
     starts_pages,
     starts_question,
 )
-from agendaparse.model_reader.text import NumberedText, entries_of
+from agendaparse.model_reader.text import NumberedEntry, NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.models.minute_links import MinutePosition, in_minutes, new_positions, relinked
 from agendaparse.models.section import FRONT_KINDS
@@ -41,6 +41,9 @@ from agendaparse.pipeline.split import SplitPack, split_at
 from agendaparse.split import Paper, Place, whole_paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
+
+_Print = tuple[str, tuple[tuple[int | None, Box | None], ...]]
+"""The text of a block and its boxes, which identify it under any split."""
 
 
 class _Rules(NamedTuple):
@@ -93,13 +96,16 @@ def merge_model_reading(
     """Merge the model's reading into that of the rules. `parts` limits the papers that the model is asked about."""
     rules = _Rules.of(split, unchecked)
     withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
+    exempt = set() if reader.selection.send_exempt else _exempt_blocks(rules)
 
-    starts = _ask_for_starts(reader, rules, withheld)
+    starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, boxes in exempt for page, _ in boxes if page)})
     if any(diagnostic.code == "model-unanswered" for diagnostic in starts.diagnostics):  # the papers may still change
         reader = reader.without_asking()
     rules = rules.under(starts.kinds)
+    if not reader.selection.send_exempt:  # the new split may show more exempt minutes, or fewer
+        exempt |= _exempt_blocks(rules)
 
-    answers, unanswered = _ask_about_papers(reader, rules, withheld, starts.uses.keys(), parts)
+    answers, unanswered = _ask_about_papers(reader, rules, withheld, exempt, starts.uses.keys(), parts)
     kinds = _other_kinds(rules, answers, starts.uses)
     rules = rules.under(kinds.kinds)
 
@@ -115,6 +121,21 @@ def _withheld_pages(rules: _Rules) -> set[int]:
         if (item and (item.exempt or (item.number, item.title) in closed)) or is_withheld(paper.pages, own):
             pages.update(page.number for page in paper.pages)
     return pages
+
+
+def _exempt_blocks(rules: _Rules) -> set[_Print]:
+    """The blocks of the minutes that were discussed in private."""
+    blocks: set[_Print] = set()
+    for paper, own in rules.papers():
+        items = [item for minutes in own.minutes for item in minutes.items]
+        if any(item.exempt for item in items):
+            text = NumberedText(entries_of(paper.items, paper.pages[0], {}, paged=rules.split.layout.paged))
+            blocks.update(map(_print_of, exempt_entries(items, text)))
+    return blocks
+
+
+def _print_of(entry: NumberedEntry) -> _Print:
+    return entry.text, tuple(entry.block.where if entry.block else ())
 
 
 def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int]) -> _Starts:
@@ -190,6 +211,7 @@ def _ask_about_papers(
     reader: ModelReader,
     rules: _Rules,
     withheld: Collection[int],
+    exempt: Collection[_Print],
     decided: Collection[Place],
     parts: Collection[PartName] | None,
 ) -> tuple[dict[Place, _Answered], list[Diagnostic]]:
@@ -203,7 +225,7 @@ def _ask_about_papers(
         if not _may_have_records(paper, own, parts, is_front=index == front, is_decided=paper.place in decided):
             continue
         section = own.sections[0]
-        question = _question(layout, rules.pack.source.sha256, index, paper)
+        question = _question(layout, rules.pack.source.sha256, index, paper, exempt)
         asked.append((paper.place, section, question))
         if reader.ask is None or not reader.selection.includes(section):
             continue
@@ -213,6 +235,9 @@ def _ask_about_papers(
             diagnostics.append(_diagnostic("model-withheld", message, section))
         else:
             wanted.append(question)
+            if exempt and any(_print_of(entry) in exempt for entry in question.entries):
+                message = "The exempt minutes of the paper were not sent, so only the rules read them."
+                diagnostics.append(_diagnostic("model-withheld", message, section))
     answers = {}
     cite = context_of(layout).cite_each
     outcomes = reader.answers([question for *_, question in asked], wanted)
@@ -264,12 +289,16 @@ def _may_have_records(
     return paper.kind in ("minutes", "report") or (paper.kind == "other" and not is_decided)
 
 
-def _question(layout: DocumentLayout, sha256: str, index: int, paper: Paper) -> Question:
+def _question(
+    layout: DocumentLayout, sha256: str, index: int, paper: Paper, exempt: Collection[_Print] = ()
+) -> Question:
     properties = layout.source.properties if index == 0 or not layout.paged else {}
     entries = entries_of(paper.items, paper.pages[0], properties, paged=layout.paged)
     is_within_page = paper.index and paper.first_page == paper.last_page  # so its pages do not identify it
     pages = range(paper.first_page, paper.last_page + 1) if layout.paged and not is_within_page else None
-    return paper_question(sha256, index, pages, entries, excerpt=paper.kind not in ("minutes", *FRONT_KINDS))
+    is_excerpt = paper.kind not in ("minutes", *FRONT_KINDS)
+    withheld = {entry.number for entry in entries if _print_of(entry) in exempt}
+    return paper_question(sha256, index, pages, entries, excerpt=is_excerpt, withheld=withheld)
 
 
 def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse]) -> _Starts:

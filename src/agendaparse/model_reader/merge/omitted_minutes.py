@@ -64,6 +64,16 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
     return Restored(merged, disputed)
 
 
+def with_exempt_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
+    """Add the exempt minutes, which the model was not shown. An answer without minutes stays empty."""
+    answered = {entry for draft in drafts for entry in range(draft.start.entry, draft.end.entry + 1)}
+    exempt = (heading for heading, _ in rules if heading.record.exempt and heading.start < heading.end)
+    unseen = [
+        ItemDraft(*heading) for heading in exempt if answered.isdisjoint({heading.start.entry, heading.end.entry})
+    ]
+    return _with_headings(drafts, unseen) if drafts and unseen else list(drafts)
+
+
 def _leave_out_moved(
     name: ItemField, drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute], unchanged: Mapping[int, int]
 ) -> None:
