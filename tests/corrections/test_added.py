@@ -36,9 +36,9 @@ def pack_with(path, records):
     return AgendaPack.model_validate({"source": {"sha256": "0" * 64}, **lists})
 
 
-def addition(path, value):
+def addition(path, value, read=None):
     record = {"committee": "Pier Committee"} if path.endswith("attendance") else {"title": "Business"}
-    return Change(action="add", path=path, value=value, record=record if "." in path else {})
+    return Change(action="add", path=path, value=value, record=record if "." in path else {}, read=read)
 
 
 def listed(pack, path):
@@ -51,6 +51,8 @@ def listed(pack, path):
 
 APPLICATIONS, ACTIONS, MOTIONS = (f"minutes[0].items[0].{name}" for name in ("applications", "actions", "motions"))
 ATTENDANCE, RECOMMENDATIONS, ROWS = "minutes[0].attendance", "reports[0].recommendations", "rag_tables[0].rows"
+RESOLUTIONS, DECLARATIONS = "minutes[0].items[0].resolutions", "minutes[0].items[0].declarations"
+NOTED, TENANT = {"text": "That the report be noted."}, {"person": {"name": "Ash"}, "interest": "a tenant of the pier"}
 
 
 @pytest.mark.parametrize(
@@ -158,7 +160,13 @@ def test_a_part_of_a_record_that_the_user_divided_is_added(other, texts):
         (MOTIONS, MOTION, MOTION | {"outcome": "lost"}, 1),
         (MOTIONS, MOTION | on_line(7), MOTION | on_line(7), 0),
         (ACTIONS, DRAINS | on_line(9), DRAINS | on_line(7), 1),
-        (ACTIONS, DRAINS, DRAINS | {"due": "July"}, 0),
+        (ACTIONS, DRAINS, DRAINS | {"due": "July"}, 1),
+        (ACTIONS, DRAINS | at(9), DRAINS, 1),
+        (ACTIONS, DRAINS | at(9), DRAINS | at(9), 0),
+        (RESOLUTIONS, NOTED, NOTED, 1),
+        (RESOLUTIONS, NOTED | at(9), NOTED | at(90), 1),
+        (APPLICATIONS, BARN, BARN, 1),
+        (DECLARATIONS, TENANT, TENANT, 1),
     ],
 )
 def test_a_like_record_of_another_item_is_not_overwritten(path, parsed, added, count):
@@ -187,3 +195,45 @@ def test_a_record_that_is_moved_out_of_a_deleted_item_is_kept():
     deletion = Change(action="strike", path="minutes[0].items[1]", record=wrong)
     corrected = correct(pack, [deletion, addition(ACTIONS, {"text": "Write about drains"} | at(9))])
     assert len(listed(corrected, ACTIONS)) == 1
+
+
+@pytest.mark.parametrize("place", [{}, at(9)])
+def test_a_voter_is_added_who_is_on_that_side_of_another_vote(place):
+    votes = [{"ayes": {"count": count, "people": [{"name": name} | place]}} for count, name in ((2, "Ash"), (1, "Oak"))]
+    pack = pack_with(MOTIONS, [{"vote": vote} for vote in votes])
+    voters = f"{MOTIONS}[0].vote.ayes.people"
+    corrected = correct(pack, [Change(action="add", path=voters, value={"name": "Oak"} | place, record={"count": 2})])
+    assert [person["name"] for person in listed(corrected, voters)] == ["Ash", "Oak"]
+
+
+ROOF = {"text": "That the roof of the hall be repaired by the usual firm before the end of the spring."}
+FLOOR = {"text": ROOF["text"].replace("roof", "floor")}
+
+
+@pytest.mark.parametrize(
+    ("path", "parsed", "added"),
+    [
+        (RESOLUTIONS, ROOF, FLOOR),
+        (RESOLUTIONS, NOTED, NOTED),
+        (ACTIONS, DRAINS, {"text": "Write about drains", "due": "July"}),
+        (ROWS, {"ref": "K4", "title": "Berths let to visitors"}, {"ref": "K4", "title": "Berths"}),
+    ],
+)
+def test_a_record_is_added_beside_a_like_one_that_the_user_saw(path, parsed, added):
+    pack = pack_with(path, [parsed])
+    *kept, _ = listed(correct(pack, [addition(path, added, read=1)]), path)
+    assert kept == listed(pack, path)
+    assert len(listed(correct(pack, [addition(path, added, read=0)]), path)) == 1  # the list has gained it since
+
+
+@pytest.mark.parametrize("parsed", [[NOTED, ROOF], [ROOF, FLOOR]])
+def test_a_record_that_takes_the_place_of_a_deleted_one_is_listed_once(parsed):
+    deletion = Change(action="strike", path=f"{RESOLUTIONS}[0]", record=NOTED)
+    corrected = correct(pack_with(RESOLUTIONS, parsed), [deletion, addition(RESOLUTIONS, FLOOR, read=1)])
+    assert [{"text": decision["text"]} for decision in listed(corrected, RESOLUTIONS)] == [ROOF, FLOOR]
+
+
+@pytest.mark.parametrize(("second", "count"), [(FLOOR, 2), (ROOF, 1)])
+def test_two_like_additions_stay_two_unless_they_are_equal(second, count):
+    additions = [addition(RESOLUTIONS, value, read=0) for value in (ROOF, second)]
+    assert len(listed(correct(pack_with(RESOLUTIONS, []), additions), RESOLUTIONS)) == count

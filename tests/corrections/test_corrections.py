@@ -252,3 +252,12 @@ def test_a_motion_without_wording_is_found_by_its_counts_even_if_they_are_nil(co
     made = change("correct", f"{MOTIONS}[1].text", read=None, value="To clean it.", record=saved)
     corrected = correct(AgendaPack(source=Source(sha256="0" * 64), minutes=(Minutes(items=(item,)),)), [made])
     assert [motion.text for motion in corrected.minutes[0].items[0].motions] == [None, "To clean it."]
+
+
+def test_a_part_without_a_heading_is_told_from_its_neighbours_by_its_lines():
+    parts = [{"where": [{"lines": [line, line + 1]}]} for line in (3, 9)]
+    pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "reports": [{"content": parts}]})
+    heading = Change(
+        action="correct", path="reports[0].content[1].heading", value="Costs", record={"level": 1}, **parts[1]
+    )
+    assert [part.heading for part in correct(pack, [heading]).reports[0].content] == [None, "Costs"]

@@ -36,13 +36,13 @@ def find_added_record(known: Iterable[Found], added: Found) -> Found | None:
 
 def is_another_record(parsed: Found, added: Found) -> bool:
     """Whether some detail tells two records apart, however many words they share."""
+    if not _is_in_reach(parsed, added):
+        return True
     same_reference = _compare_numbers(parsed.record.get("reference"), added.record.get("reference"))
     if same_reference is not None:
         return not same_reference  # as those for planning and listed building consent differ
     if added.steps[-2] in _HAVE_OWN_RULES:
         return False
-    if not _is_in_list(parsed, added) and _are_apart(parsed, added):
-        return True
     if added.steps[-2] == "motions" and _is_another_motion(parsed, added):
         return True
     return _have_other_owners(parsed, added) or any(
@@ -50,14 +50,24 @@ def is_another_record(parsed: Found, added: Found) -> bool:
     )
 
 
+def _is_in_reach(parsed: Found, added: Found) -> bool:
+    """Whether a parsed record is where an added one could now be found: in its list, or at the place that it cites.
+
+    The same words recur from minute to minute, and the same names from vote to vote, even in one paragraph.
+    """
+    if _is_in_list(parsed, added):
+        return True
+    are_boxed = parsed.is_positioned and added.is_positioned
+    are_comparable = are_boxed or bool(_lines(parsed) and _lines(added))
+    return added.steps[-2] != "people" and are_comparable and not _are_apart(parsed, added)
+
+
 def _is_another_motion(parsed: Found, added: Found) -> bool:
-    """An amendment repeats the words of its motion, a lost motion may be moved again, and many items have the same."""
+    """An amendment repeats the words of its motion, and a lost motion may be moved again."""
     if parsed.record.get("kind") != added.record.get("kind", "original"):
         return True
     outcomes = {found.record.get("outcome") for found in (parsed, added)} - {None}
-    if len(outcomes) > 1 or any(_compare_people(parsed, added, path) is False for path in _MOVERS):
-        return True
-    return not _is_in_list(parsed, added) and not (_is_placed(parsed) and _is_placed(added))
+    return len(outcomes) > 1 or any(_compare_people(parsed, added, path) is False for path in _MOVERS)
 
 
 def _have_other_owners(parsed: Found, added: Found) -> bool:
@@ -81,10 +91,6 @@ def _particulars(text: str) -> frozenset[str]:
 
 def _is_in_list(parsed: Found, added: Found) -> bool:
     return parsed.steps[:-1] == added.steps[:-1]
-
-
-def _is_placed(found: Found) -> bool:
-    return found.is_positioned or bool(_lines(found))
 
 
 def _are_apart(parsed: Found, added: Found) -> bool:

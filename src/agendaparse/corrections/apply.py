@@ -22,7 +22,7 @@ from agendaparse.corrections.find import (
 )
 from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
-from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
+from agendaparse.corrections.score import Verdict, as_text, judge, judge_all, same_value
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.deferrals import reads_as_deferred
@@ -180,7 +180,10 @@ def _apply_all(result: Json, verdicts: list[Verdict]) -> list[tuple[Verdict, Jso
 
 def _is_added(result: Json, change: Change) -> bool:
     """Whether an earlier correction has already added the same record."""
-    return change.action == "add" and judge(result, change).state == "right"
+    if change.action != "add":
+        return False
+    verdict = judge(result, change)
+    return verdict.state == "right" and verdict.found is not None and same_value(verdict.found.record, change.value)
 
 
 def _apply_change(verdict: Verdict) -> Json:

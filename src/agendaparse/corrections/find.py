@@ -114,7 +114,8 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
         sought: The other record's scalar fields, `where` and path.
     """
     if sought.record and _is_blank(sought.record, sought.record):  # an item without number and title
-        return _only(found for found in known if is_nearby(found, sought) and _is_blank(found.record, sought.record))
+        nearby = (found for found in known if is_nearby(found, sought) and not are_apart(found.where, sought.where))
+        return _only(found for found in nearby if _is_blank(found.record, sought.record))
     similar = [(similarity(sought.record, found.record), found) for found in known if _may_overlap(found, sought)]
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
@@ -98,12 +98,15 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     def is_struck(found: Found | None) -> bool:
         return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
 
-    verdicts = [
-        _missing(result, verdict.change) if verdict.change.action == "add" and is_struck(verdict.found) else verdict
-        for verdict in verdicts
-    ]
+    def without_false_match(verdict: Verdict) -> Verdict:
+        if verdict.change.action != "add":
+            return verdict
+        missing = _missing(result, verdict.change)
+        return missing if is_struck(verdict.found) or _is_still_missing(missing, struck) else verdict
+
+    verdicts = list(map(without_false_match, verdicts))
     verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
-    verdicts = _with_additions_found(result, verdicts)
+    verdicts = _with_additions_found(result, verdicts, struck)
     reviewed = {verdict.found.steps for verdict in verdicts if verdict.found}
     return [
         replace(
@@ -135,17 +138,16 @@ def _for_fields(result: Json, verdict: Verdict) -> list[Verdict]:
     return [judge(result, change) for change in for_found_record(verdict.change, paper)] if paper else []
 
 
-def _with_additions_found(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
+def _with_additions_found(result: Json, verdicts: list[Verdict], struck: Collection[Steps]) -> list[Verdict]:
     """Turn each addition that the parser now finds into corrections of the fields that the user typed differently.
 
     A record that another correction changes or matches is not the added one, as when the user divided it in two.
     """
-    parsed = [_parsed_addition(result, verdict) for verdict in verdicts]
+    parsed = [None if _is_still_missing(verdict, struck) else _parsed_addition(result, verdict) for verdict in verdicts]
     claims = Counter(found.steps for found in parsed if found)
     for verdict, found in zip(verdicts, parsed, strict=True):
         if verdict.found and not found and (verdict.change.action != "add" or verdict.state == "right"):
             claims[verdict.found.steps] += 1
-    struck = {verdict.found.steps for verdict in verdicts if verdict.found and verdict.change.action == "strike"}
     judged = []
     for verdict, found in zip(verdicts, parsed, strict=True):
         if found is None or claims[found.steps] > 1 or any(found.steps[: len(steps)] == steps for steps in struck):
@@ -254,11 +256,11 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
     if not isinstance(change.value, dict):
         return Verdict(change, "lost")
     missing = _missing(result, change)
+    if _is_still_missing(missing):
+        return missing
     steps = steps_of(change.path)
     steps = (*missing.found.steps, *steps[-1:]) if missing.found else steps
     known, added = _candidates(result, (*steps, 0), change.value)
-    if len(steps) > 1 and missing.found and not added.is_positioned:  # another paper may only have the same words
-        known = [other for other in known if paper_of(other.steps) == paper_of(steps)]
     known = [other for other in known if not is_another_record(other, added)]
     found = (
         find_added_paper(result, change)
@@ -266,6 +268,16 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
         or next((other for other in known if _is_same_interest(other, added)), None)
     )
     return Verdict(change, "right", found) if found else missing
+
+
+def _is_still_missing(verdict: Verdict, struck: Collection[Steps] = ()) -> bool:
+    """Whether a list has gained nothing since the user added a record to it. One that is like it is then another."""
+    change = verdict.change
+    if (change.action, verdict.state) != ("add", "wrong") or verdict.found is None or not isinstance(change.read, int):
+        return False
+    name = steps_of(change.path)[-1]
+    count = len(value_at(verdict.found.record, (name,)) or ())
+    return sum((*verdict.found.steps, name, at) not in struck for at in range(count)) <= change.read
 
 
 def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], Found]:
@@ -309,6 +321,8 @@ def _saved_record(change: Change) -> Json:
 
 
 def _state(now: Any, change: Change) -> State:
+    if now == change.read != change.value:
+        return "wrong"  # however slight the change, such as a hyphen or an emptied cell
     if same_value(now, change.value):
         return "right"
     is_repunctuated = isinstance(now, str) and list(words_of(now)) == list(words_of(change.read))  # "Ash; Elm"
