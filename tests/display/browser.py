@@ -1,4 +1,4 @@
-"""A headless Chromium, as Debian's packages `chromium` and `chromium-driver` install it."""
+"""Headless browsers: Debian's `chromium` with `chromium-driver`, and its `firefox-esr` with a `geckodriver`."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ FLAGS = (
 
 
 @contextmanager
-def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[object]:
+def chromium(downloads: Path, width: int = 1400, height: int = 900, language: str = "en_US") -> Iterator[object]:
     """Start a browser that saves into a folder; the test is skipped where there is none."""
     webdriver = pytest.importorskip("selenium.webdriver")
     browser, driver = shutil.which("chromium"), shutil.which("chromedriver")
@@ -31,8 +31,26 @@ def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[
         options.add_argument("--no-sandbox")  # Chromium does not start as root with it
     options.add_experimental_option("prefs", {"download.default_directory": str(downloads)})
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-    found = webdriver.Chrome(options, webdriver.ChromeService(driver))
+    found = webdriver.Chrome(options, webdriver.ChromeService(driver, env=os.environ | {"LANGUAGE": language}))
     try:
         yield found
     finally:
         found.quit()
+
+
+@contextmanager
+def firefox(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[object]:
+    """The same for Firefox."""
+    webdriver = pytest.importorskip("selenium.webdriver")
+    browser, driver = shutil.which("firefox-esr"), shutil.which("geckodriver")
+    if browser is None or driver is None:
+        pytest.skip("firefox-esr and geckodriver are not installed")
+    options = webdriver.FirefoxOptions()
+    options.binary_location = browser
+    for flag in ("--headless", f"--width={width}", f"--height={height}"):
+        options.add_argument(flag)
+    options.set_preference("browser.download.folderList", 2)  # the folder that is given
+    options.set_preference("browser.download.dir", str(downloads))
+    options.set_preference("browser.download.alwaysOpenPanel", False)
+    with webdriver.Firefox(options, webdriver.FirefoxService(driver)) as found:
+        yield found

@@ -32,7 +32,7 @@ def test_a_hit_is_shown_on_its_page_until_the_file_changes(tmp_path: Path) -> No
     run_batch([str(paper)], out, engine=shared_engine(), ocr=False, progress=Progress())
     found = run("search", str(out), "pond", "--review", str(shown))
     assert "The mill pond" in found.stdout
-    assert "paper.txt · review</title>" in shown.read_text("utf-8")
+    assert '"source":{"name":"paper.txt"' in shown.read_text("utf-8")
     paper.write_text(PAPER + "3. Close\n")
     with agendaparse.open_archive(out) as archive, pytest.raises(SourceError, match="changed"):
         archive.review(archive.search("pond")[0].citation)

@@ -6,7 +6,6 @@ import io
 import json
 import re
 from base64 import b64decode
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +22,6 @@ from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from tests.cli.commands import run
-from tests.display.browser import chromium
 from tests.pipeline.checks.sample_minutes import UNDATED
 from tests.support.corpus import parsed
 from tests.support.waiting import wait_for
@@ -32,17 +30,6 @@ from tools.folders import FIXTURES
 pytestmark = pytest.mark.extended
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
-
-
-@pytest.fixture(scope="module")
-def downloads(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return tmp_path_factory.mktemp("downloads")
-
-
-@pytest.fixture(scope="module")
-def browser(downloads: Path) -> Iterator[Any]:
-    with chromium(downloads) as found:
-        yield found
 
 
 @pytest.fixture(scope="module")
@@ -198,7 +185,7 @@ def test_a_record_that_an_earlier_version_added_gets_the_new_fields(browser: Any
 
 def test_a_change_is_saved_with_the_records_that_enclose_it(browser: Any, tmp_path: Path) -> None:
     open_item(browser, tmp_path, resolutions=[{"text": "That it be let."}])
-    script = 'strike(["minutes", 0, "items", 0, "resolutions", 0]); unsaved = false; return correctionsFile().changes'
+    script = 'strike(["minutes", 0, "items", 0, "resolutions", 0]); return correctionsFile().changes'
     (change,) = browser.execute_script(script)
     assert change["within"] == [{}, {"number": "2", "title": "Pier"}]
 

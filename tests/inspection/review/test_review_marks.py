@@ -7,7 +7,6 @@ import pytest
 
 import agendaparse
 from tests.cli.commands import run
-from tests.display.browser import chromium
 from tests.split import joining
 from tests.versions.saved_work import RECOMMENDATIONS, report
 
@@ -39,12 +38,6 @@ def paged_text(*papers):
 
 
 FORMATS = (joining.markdown, joining.text, paged_text, joining.word, html)
-
-
-@pytest.fixture(scope="module")
-def browser(tmp_path_factory):
-    with chromium(tmp_path_factory.mktemp("downloads")) as found:
-        yield found
 
 
 def show(browser, folder, source, **options):
@@ -121,7 +114,6 @@ def test_a_record_that_was_added_in_an_earlier_review_marks_its_block(browser, t
     show(browser, tmp_path, paper)
     marks_of(browser, "minutes[0].items[1].paragraphs[0]")[0].click()
     saved = browser.execute_script("add(parsePath('minutes[0].items[1].actions')); return correctionsFile()")
-    browser.execute_script("unsaved = false")
     (tmp_path / "corrections.json").write_text(json.dumps(saved))
     show(browser, tmp_path, paper, corrections=tmp_path / "corrections.json")
     marks = marks_of(browser, "minutes[0].items[1].actions[0]")

@@ -64,7 +64,10 @@ const HEADLINES = {
       .join(", "),
     one.unanimous && "unanimous",
   ],
-  VoteSide: (one) => [String(one.count ?? "not counted"), one.people.map(personName).join(", ")],
+  VoteSide: (one, path) => [
+    String(one.count ?? "not counted"),
+    keptRecords([...path, "people"]).map(personName).join(", "),
+  ],
   Minutes: (one) => [one.committee || one.council, one.date],
   Meeting: (one) => [one.committee || one.council, one.date],
   MinuteItem: (one) => [one.number, one.title || "(no heading)"],
@@ -97,7 +100,11 @@ function make(tag, properties, ...children) {
 }
 
 function spaced(name) {
-  return name.replaceAll("_", " ");
+  return (name ?? "").replaceAll("_", " ");
+}
+
+function counted(count, noun) {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function label(name) {
@@ -124,14 +131,17 @@ function shape(node) {
     return { name, kind: "record", fields: DATA.schema.$defs[name].properties };
   }
   if (found.type === "array") return { kind: "list", of: found.items || {} };
-  if (found.type === "object") return { kind: "map" };
-  return { ...found, kind: "value" };
+  if (found.type === "object") return { kind: "map", of: found.additionalProperties };
+  return { ...node, ...found, kind: "value" };
 }
 
 function shapeAt(path) {
-  let found = { kind: "record", fields: DATA.schema.properties };
-  for (const step of path) found = shape(found.kind === "record" ? found.fields[step] : found.of);
-  return found;
+  return path.length ? shape(nodeAt(path)) : { kind: "record", fields: DATA.schema.properties };
+}
+
+function nodeAt(path) {
+  const parent = shapeAt(path.slice(0, -1));
+  return parent.of ?? parent.fields[path.at(-1)];
 }
 
 function valueAt(path, pack = DATA.pack) {
@@ -154,9 +164,11 @@ function isEmpty(value) {
   return value === null || value === false || value === "" || (typeof value === "object" && !Object.keys(value).length);
 }
 
-function headline(record, type) {
+function headline(path) {
+  const record = valueAt(path);
+  const type = shapeAt(path).name;
   if (record === null || typeof record !== "object" || Array.isArray(record)) return [String(record)];
-  const parts = HEADLINES[type] ? HEADLINES[type](record) : HEADLINE_FIELDS.map((name) => record[name]);
+  const parts = HEADLINES[type] ? HEADLINES[type](record, path) : HEADLINE_FIELDS.map((name) => record[name]);
   return parts
     .filter((part) => typeof part === "string" && part)
     .slice(0, 3)
@@ -179,9 +191,10 @@ function pageLabel(path) {
 }
 
 // A <details> element that is filled when it is first opened.
-function lazyDetails(kind, summary, path, fill) {
-  const element = make("details", { className: kind }, make("summary", {}, ...summary));
+function lazyDetails(kind, path, fill) {
+  const element = make("details", { className: kind }, make("summary", {}));
   element.dataset.path = formatPath(path);
+  showSummary(element, path);
   element.fill = () => {
     element.append(make("div", { className: "body" }, ...fill()));
     element.fill = () => {};
@@ -190,25 +203,30 @@ function lazyDetails(kind, summary, path, fill) {
   return element;
 }
 
+// Shows the name and count of a list, or the headline, page and status bar of a record.
+function showSummary(element, path) {
+  const value = valueAt(path);
+  if (element.matches(".record")) {
+    element.firstChild.replaceChildren(headlineView(path), make("span", { className: "cited" }, pageLabel(path)));
+    element.dataset.rating = shapeAt(path).name === "RagRow" ? (value.status ?? "") : "";
+  } else {
+    const count = Array.isArray(value) ? make("span", { className: "count" }, String(keptRecords(path).length)) : "";
+    element.firstChild.replaceChildren(label(path.at(-1)), count);
+  }
+}
+
 function headlineView(path) {
   const name = typeof path.at(-1) === "string" ? [label(path.at(-1))] : [];
-  const parts = [...name, ...headline(valueAt(path), shapeAt(path).name)].map((part, at) =>
+  const parts = [...name, ...headline(path)].map((part, at) =>
     make("span", { className: at ? "more" : "first" }, part),
   );
   return make("span", { className: "headline" }, ...parts);
 }
 
 function recordView(path) {
-  const type = shapeAt(path).name;
   const record = valueAt(path);
-  const element = lazyDetails(
-    "record",
-    [headlineView(path), make("span", { className: "cited" }, pageLabel(path))],
-    path,
-    () => fieldViews(path),
-  );
+  const element = lazyDetails("record", path, () => fieldViews(path));
   if (record.severity) element.classList.add(record.severity);
-  if (type === "RagRow" && record.status) element.classList.add("rated", record.status);
   showChange(element, path);
   element.firstChild.addEventListener("click", () => select(path));
   return element;
@@ -218,13 +236,17 @@ function fieldViews(path) {
   const record = valueAt(path);
   const editing = canEdit(path);
   const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name, node]) => name !== "where" && (editing || (isStated(record[name], node) && !isRedundant(record, name))),
+    ([name, node]) => name !== "where" && (editing || actionAt([...path, name]) || isWorthShowing(record, name, node)),
   );
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
   if (record.code)
     shown.push(...(DATA.codes[record.code] || []).map((text) => make("p", { className: "explanation" }, text)));
   return editing && canDelete(path) ? [...shown, strikeButton(path)] : shown;
+}
+
+function isWorthShowing(record, name, node) {
+  return isStated(record[name], node) && !isRedundant(record, name);
 }
 
 // Whether a field has a value. False is one if the field can also be null: "stayed" is not "not minuted".
@@ -255,9 +277,9 @@ function fieldView(path, node) {
   if (value && isShownAsRecord(kind)) return recordView(path);
   if (kind.kind === "list" && shape(kind.of).kind === "record") return listView(path);
   if (canEdit(path)) {
-    if (editorFor(path, kind)) return editedField(path, node, kind);
-    if (kind.kind === "record") return createButton(path, kind);
-    if (kind.type !== "integer" && !isEmpty(value)) return editedGrid(path, node, kind);
+    if (isShownAsRecord(kind)) return createButton(path, kind);
+    const editor = editorFor(path, node);
+    if (editor) return editedField(path, node, editor);
   }
   const button = make(
     "button",
@@ -275,12 +297,10 @@ function fieldView(path, node) {
 function listView(path) {
   const value = valueAt(path);
   const name = path.at(-1);
-  const element = lazyDetails(
-    "list",
-    [label(name), make("span", { className: "count" }, String(value.length))],
-    path,
-    () => [...displayOrder(value).map((at) => recordView([...path, at])), ...(canEdit(path) ? [addButton(path)] : [])],
-  );
+  const element = lazyDetails("list", path, () => [
+    ...displayOrder(value).map((at) => recordView([...path, at])),
+    ...(canEdit(path) ? [addButton(path)] : []),
+  ]);
   if (!SECONDARY_FIELDS.has(name) && path.length > 1 && value.length) {
     element.fill();
     element.open = true;
@@ -346,9 +366,7 @@ function showGroups() {
 function groupView(name) {
   const value = DATA.pack[name];
   if (value === null) return createButton([name], shapeAt([name]));
-  const element = Array.isArray(value)
-    ? listView([name])
-    : lazyDetails("list", [label(name)], [name], () => fieldViews([name]));
+  const element = Array.isArray(value) ? listView([name]) : lazyDetails("list", [name], () => fieldViews([name]));
   element.classList.add("group");
   return element;
 }

@@ -7,7 +7,7 @@ function quoteOf(path) {
     ? formatDate(printed)
     : printed
       ? `“${printed}”`
-      : headline(value, shapeAt(path).name).join(", ");
+      : headline(path).join(", ");
   const paper = [valueAt(path.slice(0, 2)), DATA.pack.meeting].find((one) => one?.committee || one?.council);
   const item = path.map((_, end) => valueAt(path.slice(0, end + 1))).findLast((one) => one?.number);
   const place = locationsOf(path)[0];

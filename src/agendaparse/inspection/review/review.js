@@ -12,17 +12,15 @@ function records() {
 function collectRecords(value, path) {
   if (value === null || typeof value !== "object" || READ_ONLY.has(path[0])) return;
   if (value.post_nominals) return; // a person is listed under the record that contains it
-  if (value.where && path.length) {
-    RECORDS.push({
-      path,
-      record: value,
-      texts: ownTexts(value).map((wording) => ({ wording, key: comparable(wording) })),
-    });
-  }
+  if (value.where && path.length) RECORDS.push(indexed(value, path));
   for (const [name, child] of Object.entries(value)) {
     if (name !== "where" && name !== "source")
       collectRecords(child, [...path, Array.isArray(value) ? Number(name) : name]);
   }
+}
+
+function indexed(record, path) {
+  return { path, record, texts: ownTexts(record).map((wording) => ({ wording, key: comparable(wording) })) };
 }
 
 // The text values of a record, without nested records. A person counts as text.
@@ -44,13 +42,17 @@ function select(path, keepScroll = false) {
   mark(path, keepScroll);
 }
 
-// Opens and selects a fact. With `keepScroll`, the pages do not move.
-function goTo(path, keepScroll = false) {
-  document.getElementById("find").value = "";
-  find("");
+// Opens and selects a fact, and returns its element. With `keepScroll`, the pages do not move.
+function showFact(path, keepScroll = false) {
   const element = reveal(path);
   select(path, keepScroll);
-  element?.scrollIntoView({ block: "center" });
+  (element?.querySelector("summary") ?? element)?.scrollIntoView({ block: "center" });
+  return element;
+}
+
+function goTo(path, keepScroll = false) {
+  closeFind();
+  return showFact(path, keepScroll);
 }
 
 function onPageClick(pageView, event) {
@@ -65,9 +67,10 @@ function onPageClick(pageView, event) {
     : event.target.block;
   const [bbox, text, , number, lines] = block || [];
   lastClick = block ? { page: page.number, label: page.label, bbox, lines, block: text, number } : null;
+  closeFind();
   const paths = page.width ? factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE) : factsFrom(number);
   showClickedBlock(block, paths);
-  if (paths.length) goTo(fieldMatching(paths[0], block), true);
+  if (paths.length) showFact(fieldMatching(paths[0], block), true);
   else clearMarks();
   if (block && !paths.length && block[0]) pageView.append(boxElement(page, block[0], "mark"));
 }
@@ -117,11 +120,16 @@ function showClickedBlock(block, paths) {
       factLink(
         path,
         breadcrumbs(path),
-        make("span", { className: "more" }, headline(valueAt(path), shapeAt(path).name).join(" · ")),
+        make("span", { className: "more" }, headline(path).join(" · ")),
       ),
     );
   here.replaceChildren(...(block ? [make("strong", {}, state), make("p", {}, block[1])] : []), ...facts);
-  document.getElementById("facts").style.scrollPaddingTop = `${here.offsetHeight}px`; // so that facts scroll to below it
+  if (block && editing) here.append(make("div", { className: "cited" }, "Add starts from this text. Esc drops it."));
+}
+
+function forgetClick() {
+  lastClick = null;
+  document.getElementById("here").hidden = true;
 }
 
 function breadcrumbs(path) {
@@ -133,52 +141,33 @@ function breadcrumbs(path) {
 
 function factLink(path, ...parts) {
   const button = make("button", { type: "button" }, ...parts);
-  button.addEventListener("click", () => goTo(path));
+  button.addEventListener("click", () => focusFact(goTo(path)));
   return button;
 }
 
-// Redraws the facts, keeping open what was open.
+// Redraws the facts. What was open stays open, and the selected fact, or else the first in view, stays in its place.
 function redraw() {
-  const open = [...document.querySelectorAll("#groups details[open]")].map((element) => element.dataset.path);
+  const lines = [...document.querySelectorAll("#groups [data-path]")].filter(isInView);
+  lines.sort((one, other) => other.matches(".selected") - one.matches(".selected"));
+  const anchors = lines.map((line) => ({ path: parsePath(line.dataset.path), top: line.getBoundingClientRect().top }));
+  const folds = [...document.querySelectorAll("#groups details[open], #groups .list")];
   showGroups();
-  for (const path of open) {
-    const element = document.querySelector(`#groups [data-path="${path}"]`);
-    if (!element) continue;
-    element.fill();
-    element.open = true;
+  for (const { open, dataset } of folds) {
+    const element = elementAt(parsePath(dataset.path));
+    if (open) element?.fill();
+    if (element) element.open = open;
   }
+  if (selected) elementAt(selected)?.classList.add("selected");
+  showStatus();
+  const anchor = anchors.find(({ path }) => elementAt(path));
+  if (!anchor) return;
+  document.getElementById("tree").scrollBy(0, elementAt(anchor.path).getBoundingClientRect().top - anchor.top);
 }
 
-document.addEventListener("keydown", (event) => {
-  const isTyping = event.target.isContentEditable || event.target.matches("input, textarea, select");
-  if (event.key === "/" && !isTyping) {
-    event.preventDefault();
-    document.getElementById("find").focus();
-  }
-  if (event.key === "Escape") onEscape(event);
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (step && event.target.matches("#facts summary, #facts button")) {
-    event.preventDefault();
-    moveFocus(event.target, step);
-  }
-});
-
-// Moves to the next or previous fact and highlights its source.
-function moveFocus(from, step) {
-  const facts = [...document.querySelectorAll("#groups summary, #groups .field")].filter((fact) => fact.offsetParent);
-  const next = facts[facts.indexOf(from) + step];
-  if (!next) return;
-  next.focus();
-  const path = next.dataset.path || next.parentElement.dataset.path;
-  if (next.matches(".field, .record > summary")) select(parsePath(path));
-}
-
-function onEscape(event) {
-  if (event.target.id === "find") {
-    event.target.value = "";
-    find("");
-  }
-  document.getElementById("here").hidden = true;
+function isInView(element) {
+  const { top, bottom } = document.getElementById("tree").getBoundingClientRect();
+  const own = element?.getBoundingClientRect().top;
+  return Boolean(element?.checkVisibility()) && top <= own && own < bottom;
 }
 
 // Shows whether the result needs review. A click opens the diagnostic behind the main reason.
@@ -189,13 +178,14 @@ function showQuality() {
   button.textContent = DATA.quality;
   button.disabled = index < 0;
   button.classList.toggle("flagged", Boolean(reason));
-  button.addEventListener("click", () => goTo(["diagnostics", index]));
+  button.addEventListener("click", () => focusFact(goTo(["diagnostics", index])));
 }
 
 showQuality();
 showPages();
 restoreChanges();
 showGroups();
+showStatus();
 for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
   group.open = true;
   if (DATA.pack[group.dataset.path]?.length === 1) reveal([group.dataset.path, 0]);

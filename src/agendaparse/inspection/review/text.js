@@ -33,7 +33,7 @@ function blocksOf(path) {
   const traced = DATA.blocks[formatPath(path)];
   if (traced) return traced;
   const places = (valueAt(path)?.where || []).filter((place) => place.lines);
-  if (!places.length && CHANGES.get(formatPath(path))?.action === "add") return onlyBlockWithTextOf(valueAt(path));
+  if (!places.length && actionAt(path) === "add") return onlyBlockWithTextOf(valueAt(path));
   return places.flatMap((place) => [...TEXT_BLOCKS.keys()].filter((number) => isAt(TEXT_BLOCKS.get(number), place)));
 }
 

@@ -8,14 +8,14 @@ from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 from hashlib import sha256
-from html import escape
 from importlib.resources import files
 from itertools import count
+from pathlib import Path
 from string import Template
 from typing import Unpack, cast
 
 from agendaparse import __version__
-from agendaparse.corrections import judge_all, load_corrections
+from agendaparse.corrections import Corrections, judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
@@ -36,8 +36,12 @@ from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_sourc
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import check_option_names, checks_types, describe_unknown
+from agendaparse.utils.paths import expand_home
 
-SCRIPTS = ("facts.js", "pages.js", "text.js", "corrections.js", "quote.js", "find.js", "review.js")
+SCRIPTS = (
+    "facts.js", "pages.js", "text.js", "changes.js", "validate.js", "editors.js", "saving.js", "status.js",
+    "corrections.js", "quote.js", "find.js", "keys.js", "review.js",
+)  # fmt: skip
 
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
@@ -77,6 +81,7 @@ def review(
         A self-contained HTML page, as a string. A notebook shows it, and its `save` writes a file for a browser.
 
     Raises:
+        UsageError: The file of corrections is for another paper.
         AgendaParseError: The same errors as `parse`.
     """
     if isinstance(source, AgendaPack):
@@ -110,18 +115,20 @@ def review(
     return _render_html(combined, corrections, page, lines)
 
 
-def _title(pack: AgendaPack) -> str:
-    """The committee, date and file name of a pack."""
-    meeting = pack.meeting or next(iter(pack.minutes), None)
-    day = f"{meeting.date.day} {meeting.date:%B %Y}" if meeting and meeting.date else None
-    named = (meeting and (meeting.committee or meeting.council), day, pack.source.name)
-    return " · ".join(part for part in named if part) or "A document"
+def _corrections_for(pack: AgendaPack, place: str | os.PathLike[str]) -> Corrections | None:
+    """The corrections that were saved for a paper. A folder may have none, but a file must be for it."""
+    saved = load_corrections(place).get(pack.source.sha256)
+    if saved is None and not Path(expand_home(place)).is_dir():
+        raise UsageError(
+            f"{os.fspath(place)!r} has corrections for another paper.",
+            remedy="Corrections apply only to one file with identical content. Review that file, or leave them out.",
+        )
+    return saved
 
 
 def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
     """Sort saved corrections into those that still change something, at their current paths, and the rest."""
-    by_hash = {} if corrections is None else load_corrections(corrections)
-    saved = by_hash.get(pack.source.sha256)
+    saved = None if corrections is None else _corrections_for(pack, corrections)
     verdicts = judge_all(pack.model_dump(mode="json"), saved.changes) if saved else []
     resolved = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
     changes = []
@@ -171,7 +178,6 @@ def _render_html(
         **_saved_changes(pack, corrections),
     }
     html = Template(here.joinpath("review.html").read_text("utf-8")).substitute(
-        title=escape(_title(pack)),
         style=here.joinpath("review.css").read_text("utf-8"),
         script=script,
         hash=b64encode(sha256(script.encode()).digest()).decode(),  # for the content security policy

@@ -1,0 +1,135 @@
+// The inputs of fields. An editor is { control, read }, where `read` gives the value as typed, valid or not.
+
+function editorFor(path, node) {
+  const value = valueAt(path);
+  const kind = shape(node);
+  if (kind.name === "Person") return personEditor(path, kind);
+  if (kind.name === "PageRange") return pagesEditor(value);
+  if (kind.kind === "value") return valueEditor(value, node);
+  if (kind.kind === "list" && shape(kind.of).type === "string") return linesEditor(path);
+  return isEmpty(value) ? null : gridEditor(path, kind);
+}
+
+function valueEditor(value, node) {
+  const control = controlFor(value, node);
+  return { control, read: () => (control.validity.badInput ? "unreadable" : typedValue(control.value, node)) };
+}
+
+function controlFor(value, node) {
+  const kind = shape(node);
+  if (kind.type === "boolean") return selectBox(["yes", "no"], value === null ? null : valueView(value, kind), node);
+  if (kind.enum) return selectBox(kind.enum, value, node);
+  // An input of type "number" drops the letters that are typed, so that "ten" would empty the field.
+  if (kind.type === "integer") return make("input", { inputMode: "numeric", value: value ?? "" });
+  if (kind.format === "date") return make("input", { type: "date", max: "9999-12-31", value: value ?? "" });
+  if (kind.pattern) return make("input", { type: "time", value: value ?? "" });
+  return textArea(value);
+}
+
+// The value that a text stands for. A text that stands for none is returned as it is, and fails validation.
+function typedValue(typed, node) {
+  const text = typed.trim();
+  const kind = shape(node);
+  if (!text) return node.anyOf ? null : "";
+  if (kind.type === "boolean") return text === "yes";
+  if (kind.type === "integer") return /^\d+$/.test(text) ? Number(text) : text;
+  return kind.enum ? text.toLowerCase().replaceAll(" ", "_") : text;
+}
+
+function textArea(text) {
+  return make("textarea", { value: text || "", rows: Math.min(12, Math.ceil((text || "").length / 45) || 1) });
+}
+
+function selectBox(names, chosen, node) {
+  const options = (node.anyOf || !names.includes(chosen) ? ["", ...names] : names).map((name) =>
+    make("option", { value: name, selected: name === chosen }, spaced(name)),
+  );
+  return make("select", {}, ...options);
+}
+
+function personEditor(path, kind) {
+  const person = valueAt(path) ?? emptyRecord(kind);
+  const control = textArea(person.name);
+  const read = () => {
+    const name = control.value.trim();
+    if (!name) return null;
+    return name === originalValue(path)?.name ? originalValue(path) : { ...person, name, raw: null };
+  };
+  return { control, read };
+}
+
+function pagesEditor(range) {
+  const control = textArea(range && `${range.first}-${range.last}`);
+  const read = () => {
+    const text = control.value.trim();
+    const [, first, last = first] = text.match(/^(\d{1,9})(?:\s*(?:-|–|to)\s*(\d{1,9}))?$/) ?? [];
+    return first ? { first: Number(first), last: Number(last) } : text || null;
+  };
+  return { control, read };
+}
+
+function linesEditor(path) {
+  const control = textArea(valueAt(path).join("\n"));
+  const separator = shapeAt(path.slice(0, -1)).name === "Declaration" ? /[\n,;]/ : "\n"; // "5, 7a" is two items
+  return { control, read: () => control.value.split(separator).flatMap((line) => line.trim() || []) };
+}
+
+// A table or map with editable cells. An emptied rating is removed, and colours are named in lower case.
+function gridEditor(path, kind) {
+  const isMap = kind.kind === "map";
+  const table = grid(isMap ? Object.entries(valueAt(path)) : valueAt(path));
+  for (const cell of table.querySelectorAll(isMap ? "td + td" : "td")) cell.contentEditable = "plaintext-only";
+  const cellValue = (text) => typedValue(path.at(-1) === "colours" ? text.toLowerCase() : text, shape(kind.of).of);
+  const read = () => {
+    const rows = [...table.rows].map((row) => [...row.cells].map((cell) => cell.textContent));
+    if (!isMap) return rows.map((row) => row.map(cellValue));
+    const entries = rows.map(([name, text]) => [name, typedValue(text, kind.of)]);
+    return Object.fromEntries(entries.filter(([, value]) => value || !shape(kind.of).enum));
+  };
+  return { control: make("div", { className: "value" }, table), read };
+}
+
+function editedField(path, node, editor) {
+  const field = make(
+    editor.control.matches("div") ? "div" : "label",
+    { className: "field", title: node.description || "" },
+    make("span", { className: "label" }, label(path.at(-1))),
+    editor.control,
+    make("span", { className: "problem", role: "status" }),
+  );
+  field.dataset.path = formatPath(path);
+  field.addEventListener("focusin", () => field.matches(".selected") || select(path));
+  followTyping(field, path, node, editor.read);
+  if (actionAt(path) || isInsideAddition(path)) showProblem(field, problemIn(valueAt(path), node, path));
+  showChange(field, path);
+  showColours(field, path);
+  return field;
+}
+
+// Makes the correction at each key, so that nothing is pending at a reload, and nothing moves under the next click.
+// A wrong entry brings back the value that the field was last left with, and not one that was typed on the way.
+function followTyping(field, path, node, read) {
+  let kept = valueAt(path);
+  let lastTyped = JSON.stringify(read());
+  const follow = () => {
+    const value = read();
+    if (JSON.stringify(value) === lastTyped) return;
+    lastTyped = JSON.stringify(value);
+    const problem = problemIn(value, node, path);
+    correct(path, problem ? kept : value);
+    field.classList.toggle("refused", Boolean(problem));
+    showProblem(field, problem);
+    showEdit(path);
+  };
+  // A date or time that is not complete causes no input event.
+  for (const type of ["input", "change", "keyup", "focusout"]) field.addEventListener(type, follow);
+  field.addEventListener("focusout", () => {
+    kept = valueAt(path) ?? kept;
+  });
+}
+
+function showProblem(field, problem) {
+  const outcome = field.matches(".refused") ? " The value is not changed." : "";
+  field.querySelector(".problem").textContent = problem ? problem.message + outcome : "";
+  field.querySelector(".label + *").ariaInvalid = Boolean(problem);
+}

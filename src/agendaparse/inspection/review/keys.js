@@ -1,0 +1,41 @@
+// The keyboard: shortcuts, and moving the focus between facts.
+
+document.addEventListener("keydown", (event) => {
+  const { key, target } = event;
+  const isTyping = target.isContentEditable || target.matches("input, textarea, select");
+  const step = { ArrowDown: 1, ArrowUp: -1 }[key];
+  if (key === "Escape") return onEscape(target);
+  if (key === "/" && !isTyping) document.getElementById("find").focus();
+  else if (key === "s" && (event.ctrlKey || event.metaKey) && !document.getElementById("save").hidden) save();
+  else if (key === "Enter" && target.id === "find") stepThroughMatches(event.shiftKey ? -1 : 1);
+  else if (step > 0 && target.id === "find") shownMatches[currentMatch ?? 0]?.button.focus();
+  else if (step && target.matches("#facts summary, #facts button")) moveFocus(target, step);
+  else return;
+  event.preventDefault();
+});
+
+// Moves to the next or previous match, fact or button, and highlights a fact's source.
+function moveFocus(from, step) {
+  const stops = document.querySelectorAll("#facts :is(summary, .field, button:enabled)");
+  const visible = [...stops].filter((stop) => stop.checkVisibility());
+  const next = visible[visible.indexOf(from) + step];
+  if (!next) return;
+  (next.querySelector("[contenteditable]") ?? next).focus();
+  if (next.matches(".field, .record > summary")) select(parsePath(next.closest("[data-path]").dataset.path));
+}
+
+// Puts the focus on the heading or the input of a fact, without scrolling.
+function focusFact(element) {
+  const control = element.querySelector("summary, input, textarea, select, [contenteditable]") ?? element;
+  control.focus({ preventScroll: true });
+}
+
+// Closes Find, leaving the focus on the match that it showed, and drops the text that was clicked.
+function onEscape(target) {
+  if (target.closest("#find, #found")) {
+    const element = currentMatch !== null && selected && elementAt(selected);
+    closeFind();
+    if (element) focusFact(element);
+  }
+  forgetClick();
+}
