@@ -41,7 +41,7 @@ from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
-from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, RecordList
+from agendaparse.models.lists import RecordList
 from agendaparse.readers import Source, open_source
 from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
@@ -209,8 +209,9 @@ class Archive(ArchiveResult):
         since: dt.date | str | None = None,
         until: dt.date | str | None = None,
         kind: str | None = None,
-        limit: float | None = DEFAULT_SEARCH_LIMIT,
+        limit: float | None = None,
         since_run: bool = False,
+        all_editions: bool = False,
         progress: Callable[[int, int], None] | None = None,
     ) -> SearchResults:
         """Search all the text of the archive.
@@ -229,6 +230,7 @@ class Archive(ArchiveResult):
             kind: Only this kind of text; see the table `paragraphs`.
             limit: Maximum number of hits; None for all of them.
             since_run: Only the papers that the last run of `batch` added.
+            all_editions: Also search the editions that a later file was saved over.
             progress: Called while the index is built, with the number of chunks done and the total.
 
         Returns:
@@ -239,7 +241,7 @@ class Archive(ArchiveResult):
             UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.
         """
         added = last_run(self.store) if since_run else None
-        filters = Filters(council, committee, to_date(since), to_date(until), kind, added)
+        filters = Filters(council, committee, to_date(since), to_date(until), kind, added, all_editions)
         if filters.since and filters.until and filters.since > filters.until:
             warn_caller(f"Nothing can match: since ({filters.since}) is after until ({filters.until}). Swap the dates.")
         hits = self._searcher().search(words, filters, limit, progress)

@@ -26,6 +26,7 @@ from agendaparse.display.console import escape_controls, print_message
 if TYPE_CHECKING:
     from agendaparse.archive.query.search import Hit, SearchResults
 
+_HITS_ON_SCREEN: Final = 10
 _HIT_COLUMNS: Final = (
     "citation", "council", "committee", "date", "kind", "number", "title", "text", "record_table", "record", "score",
     "agenda_item", "item_title",
@@ -50,7 +51,12 @@ def search(
         str | None, typer.Option("--kind", help="Only this kind of text: minute, resolution, report, appendix ...")
     ] = None,
     since_run: SinceRunOption = False,
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="Maximum number of hits.")] = 10,
+    all_editions: Annotated[
+        bool, typer.Option("--all-editions", help="Also search editions that a later file was saved over.")
+    ] = False,
+    limit: Annotated[
+        int | None, typer.Option("--limit", "-n", min=1, help="Most hits. [default: all, or 10 on a screen]")
+    ] = None,
     format: TextFormatOption = None,
     output: OutputOption = None,
     bom: BomOption = False,
@@ -76,10 +82,12 @@ def search(
         from agendaparse.archive.open import open_archive
 
         target, output_format = choose_output(output, format, "text", bom=bom)
+        if limit is None and target.on_terminal and output_format == "text" and not since_run:
+            limit = _HITS_ON_SCREEN
         with open_archive(archive) as opened:
             hits = opened.search(
                 search_text(words), council=council, committee=committee, since=since, until=until, kind=kind,
-                limit=limit, since_run=since_run, progress=_print_index_progress,
+                limit=limit, since_run=since_run, all_editions=all_editions, progress=_print_index_progress,
             )  # fmt: skip
             if review is not None and hits:
                 with Output(str(review), "html").open_single("search-review.html") as stream:

@@ -321,11 +321,3 @@ class Result(Displayed):
         for name, empty in _record_lists(kind).items():
             records = getattr(self, name)
             object.__setattr__(self, name, empty if records == () else _converted(records, empty))
-
-
-class _Default(int):
-    """A default that `is` can tell from the same number given by a caller."""
-
-
-DEFAULT_SEARCH_LIMIT: int = _Default(20)
-"""The length of a list of hits. Only a caller who did not choose the limit is warned that a frame is incomplete."""

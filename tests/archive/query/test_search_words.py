@@ -221,13 +221,9 @@ def test_only_a_long_stop_word_can_be_part_of_a_compound(archive):
 
 
 @pytest.mark.filterwarnings("error")
-def test_a_frame_warns_if_the_default_limit_left_matches_out():
+def test_a_frame_has_every_match_unless_a_limit_is_given():
     pack = agendaparse.parse_text("\n\n".join(f"The dredger worked in week {week}." for week in range(25)))
-    with pytest.warns(AgendaParseWarning, match="20 of 25 matches.*limit=None") as caught:
-        assert len(pack.search("dredger").to_frame()) == 20
-    assert caught[0].filename == __file__
-    with pytest.warns(AgendaParseWarning, match="20 of 25 matches"):
-        pack.search("dredger").by_item.to_frame()
+    assert len(pack.search("dredger").to_frame()) == 25
     assert len(pack.search("dredger", limit=None).by_item.to_frame()) == 1
     assert len(pack.search("dredger", limit=None).to_frame()) == 25
     assert len(pack.search("dredger")[:5].to_frame()) == 5

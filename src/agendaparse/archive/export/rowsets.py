@@ -57,8 +57,8 @@ class ArchiveRows:
         return self.archive.tables[table].batches()
 
     def packs(self) -> Iterator[AgendaPack]:
-        """The full results, one pack at a time."""
-        return self.archive.packs()
+        """The full results, one pack at a time, without the editions that were saved over."""
+        return (pack for pack in self.archive.packs() if pack.source.sha256 not in self.archive.tables.withdrawn)
 
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""

@@ -18,6 +18,7 @@ from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.brief import brief_table
 from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
+from agendaparse.archive.query.editions import withdrawn_packs
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.results import ArchiveResult
@@ -293,16 +294,18 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
         not_a_copy = ~record.isin(copies) if len(copies) else None
         if not_a_copy is not None and pc.any(pc.match_substring_regex(copies, PART_ID)).as_py():
             not_a_copy &= ~pc.replace_substring_regex(pc.field("id"), PART_ID, r"\1").isin(copies)
+        is_current = ~is_in("pack", self.withdrawn) if self.withdrawn else None
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
         is_new = ~record.isin(sorted(self._known)) if self._known else None
         # A copy that does not share a key with its original is not another meeting.
         unplaced = stored.filter(pc.field("meeting_key").is_null())["id"].combine_chunks()
         documents = with_copies["meetings"].filter(~record.isin(unplaced) if len(unplaced) else None).filter(is_new)
         readers = {
-            name: reader.filter(not_a_copy) if name in RECORD_TABLES else reader for name, reader in with_copies.items()
+            name: reader.filter(not_a_copy).filter(is_current) if name in RECORD_TABLES else reader
+            for name, reader in with_copies.items()
         }
         readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
-        hidden = stored.filter(pc.field("whole_file"))["pack"].unique().to_pylist()
+        hidden = self.withdrawn.union(stored.filter(pc.field("whole_file"))["pack"].unique().to_pylist())
         if hidden or self._known:
             doubted = None if self._known else hidden
             records = [readers[name].filter(is_new) for name in ("agenda_items", "minutes", "reports")]
@@ -318,6 +321,11 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
         readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS)}
         readers |= {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
         return readers
+
+    @cached_property
+    def withdrawn(self) -> set[str]:
+        """The packs that a later edition was saved over. Only the `all_` tables have their records."""
+        return withdrawn_packs({name: TableReader(name, self.catalogue) for name in ("copies", "links", "files")})
 
     @cached_property
     def json_names(self) -> dict[str, str]:

@@ -17,7 +17,7 @@ from agendaparse.tabular.names import ID_HASH_CHARS
 def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     """Yield the chunks of every pack; see `Archive.chunks`."""
     copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
-    hidden = {row["pack"] for row in tables["copies"].where(whole_file=True).rows("pack")}
+    hidden = tables.withdrawn | {row["pack"] for row in tables["copies"].where(whole_file=True).rows("pack")}
     files = {row["pack"]: row for row in tables["files"].rows() if row["json"] and row["pack"] not in hidden}
     for sha256, row in files.items():
         pack = tables.catalogue.store.read_pack(row["json"])

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import datetime as dt
-import warnings
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from agendaparse.archive.query.rows import grouped
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
@@ -17,12 +16,8 @@ from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
-from agendaparse.errors import AgendaParseWarning
 from agendaparse.models.lists import RecordList, RecordTuple, Result
 from agendaparse.tabular.citation import Citation
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,26 +124,6 @@ class ItemHits(Result, _ItemHits):
         return items_view(records)
 
 
-class _BestItems(RecordTuple[ItemHits]):
-    """The items of a search. `unlisted` counts the matches beyond the default limit, in these items or in others."""
-
-    unlisted = 0
-
-    def to_frame(self, *, tidy: bool = False, repeats: bool | None = None, brief: bool = False) -> pd.DataFrame:
-        """Return a data frame with a row for each item, and warn if the default limit left matches out."""
-        _warn_if_cut(sum(len(item.hits) for item in self), self.unlisted)
-        return super().to_frame(tidy=tidy, repeats=repeats, brief=brief)
-
-
-def _warn_if_cut(listed: int, unlisted: int) -> None:
-    if unlisted:
-        message = (
-            f"The frame has only the best {listed:,} of {listed + unlisted:,} matches. "
-            "Search with limit=None to get them all."
-        )
-        warnings.warn(AgendaParseWarning(message), stacklevel=3)
-
-
 class SearchResults(RecordList[Hit]):
     """The matches of a search, best first.
 
@@ -164,30 +139,20 @@ class SearchResults(RecordList[Hit]):
     searched: Searched | None = None
     query: Query = Query()
     _type_if_empty = Hit
-    _unlisted = 0
 
-    def __init__(
-        self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None, *, is_limit_chosen: bool = False
-    ) -> None:
+    def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
         """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
         super().__init__(hits)
         groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date))
         more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
         by_item = (ItemHits(RecordTuple(group), more.get(item, 0)) for item, group in groups.items())
-        items = _BestItems.of(ItemHits, by_item)
+        self.by_item: RecordTuple[ItemHits] = RecordTuple.of(ItemHits, by_item)
         self.more = sum(more.values())
-        self._unlisted = items.unlisted = 0 if is_limit_chosen else self.more
-        self.by_item: RecordTuple[ItemHits] = items
 
     def _view(self) -> DisplayPart:
         return results_view(self)
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Return a data frame with a row for each hit, and warn if the default limit left matches out."""
-        _warn_if_cut(len(self), self._unlisted)
-        return super().to_frame(tidy=tidy, brief=brief)
-
     @cached_property
     def near(self) -> RecordList[Hit]:
-        """If the matches are fewer than the limit, the best texts that lack a word or have a close spelling."""
+        """If there are few matches, the best texts that lack a word or have a close spelling."""
         return RecordList.of(Hit)

@@ -92,10 +92,11 @@ class _ArchiveScope:
 
         reprints = _reprints(index.tables, self._files.where(status="duplicate").rows(*_REPRINT_COLUMNS))
         repeated = self._repeated_packs()
+        withdrawn = () if filters.all_editions else index.tables.withdrawn
         self.parts: dict[int, list[SearchedItem]] = {}
         for number, *values, is_minutes in index.db.execute("select * from parts"):
             own = SearchedItem(*values)
-            if own.pack in repeated.get(number >> ROW_BITS, ()):
+            if own.pack in withdrawn or own.pack in repeated.get(number >> ROW_BITS, ()):
                 continue
             items = [own] if added is None or own.pack in added else []
             if own.pack in reprints and not is_minutes:  # minutes belong only to the meeting that they record

@@ -20,10 +20,10 @@ from agendaparse.archive.query.search.tokens import any_form, find_words, is_irr
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
-from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT
 from agendaparse.tabular.definitions.text_tables import TEXT_KINDS
 from agendaparse.utils.advice import warn_caller
 
+FEW_MATCHES: Final = 20  # without a limit, near matches fill the list up to this length
 MAX_NEAR: Final = 100  # however high the limit
 MAX_NEAR_CANDIDATES: Final = 1000
 MAX_NEAR_TERMS: Final = 32  # of a query that is given near matches
@@ -64,6 +64,7 @@ class Search:
 
     def results(self, limit: float | None, *, near: bool) -> SearchResults:
         """Return the best matches and, with `near`, near matches."""
+        room = FEW_MATCHES if limit is None else limit
         if limit is None:
             limit = math.inf
         elif limit < 1:
@@ -73,15 +74,15 @@ class Search:
         matches = _spread(self._without_repeats(found), self._item)
         best = matches[: int(max(0, min(limit, len(matches))))]
         by_item = Counter(map(self._item, matches))
-        results = SearchResults(self._hits(best, query), by_item, is_limit_chosen=limit is not DEFAULT_SEARCH_LIMIT)
+        results = SearchResults(self._hits(best, query), by_item)
         results.query = query
         results.searched = None if matches else self._scope.summary
-        if near and len(matches) < limit and len(query.terms) <= MAX_NEAR_TERMS:
+        if near and len(matches) < room and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)
             spellings = {word: self._vocabulary.spellings(word) for word in words}
             loose = replace(query, terms=tuple(_respelt(term, spellings) for term in query.terms))
             others = islice(self._without_repeats(chain(found, self._near(loose))), len(matches), None)
-            results.near += self._hits(list(islice(others, int(min(MAX_NEAR, limit - len(matches))))), loose)
+            results.near += self._hits(list(islice(others, int(min(MAX_NEAR, room - len(matches))))), loose)
             results.suggestion = self._suggestion(spellings)
         return results
 

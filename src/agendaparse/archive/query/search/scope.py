@@ -23,6 +23,7 @@ class Filters(NamedTuple):
     until: dt.date | None = None
     kind: str | None = None
     added: dt.datetime | None = None
+    all_editions: bool = False
 
 
 class SearchedItem(NamedTuple):
