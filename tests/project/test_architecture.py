@@ -35,21 +35,59 @@ def test_there_is_no_import_cycle() -> None:
     packages: dict[str, set[str]] = {}
     for path, tree in source_trees().items():
         package = path.partition("/")[0].removesuffix(".py")
-        packages.setdefault(package, set()).update(imported(tree) - {package})
+        packages.setdefault(package, set()).update(imported(tree) - {package, *METHODS_OF_RESULTS.get(path, ())})
     del packages["__init__"]
     assert list(TopologicalSorter(packages).static_order())  # raises CycleError naming the cycle
 
 
+GENERAL = {"utils", "runtime", "diagnostics", "grammar"}  # every other package may import these
+STAGES = {"document", "readers", "layout", "split", "extractors"}
+PARSING = {*STAGES, "models", "matching", "model_reader", "pipeline", "corrections"}
+OUTPUTS = {"models", "matching", "exporters", "tabular", "display"}
+MAY_IMPORT = {
+    "models": set(),
+    "document": set(),
+    "readers": {"document", "models"},
+    "layout": {"document"},
+    "split": {"document", "layout", "models"},
+    "matching": {"models"},
+    "extractors": {"document", "layout", "split", "models", "matching"},
+    "model_reader": {"document", "models"},
+    "pipeline": PARSING - {"corrections"},
+    "corrections": {"models", "matching", "readers", "pipeline"},
+    "exporters": {"models", "document", "readers"},
+    "tabular": {"models", "matching", "exporters"},
+    "display": {"models", "matching", "exporters", "tabular"},
+    "archive": (PARSING | OUTPUTS) - {"layout", "split", "extractors"},
+    "inspection": PARSING | OUTPUTS | {"archive"},
+    "batch": PARSING | OUTPUTS | {"archive", "inspection"},
+    "cli": PARSING | OUTPUTS | {"archive", "inspection", "batch"},
+    "_pyinstaller": set(),
+}
+METHODS_OF_RESULTS = {"archive/reader.py": {"inspection"}}  # `Archive.check`; the models' are in `models/methods.py`
+
+
+def test_each_package_imports_only_what_the_table_allows() -> None:
+    packages = {path.partition("/")[0] for path in source_trees() if "/" in path}
+    assert packages == GENERAL | set(MAY_IMPORT)
+    forbidden = {}
+    for path, tree in source_trees().items():
+        if (package := path.partition("/")[0]) in packages:
+            allowed = {package, *GENERAL, *MAY_IMPORT.get(package, ()), *METHODS_OF_RESULTS.get(path, ())}
+            if found := (imported(tree) & packages) - allowed:
+                forbidden[path] = found
+    assert forbidden == {}
+
+
 @pytest.mark.parametrize(
     ("package", "later"),
-    [("grammar", "models"), ("display", "archive|triage|exporters"), ("archive", "triage|models.methods")],
+    [("grammar", "models"), ("display", "archive|inspection"), ("tabular", "archive|display|inspection")],
 )
-def test_packages_do_not_import_back_even_lazily_or_for_types(package: str, later: str) -> None:
+def test_packages_do_not_import_back_even_for_types(package: str, later: str) -> None:
     imports = ((path, node.module) for path, node in source_nodes(ast.ImportFrom) if path.startswith(f"{package}/"))
     assert [path for path, module in imports if re.match(rf"agendaparse\.({later})\b", module)] == []
 
 
-STAGES = ["grammar", "document", "readers", "layout", "split", "extractors", "checks"]
 EXTRACTORS_USE = {  # besides `common`
     "agenda": {"applications"},
     "meeting": {"agenda", "membership"},
@@ -84,13 +122,6 @@ RESOLVED that the pier be let.
 def trees(package: str) -> dict[str, ast.Module]:
     prefix = f"{package}/"
     return {path.removeprefix(prefix): tree for path, tree in source_trees().items() if path.startswith(prefix)}
-
-
-@pytest.mark.parametrize("package", STAGES[STAGES.index("layout") :])
-def test_data_flows_one_way(package: str) -> None:
-    found = {name for tree in trees(package).values() for name in imported(tree)}
-    assert existing_modules(*STAGES)
-    assert not found & {"readers", *STAGES[STAGES.index(package) + 1 :]}
 
 
 def test_extractors_import_each_other_in_one_order() -> None:
@@ -184,4 +215,10 @@ def test_nothing_imports_a_test_file() -> None:
     """Shared samples are in helper modules, so that a test file can be changed or deleted alone."""
     import_of_tests = re.compile(r"^ *(?:from|import) tests\b.*\btest_", re.MULTILINE)
     files = (ROOT / "tests").rglob("*.py")
+    assert [file.name for file in files if import_of_tests.search(file.read_text("utf-8"))] == []
+
+
+def test_the_tools_import_no_tests() -> None:
+    import_of_tests = re.compile(r"^ *(?:from|import) tests\b", re.MULTILINE)
+    files = (ROOT / "tools").rglob("*.py")
     assert [file.name for file in files if import_of_tests.search(file.read_text("utf-8"))] == []
