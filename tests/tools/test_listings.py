@@ -8,7 +8,7 @@ import pytest
 
 from tools.folders import ROOT
 
-OTHER_NAMES = {"quick", "tests"}  # of `precommit` and `test`
+OTHER_NAMES = {"tests"}  # of `test`
 
 
 @pytest.mark.skipif(not shutil.which("make") or not shutil.which("awk"), reason="needs make and awk")

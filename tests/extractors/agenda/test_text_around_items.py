@@ -94,3 +94,9 @@ def test_unnumbered_apologies_under_the_numbers_are_an_item(line, is_item):
         lines += [(62, 4 + number, f"{number}."), (90, 4 + number, title)]
     content = "".join(f"BT /F1 10 Tf {left} {700 - 30 * row} Td ({text}) Tj ET " for left, row, text in lines)
     assert agendaparse.parse(pdf_of(content), ocr=False).agenda[0].title == (line if is_item else "Minutes")
+
+
+def test_an_item_that_is_always_open_has_no_exemption():
+    lines = ["1. Apologies", "2. Date of next meeting (Exempt paragraph 3)", "3. Lease"]
+    item = agendaparse.parse_text(HEADING + "\n\n".join(lines)).agenda[1]
+    assert (item.exempt, item.exemption) == (False, None)

@@ -276,3 +276,10 @@ def test_the_list_ends_at_whoever_issued_the_agenda(label):
 def test_the_list_goes_on_after_whoever_nominated_a_member():
     found = members("Members\nCllr Ann Ash (Chair)\nCllr Bo Elm\n\nNominated by the parishes:\nCllr Cy Oak")
     assert [(member.name, member.role) for member in found] == THREE
+
+
+def test_after_a_missing_comma_the_party_is_only_the_second_persons():
+    members = "Members: Councillors Cy Oak (Labour), Ann Ash Bo Elm (Green), Di Yew (Labour)"
+    text = f"Harbour Committee, 4 June 2030\n{members}\n\nAgenda\n1. Apologies\n2. Question from Councillor Ann Ash"
+    found = [(member.name, member.party) for member in agendaparse.extract_membership(text=text)]
+    assert found[1:3] == [("Ann Ash", None), ("Bo Elm", "Green")]
