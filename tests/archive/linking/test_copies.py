@@ -15,8 +15,6 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from tests.archive import small
 
-pytestmark = pytest.mark.extended
-
 SPRING, SUMMER = small.DAYS[:2]
 HEARD = "The tender was heard."
 

@@ -6,8 +6,6 @@ from tests.archive.papers import archive_of, minutes, report, saved_page
 from tests.archive.small import ASHWICK, ELMBURY
 from tests.cli.commands import run
 
-pytestmark = pytest.mark.extended
-
 MISPRINT = "Elmbrury District Council"
 
 

@@ -14,8 +14,6 @@ from agendaparse.tabular.meeting_context import context_of
 from tests.archive.papers import minutes
 from tests.archive.small import ASHWICK, ELMBURY, add
 
-pytestmark = pytest.mark.extended
-
 VERSIONS = pytest.mark.parametrize("changes", [{"message": "Other words."}, {"value": None}], ids=["current", "old"])
 OLD_MESSAGES = {
     "council-from-text": "The heading names no council; the text mentions {}.",

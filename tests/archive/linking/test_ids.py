@@ -23,8 +23,6 @@ from tests.versions.saved_work import unpack
 from tools.benchmark import linking as generated
 from tools.folders import ROOT
 
-pytestmark = pytest.mark.extended
-
 MINUTES = """# Elmbury District Council
 
 ## {committee}

@@ -10,8 +10,6 @@ import pytest
 from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.matching.titles import references_in
 
-pytestmark = pytest.mark.extended
-
 COUNCIL = "Elmbury District Council"
 LICENCE = "Application for a New Premises Licence"
 

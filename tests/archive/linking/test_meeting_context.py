@@ -19,8 +19,6 @@ from agendaparse.tabular.meeting_context import context_of
 from agendaparse.tabular.names import canonical_name, committee_name
 from tests.archive import small
 
-pytestmark = pytest.mark.extended
-
 DAY = dt.date(2030, 6, 4)
 
 

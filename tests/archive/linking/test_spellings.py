@@ -9,8 +9,6 @@ from tests.archive.papers import archive_of, minutes
 from tests.archive.query import text_archive
 from tests.archive.small import ELMBURY
 
-pytestmark = pytest.mark.extended
-
 
 def values(archive, column):
     tables = ("files", "meetings", "items", "attendance")

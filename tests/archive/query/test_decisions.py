@@ -9,8 +9,6 @@ from agendaparse.archive.storage.folder import open_store, part_name
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 
-pytestmark = pytest.mark.extended
-
 PIER, LAMPS, AGREED = "that the pier be let for £1.2m", "that lamps be bought", "that the recommendations be agreed"
 
 

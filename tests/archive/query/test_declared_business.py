@@ -6,8 +6,6 @@ import agendaparse
 from agendaparse.matching.interests import link_declarations
 from tests.archive.papers import archive_of, minutes
 
-pytestmark = pytest.mark.extended
-
 
 def moved(text):
     return f"Councillor Elm moved, seconded by Councillor Oak, that {text}. The motion was carried.\n\n"

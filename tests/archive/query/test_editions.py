@@ -7,8 +7,6 @@ from agendaparse.batch.progress import Progress
 from tests.batch.samples import shared_engine
 from tests.cli.commands import run
 
-pytestmark = pytest.mark.extended
-
 MINUTES = """# Ambry Town Council
 
 Minutes of the meeting of the Council held on 6 May 2031

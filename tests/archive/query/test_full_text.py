@@ -16,8 +16,6 @@ from tests.archive.query.text_archive import archive_of
 from tests.cli.commands import run
 from tests.exporters.full_text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
 
-pytestmark = pytest.mark.extended
-
 DAY = dt.date(2030, 6, 4)
 OTHER_MEETING = AGENDA.replace("Tuesday 4 June", "Tuesday 2 July").replace("Mill Lane Flood Wall", "Street Lamps")
 

@@ -9,8 +9,6 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from tests.archive import small
 
-pytestmark = pytest.mark.extended
-
 LET, SELL, PAINT = "that the pier be let", "that the pier be sold", "New paint was approved."
 
 

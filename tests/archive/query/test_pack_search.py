@@ -16,8 +16,6 @@ from agendaparse.archive.writing.writer import write_chunk
 from tests.archive.papers import report
 from tests.archive.small import store_pack
 
-pytestmark = pytest.mark.extended
-
 TEXT = """# Pier Committee
 
 A meeting will be held in the Town Hall on 4 June 2031 at 7 pm.

@@ -7,8 +7,6 @@ from agendaparse import Quality
 from tests.archive.linking.editions import add, rows_of
 from tests.matching.papers import agenda, minutes, report
 
-pytestmark = pytest.mark.extended
-
 MINUTES = minutes({"Hall": "the hall be let"}, day=1).replace(
     "None.", "Councillor Ash declared an interest as a tenant."
 )

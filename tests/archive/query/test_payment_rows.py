@@ -6,8 +6,6 @@ import pytest
 
 from agendaparse import AgendaPack, MinuteItem, Minutes, Resolution, Source, Table
 
-pytestmark = pytest.mark.extended
-
 JUNE = dt.date(2030, 6, 4)
 
 

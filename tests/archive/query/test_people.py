@@ -13,8 +13,6 @@ from agendaparse.archive.reader import Archive
 from agendaparse.tabular.citation import Citation
 from tests.archive import small
 
-pytestmark = pytest.mark.extended
-
 
 def mention(
     name: str, year: int = 2020, committee: str = "Cabinet", *, part: str = "present", office: str | None = "Cllr.",

@@ -13,8 +13,6 @@ from agendaparse.errors import SourceError
 from tests.batch.samples import shared_engine
 from tests.cli.commands import run
 
-pytestmark = pytest.mark.extended
-
 PAPER = """Elmbury Parish Council
 
 Meeting of the Council on 3 March 2031 at 7pm in the Village Hall

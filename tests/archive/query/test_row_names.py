@@ -5,8 +5,6 @@ import pytest
 from agendaparse import parse_text
 from agendaparse.archive.export.rowsets import linked_tables
 
-pytestmark = pytest.mark.extended
-
 MINUTES = """# Elmbury Town Council
 Minutes of the meeting held on {} June 2030
 

@@ -22,8 +22,6 @@ from tests.archive import small
 from tests.cli.commands import run
 from tests.exporters.full_text.papers import block, table_block
 
-pytestmark = pytest.mark.extended
-
 
 def test_words_match_in_any_inflection_and_cite_their_page(archive: Archive) -> None:
     hits = archive.search("white oak centre decisions")

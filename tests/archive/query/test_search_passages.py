@@ -14,8 +14,6 @@ from tests.archive.query.text_archive import archive_of
 from tests.exporters.full_text.papers import AGENDA, APPENDIX
 from tests.readers.pdf.build import pdf_of, text
 
-pytestmark = pytest.mark.extended
-
 PAGES = [
     [
         "ELMBURY PARISH COUNCIL",

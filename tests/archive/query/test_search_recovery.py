@@ -9,8 +9,6 @@ import pytest
 from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from tests.archive.papers import archive_of, minutes
 
-pytestmark = pytest.mark.extended
-
 
 @pytest.fixture
 def archive(tmp_path):

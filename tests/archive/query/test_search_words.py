@@ -14,8 +14,6 @@ from tests.archive import small
 from tests.cli.commands import run
 from tests.exporters.full_text.papers import block
 
-pytestmark = pytest.mark.extended
-
 TEXTS = {
     "a": "Fly tipping rose beside the footbridge.",
     "b": "Cameras deter fly-tipping at the lay-by.",

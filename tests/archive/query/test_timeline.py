@@ -13,8 +13,6 @@ from tests.cli.commands import run
 from tests.versions.saved_work import unpack
 from tools.folders import ROOT
 
-pytestmark = pytest.mark.extended
-
 MINUTES = """# Elmbury Parish Council
 
 Minutes of the meeting held on 4 {} 2030

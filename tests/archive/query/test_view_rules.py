@@ -7,8 +7,6 @@ from agendaparse.archive.query.views.outcomes import is_body_of
 from tests.archive.papers import archive_of, minutes, report, saved_page
 from tests.archive.query.view_samples import JULY, RECORD, plan
 
-pytestmark = pytest.mark.extended
-
 AGREED = "RESOLVED that it be adopted."
 
 

@@ -9,8 +9,6 @@ from tests.archive.papers import archive_of, minutes, report, saved_page
 from tests.archive.query.view_samples import JULY, RECORD, plan
 from tests.cli.commands import run
 
-pytestmark = pytest.mark.extended
-
 DEBATE = """Councillor Ash moved, seconded by Councillor Oak, that the tolls be raised.
 
 Councillor Elm moved an amendment that cyclists be exempt.
