@@ -83,7 +83,7 @@ def test_a_folder_of_several_meetings_attaches_nothing(tmp_path):
 
 
 def test_the_users_council_wins_over_a_name_from_running_text():
-    note = m.Diagnostic(code="council-from-text", message="The text mentions Ashwick Borough Council.")
+    note = m.Diagnostic(code="council-from-text", message="The text mentions a council.", value=small.ASHWICK)
     meeting = m.Meeting(council=small.ASHWICK, committee="Cabinet", date=DAY)
     printed = pack_of(meeting=meeting, minutes=(m.Minutes(council=small.ASHWICK),))
     inferred = printed.model_copy(update={"diagnostics": (note,)})
