@@ -2,6 +2,7 @@
 
 import copy
 import pickle
+from collections import Counter
 
 import pytest
 
@@ -96,8 +97,8 @@ def test_a_person_is_found_even_if_the_name_has_no_words():
     assert VoteSide(people=[nameless]).people.find(nameless) == (nameless,)
 
 
-def test_equality_hashing_index_and_count_include_the_place():
-    here, there = (Person(name="Ash", where=(Where(page=page),)) for page in (1, 2))
+def test_equality_hashing_index_and_count_of_other_records_include_the_place():
+    here, there = (Member(person=Person(name="Ash"), where=(Where(page=page),)) for page in (1, 2))
     assert len({here, there}) == 2
     assert RecordTuple([here, there]).index(there) == 1
     assert RecordTuple([here, there]).count(there) == 1
@@ -117,3 +118,61 @@ def test_a_list_of_other_records_is_not_searched_by_name():
     assert contacts[0].name not in contacts
     with pytest.raises(UsageError, match="not a list of Contact"):
         contacts.find(contacts[0].name)
+
+
+def test_mentions_of_one_name_are_equal():
+    first, second = Person(name="Ash", where=[Where(page=1)]), Person(name="Ash", office="Cllr", where=[Where(page=2)])
+    assert Counter([first, second, Person(name="A Ash")]) == {first: 2, Person(name="A Ash"): 1}
+    assert first != "Ash"
+    assert Member(person=first, where=first.where) != Member(person=second, where=second.where)
+
+
+def test_the_label_of_a_list_is_not_the_content_of_its_first_name():
+    elm = Person(name="Bo Elm", office="Councillor", raw="Bo Elm")
+    assert elm.same_content(elm.model_copy(update={"raw": "Councillors Bo Elm"}))
+    assert not elm.same_content(elm.model_copy(update={"post_nominals": ("OBE",)}))
+
+
+@pytest.mark.parametrize(
+    ("side", "is_true"),
+    [({}, False), ({"count": 0}, False), ({"count": 2}, True), ({"people": [Person(name="Ash")]}, True)],
+)
+def test_a_side_is_true_if_somebody_is_on_it(side, is_true):
+    assert bool(VoteSide(**side)) is is_true
+
+
+def with_oaks(present, absent):
+    """Minutes in which the Oak who is present also votes."""
+    statuses = {present: "present", absent: "apologies"}
+    attendance = [{"person": {"name": name}, "status": status} for name, status in statuses.items()]
+    motion = {"vote": {"ayes": {"people": [{"name": present}]}}}
+    return Minutes(attendance=attendance, items=[{"motions": [motion]}])
+
+
+@pytest.mark.parametrize("restore", [lambda minutes: minutes, lambda minutes: pickle.loads(pickle.dumps(minutes))])
+@pytest.mark.parametrize(
+    ("present", "absent", "who", "is_found"),
+    [
+        ("T Oak", "T J Oak", "T J Oak", False),
+        ("T Oak", "T J Oak", "Cllr Tom J Oak", False),
+        ("T J Oak", "T Oak", "Tom Oak", False),
+        ("Tom Oak", "Mr T J Oak", "T J Oak", False),
+        ("T Oak", "T J Oak", "Tom Oak", True),
+        ("T Oak", "T J Oak", "Oak", True),
+        ("T Oak", "Tom Oak", "Tom Oak", True),
+        ("T Oak", "S Oak", "T J Oak", True),
+        ("T Oak", "T J Elm", "T J Oak", True),
+    ],
+)
+def test_namesakes_in_the_attendance_are_kept_apart(restore, present, absent, who, is_found):
+    minutes = restore(with_oaks(present, absent))
+    for people in (minutes.attendance_by_status()["present"], minutes.items[0].motions[0].vote.ayes.people):
+        assert (who in people, bool(people.find(who))) == (is_found, is_found)
+
+
+def test_namesakes_in_the_membership_are_kept_apart():
+    members = [Member(person=Person(name=name)) for name in ("T Oak", "T J Oak")]
+    pack = example.pack().model_copy(update={"membership": tuple(members)})
+    attendance = with_oaks("T Oak", "Di Yew").attendance
+    assert names(member for member in pack.membership if member not in attendance) == ["T J Oak"]
+    assert names(pack.membership.find("T Oak")) == ["T Oak"]

@@ -19,7 +19,6 @@ from agendaparse.models.common import (
     FrozenMap,
     Model,
     PageRange,
-    Person,
     Record,
     Signatory,
     TextMap,
@@ -52,6 +51,7 @@ from agendaparse.models.minutes import (
 )
 from agendaparse.models.navigation import ItemPapers
 from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, PartName, Source, TextLayer
+from agendaparse.models.people import Person
 from agendaparse.models.quality import Quality
 from agendaparse.models.rag import Direction, RagPeriod, RagRow, RagStatus, RagTable, StatusSource
 from agendaparse.models.report import (

@@ -1,4 +1,4 @@
-"""Base classes, and the models that several parts of a pack share: evidence, people and contacts.
+"""Base classes, and the models that several parts of a pack share: evidence and contacts.
 
 In JSON, dates are `YYYY-MM-DD` and times `HH:MM`. Lists are tuples in Python and arrays in JSON.
 A value that was not found is `None`, and a list that was not found `()`.
@@ -36,7 +36,7 @@ REPR_CHARS = 40  # characters of a text that a repr shows
 _LARGEST_PAGE = 14_400.0  # points, in a PDF
 _NO_BLOCKS: frozenset[int] = frozenset()
 _NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
-_PLACE_FIELDS = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages"})
+_NOT_CONTENT = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages", "raw"})
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -286,7 +286,8 @@ Evidence = Annotated[
 class Record(Model):
     """Base of every record that is printed somewhere.
 
-    A record is one printed mention, so `==` and `hash` include its place. `same_content` leaves that out.
+    A record is one printed mention, so `==` and `hash` include its place, except for a `Person`. `same_content` leaves
+    that out.
     Each record declares `where` itself, so that it comes last in JSON.
     """
 
@@ -303,15 +304,15 @@ class Record(Model):
     def same_content(self, other: object) -> bool:
         """Return whether another record is equal to this one, wherever each is printed.
 
-        It ignores `where` at every depth, and the PDF pages and lines of a section and its blocks. Page numbers that an
-        agenda prints are content.
+        It ignores `where` at every depth, the PDF pages and lines of a section and its blocks, and a person's `raw`,
+        which may have the label of a list. Page numbers that an agenda prints are content.
         """
         return _same_content(self, other)
 
 
 def _same_content(first: object, second: object) -> bool:
     if isinstance(first, Model):
-        names = _field_names(type(first)) - _PLACE_FIELDS
+        names = _field_names(type(first)) - _NOT_CONTENT
         return type(first) is type(second) and all(
             _same_content(getattr(first, name), getattr(second, name)) for name in names
         )
@@ -359,25 +360,6 @@ class PageRange(Model):
     def __str__(self) -> str:
         """Return the range as it is cited: "p. 5" or "pp. 5-6"."""
         return f"p. {self.first}" if self.first == self.last else f"pp. {self.first}-{self.last}"
-
-
-class Person(Record):
-    """A person as named in the document."""
-
-    name: str = Field(
-        description=(
-            "Name as printed, with any honorific ('Dr. Reed', 'Mr P V Ashby-Holt') but without the office prefix "
-            "and post-nominal letters."
-        )
-    )
-    office: str | None = Field(default=None, description="Office prefix as printed ('Cllr.', 'Councillor'), or null.")
-    post_nominals: tuple[str, ...] = Field(default=(), description="Post-nominal letters ('OBE'), in printed order.")
-    raw: str | None = Field(default=None, description="The full name as printed, with office and post-nominals.")
-    where: Evidence = ()
-
-    def __str__(self) -> str:
-        """Return the name with its office and letters: "Cllr. Ann Ash OBE"."""
-        return " ".join((*filter(None, (self.office, self.name)), *self.post_nominals))
 
 
 class Contact(Record):

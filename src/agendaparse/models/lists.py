@@ -24,11 +24,11 @@ from typing import (
 from pydantic import BaseModel
 
 from agendaparse.errors import UsageError
-from agendaparse.models.common import Model, Person
+from agendaparse.models.common import Model
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.guesses import call_for_list, no_attribute
 from agendaparse.models.methods import deferred
-from agendaparse.models.people import PersonEntry, entries_named, name_of
+from agendaparse.models.people import Person, PersonEntry, entries_for, person_of
 from agendaparse.utils.arguments import wrong_type
 
 if TYPE_CHECKING:
@@ -145,7 +145,8 @@ class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
     def find(self: RecordTuple[PersonEntry], who: str | PersonEntry) -> RecordTuple[R_co]:
         """Find somebody in a list of members, attendees or people, however each place spells the name.
 
-        "Elm" and "Cllr Cy Elm" both fit "Mr C Elm". "Mrs Elm" and "D Elm" do not.
+        "Elm" and "Cllr Cy Elm" both fit "Mr C Elm". "Mrs Elm" and "D Elm" do not. Nor does "C J Elm", if
+        the paper lists both.
 
         Args:
             who: A name with its surname, a `Person`, or a `Member` or `Attendance`, which stands for its person.
@@ -156,15 +157,15 @@ class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
         Raises:
             UsageError: This is not a list of people, or `who` is not a name or a person.
         """
-        if self and name_of(self[0]) is None:
+        if self and person_of(self[0]) is None:
             raise UsageError(
                 f"find() searches members, attendance or people, and not a list of {type(self[0]).__name__}.",
                 remedy="Choose other records with a loop over their fields.",
             )
-        name = who if isinstance(who, str) else name_of(who)
-        if name is None:
+        wanted = who if isinstance(who, str) else person_of(who)
+        if wanted is None:
             raise wrong_type(self.find, "who", who, "a name or a Person")
-        return RecordTuple.of(self._record_type, entries_named(self, name))
+        return RecordTuple.of(self._record_type, entries_for(self, wanted))
 
     @overload  # type: ignore[override]
     def __contains__(self: RecordTuple[PersonEntry], value: object) -> bool: ...
@@ -179,8 +180,8 @@ class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
             return True
         if type(value) is self._record_type and not isinstance(value, Person):
             return False
-        name = value if isinstance(value, str) else name_of(value)
-        return name is not None and any(entries_named(self, name))
+        wanted = value if isinstance(value, str) else person_of(value)
+        return wanted is not None and any(entries_for(self, wanted))
 
     def __str__(self) -> str:
         """Return a table, or "()". A sentence would pass for the value of an empty field in a CSV file or a log."""

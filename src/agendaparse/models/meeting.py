@@ -8,9 +8,10 @@ from typing import Literal
 from pydantic import Field
 
 from agendaparse.grammar.attendance.kinds import MemberRole as MemberRole
-from agendaparse.models.common import Contact, Evidence, Person, Record, Signatory, TimeOfDay
+from agendaparse.models.common import Contact, Evidence, Record, Signatory, TimeOfDay
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
+from agendaparse.models.people import Person
 
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""

@@ -14,7 +14,6 @@ from agendaparse.models.common import (
     FrozenMap,
     MarkdownMixin,
     PageRange,
-    Person,
     Record,
     Signatory,
     TextMap,
@@ -22,6 +21,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
+from agendaparse.models.people import Person
 from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
 from agendaparse.utils.arguments import checks_types

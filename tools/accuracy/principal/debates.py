@@ -77,7 +77,7 @@ def _compare(label, motion):
 
 
 def _is_right_side(side, counts, voters):
-    count, people = (side.count, side.people) if side else (None, ())
+    count, people = (side.count, side.people) if side is not None else (None, ())
     if voters[:1] == ["?"]:
         voters = voters[1:] if people else []
     if counts == [None]:

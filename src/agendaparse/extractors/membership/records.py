@@ -7,8 +7,7 @@ from collections.abc import Sequence
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.membership.label import ListedMember
 from agendaparse.grammar.text import normalise
-from agendaparse.models.common import Person, Where
-from agendaparse.models.meeting import Member
+from agendaparse.models import Member, Person, Where
 
 
 def build_membership(members: Sequence[ListedMember], ctx: Context) -> tuple[Member, ...]:

@@ -492,7 +492,7 @@ def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
         that fit) or "surname" (one is printed by surname alone); None where they differ.
     """
     (gender, words), (other_gender, other_words) = (
-        _parts(person if isinstance(person, str) else person.name) for person in (a, b)
+        name_parts(person if isinstance(person, str) else person.name) for person in (a, b)
     )
     if not words or words[-1:] != other_words[-1:] or (gender and other_gender and gender != other_gender):
         return None
@@ -519,7 +519,7 @@ def _is_end_of(particles: list[str], words: list[str]) -> bool:
 
 
 @lru_cache(maxsize=2048)  # each name of a list is compared with all others
-def _parts(name: str) -> tuple[str, list[str]]:
+def name_parts(name: str) -> tuple[str, list[str]]:
     """The gender that an honorific shows, if any, and the folded words of a name without titles."""
     last, _, initials = name.replace(" (", ", ").removesuffix(")").partition(", ")  # "Brown, G", "Brown (G)"
     words = fold(f"{initials} {last}" if initials else name).replace(".", ". ").split()

@@ -61,7 +61,7 @@ def _merged(answered: R, rules: R) -> R:
     if _has_fuller_result(rules, answered):
         stated.discard("outcome_raw")
     values = {name: _merged_value(getattr(answered, name), getattr(rules, name)) for name in stated}
-    changed = {name for name in stated if values[name] != getattr(rules, name)}
+    changed = {name for name in stated if _differs(values[name], getattr(rules, name))}
     kept = {
         name: value
         for name, value in rules
@@ -75,6 +75,13 @@ def _merged(answered: R, rules: R) -> R:
     return merged.model_copy(update={"where": by_page(answered.where, rules.where)}) if has_rules_value else merged
 
 
+def _differs(value: object, other: object) -> bool:
+    """Whether two values differ. Equal people are still two mentions if they are printed differently."""
+    if isinstance(value, models.Person) and isinstance(other, models.Person):
+        return vars(value) != vars(other)
+    return value != other
+
+
 def _has_fuller_result(rules: R, answered: R) -> bool:
     """Whether the rules read the words that an answer gives as a comment, and more, or read a decision instead."""
     if not (isinstance(rules, models.Application) and isinstance(answered, models.Application)):
@@ -86,6 +93,8 @@ def _has_fuller_result(rules: R, answered: R) -> bool:
 
 def _merged_value(answered: Any, rules: Any) -> Any:
     """The model's value, or the rules' if it says the same. Case and punctuation are conventions of the rules."""
+    if isinstance(answered, models.VoteSide):  # which is false if its count is nil
+        return _merged(answered, rules)
     if not answered or not rules:
         return answered
     if isinstance(answered, str):

@@ -1,8 +1,8 @@
 """What a record knows of its origin, so that a list of records can be understood without their pack.
 
 This is not a field: it is not stored or compared. A minute and a pack pass it on whenever they are built, so the
-results of any version have it. A record may outlive its pack, so it holds no other text than headings, warnings and
-the wording of the motion that it is or that it is a vote on.
+results of any version have it. A record may outlive its pack, so it holds no other text than headings, warnings,
+namesakes and the wording of the motion that it is or that it is a vote on.
 """
 
 from __future__ import annotations
@@ -72,6 +72,7 @@ class Origin(NamedTuple):
         diagnostics: Those of its minute or, for a set of minutes, of all its items.
         minute: Its minute, if it is in one.
         motion: For a vote, its motion.
+        namesakes: For a person, the names with their surname in the attendance or the membership, if there are several.
     """
 
     sha256: str | None = None
@@ -88,6 +89,7 @@ class Origin(NamedTuple):
     diagnostics: tuple[Diagnostic, ...] = ()
     minute: ParentMinute | None = None
     motion: ParentMotion | None = None
+    namesakes: tuple[str, ...] = ()
 
     @property
     def is_in_pack(self) -> bool:

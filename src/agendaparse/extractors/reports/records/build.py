@@ -29,7 +29,7 @@ from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.tables.captions import choose_title
 from agendaparse.grammar.text import fold
-from agendaparse.models.common import Clause, Person, Signatory
+from agendaparse.models import Clause, Person, Signatory
 from agendaparse.models.report import (
     BackgroundPaper,
     Consideration,
