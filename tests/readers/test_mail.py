@@ -11,6 +11,7 @@ import pytest
 import agendaparse
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers import is_mail, open_source, read
+from agendaparse.readers.mail import open_mail
 from tests.readers.pdf.build import pdf_of, text
 
 pytestmark = pytest.mark.extended
@@ -180,3 +181,21 @@ def test_the_name_and_character_set_of_an_attachment():
     pack = agendaparse.parse(message.as_bytes().replace(b"NAME", "Môr.txt".encode()))
     assert (pack.source.files[0].name, pack.agenda[2].title) == ("Môr.txt", "Łódź twinning")
     assert "content-not-read" not in {one.code for one in pack.diagnostics}
+
+
+@pytest.mark.parametrize(
+    ("parameters", "body", "expected"),
+    [
+        ("; format=flowed", "A new \ntent.\nNext", "A new tent.\nNext"),
+        ("; format=Flowed; delsp=yes", "A new  \nte \nnt.", "A new tent."),
+        (
+            "; format=flowed",
+            "> A new \n> tent \nAgreed\n From me\n-- \nClerk",
+            "> A new tent \nAgreed\nFrom me\n-- \nClerk",
+        ),
+        ("", "A new \ntent.", "A new \ntent."),
+    ],
+)
+def test_flowed_text_is_joined(parameters, body, expected):
+    data = f"From: clerk@example.org\nMIME-Version: 1.0\nContent-Type: text/plain{parameters}\n\n{body}".encode()
+    assert open_mail(open_source(data)).texts[0].content().decode() == expected

@@ -31,6 +31,7 @@ _HEADERS = regex.compile(
 _ADDRESSED = regex.compile(r"^(?:(?:To|Cc|Bcc|Received):|From:[^\n@]*+@)", regex.IGNORECASE | regex.MULTILINE)
 _END_OF_HEADERS = regex.compile(r"\n\r?\n")
 _END_OF_PAGE = regex.compile(r"</(?:body|html)\s*+>", regex.IGNORECASE)
+_SIGNATURE_LINE = "-- "
 _NOT_PAPERS = ("calendar", "vcard", "pkcs7-signature", "pgp-signature")  # subtypes, which may also start with "x-"
 
 
@@ -107,9 +108,26 @@ def _unpack_content(mail: Mail, part: MimePart) -> Iterator[tuple[str, str]]:
         message = mime_message(data, part.file_called, part.depth + 1)
         _add_message(mail, message, name or f"forwarded message {len(mail.texts) + 1}")
     elif kind in ("text/html", "text/plain") and not name and not is_attached:
-        yield kind, decode(to_utf8(data)) or ""  # by its `meta` element, if the header's character set was no help
+        text = decode(to_utf8(data)) or ""  # by its `meta` element, if the header's character set was no help
+        is_flowed = str(part.get_param("format")).lower() == "flowed"
+        yield kind, _unflowed(text, delete_space=str(part.get_param("delsp")).lower() == "yes") if is_flowed else text
     elif is_attached or not kind.startswith("image/"):
         mail.attachments.append(file)
+
+
+def _unflowed(text: str, *, delete_space: bool) -> str:
+    """Join each line that ends in a space to the next, if that is quoted as deeply (RFC 3676)."""
+    lines: list[str] = []
+    open_quotes = None  # of the last line, if it flows on
+    for line in text.split("\n"):
+        quotes = line[: len(line) - len(line.lstrip(">"))]
+        words = line.removeprefix(quotes).removeprefix(" ")  # the sender may add a space at the start
+        flows = words.endswith(" ") and words != _SIGNATURE_LINE
+        continues = quotes == open_quotes and words != _SIGNATURE_LINE
+        lines.append("" if continues else f"\n{quotes} " if quotes else "\n")
+        lines.append(words[:-1] if flows and delete_space else words)
+        open_quotes = quotes if flows else None
+    return "".join(lines).removeprefix("\n")
 
 
 def _file_name(part: Message) -> str:
