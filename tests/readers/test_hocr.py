@@ -66,3 +66,8 @@ def test_external_entities_are_not_resolved(tmp_path) -> None:
     doctype = f'<!DOCTYPE a [<!ENTITY x SYSTEM "{file.as_uri()}">]>'
     document = read(ALTO.replace("?>", f"?>{doctype}", 1).replace("Finance", "&x;").encode())
     assert not any("Included" in run.text for page in document.pages for run in page.runs)
+
+
+def test_letters_with_boxes_of_their_own_make_one_word() -> None:
+    letters = "".join(f"\n <span class='ocrx_cinfo' title='x_bboxes 1 1 2 2'>{letter}</span>" for letter in "Finance")
+    assert read(HOCR.replace("Finance", letters).encode()).pages[0].runs[0].text == "Finance "

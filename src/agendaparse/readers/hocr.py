@@ -75,7 +75,7 @@ def words_of(page: lxml_html.HtmlElement, *, rotated: bool = True) -> Iterator[W
         slope, offset = line_properties.get("baseline", [0.0, 0.0])[:2]
         size = next((line_properties[name][0] for name in ("x_size", "x_fsize") if name in line_properties), 0.0)
         for word in line.xpath(".//*[contains(@class, 'ocrx_word') or contains(@class, 'ocr_word')]"):
-            text = normalise("".join(word.itertext()))
+            text = _text_of(word)
             properties = _properties(word)
             box = _box(properties)
             if not text or box is None:
@@ -92,6 +92,12 @@ def words_of(page: lxml_html.HtmlElement, *, rotated: bool = True) -> Iterator[W
                 bold=bold,
                 italic=bool(word.xpath("boolean(.//em or .//i)")),
             )
+
+
+def _text_of(word: lxml_html.HtmlElement) -> str:
+    """The text of a word. Each letter that has a box of its own is written on a line of its own."""
+    letters = word.xpath("*[contains(@title, 'x_bboxes')]/text() | */*[contains(@title, 'x_bboxes')]/text()")
+    return normalise("".join(letters or word.itertext()))
 
 
 def _properties(element: lxml_html.HtmlElement) -> dict[str, list[float]]:
