@@ -58,6 +58,8 @@ def texts(data: bytes, **options: object) -> list[list[str]]:
         (b"<svg xmlns='http://www.w3.org/2000/svg'>", "image/svg+xml"),
         (b"body { color: red; }\n.item { margin: 0; }\n", "text/x-code"),
         (b"function a(b) { return b + 1 }\nvar c = { d: a(2) }", "text/x-code"),
+        (b"/* The menu at the top of each page */\n.menu { margin: 0 auto; }\nli { float: left; }", "text/x-code"),
+        (b"Pier {deferred from April}\nRESOLVED that the pier be let; and that fees be frozen.", "text/plain"),
         (b"BEGIN:VCALENDAR\r\nVERSION:2.0\r\n", "text/calendar"),
         ("Minutes – of the meeting".encode(), "text/plain"),
         ("é".encode()[:1] * 3 + b"\x00", "application/octet-stream"),
