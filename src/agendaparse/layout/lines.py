@@ -43,6 +43,8 @@ _SINGLE_WORD = re.compile(r"(?:\W )?\S+")  # with an optional bullet
 _left_edge = attrgetter("box.x0")
 _baseline_then_left_edge = attrgetter("baseline", "box.x0")
 
+_CLOSING_MARKS = frozenset(mark + space for mark in ".,;:)" for space in ("", " "))
+
 
 def lines_of(runs: Iterable[Run], page: int) -> list[Line]:
     """Group runs into lines, from the top of the page down.
@@ -254,9 +256,13 @@ def text_of(runs: Iterable[Run]) -> str:
     last: Run | None = None
     for run in runs:
         if run.struck:
-            parts.append(" ")
+            is_in_word = " " not in run.text and (last is None or run.box.x0 - last.box.x1 <= WORD_GAP * run.style.size)
+            parts.append("" if is_in_word else " ")  # "£1[2]5,000" stays one sum
+            last = run
             continue
-        if last is not None:
+        if last is not None and last.struck and run.text.rstrip()[:2] in _CLOSING_MARKS:
+            parts = ["".join(parts).rstrip()]
+        elif last is not None:
             limit = SUPERSCRIPT_WORD_GAP if run.superscript else WORD_GAP
             gap = run.box.x0 - last.box.x1
             if gap > limit * last.style.size and gap > limit * run.style.size:

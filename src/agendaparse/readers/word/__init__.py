@@ -15,7 +15,7 @@ from agendaparse import limits
 from agendaparse.document import Box, Document, Furniture, FurnitureKind, Notice, Tag
 from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
-from agendaparse.readers.invisible import invisible_words
+from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
 from agendaparse.readers.word.embedded import from_items, paragraph
 from agendaparse.readers.word.lines import PageStrip
@@ -57,8 +57,7 @@ def read_word(source: Source) -> Document:
     with source.stream() as stream:
         _WordReader(Package(stream, budget)).read(document)
     document.notes += [Notice("content-not-read", problem) for problem in islice(budget.problems, MAX_PROBLEMS)]
-    if budget.invisible:
-        document.notes.append(invisible_words(budget.invisible))
+    report_invisible(document, budget.invisible, (run.text for page in document.pages for run in page.runs))
     return document
 
 
@@ -127,7 +126,7 @@ class _WordReader:
             from agendaparse.readers.html.reader import read_html  # slow to load and seldom needed
 
             page = read_html(decode_page(data, budget.name) or "")
-            budget.invisible += sum(note.code == "invisible-text-removed" for note in page.notes)
+            budget.invisible += ["word" for note in page.notes if note.code == "invisible-text-removed"]  # at least one
             if page.pages:
                 budget.report(f"The embedded page {name} has no paragraphs and was not read.")
             yield from story.strips(from_items(page.items), left, right, tag)
@@ -163,7 +162,7 @@ class _WordReader:
                 )
                 found[kind] = notes, self._story(part)
             notes, story = found[kind]
-            if name in notes:
+            if name in notes and number not in runs.unseen_notes:
                 story.runs.note = number
                 yield from story.strips(children_of(notes.pop(name)), section.left, section.right, root_tag)
 

@@ -13,6 +13,8 @@ R = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}"
 DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
 
+_UNDERSTOOD = ("/wordprocessingShape", "/wordprocessingGroup", "/wordprocessingCanvas", "/2010/wordml", ":vml")
+"""The endings of the optional namespaces whose content is read."""
 _OFF = frozenset({"0", "false", "off", "none"})
 
 
@@ -56,10 +58,12 @@ def children_of(element: Element) -> Iterator[Element]:
         elif child.tag in (W + "customXml", W + "smartTag"):
             yield from children_of(child)
         elif child.tag == MC + "AlternateContent":
-            chosen = child.find(MC + "Choice")
-            if chosen is None:
-                chosen = child.find(MC + "Fallback")
+            chosen = next(filter(_is_understood, child.iterfind(MC + "Choice")), child.find(MC + "Fallback"))
             if chosen is not None:
                 yield from children_of(chosen)
         elif isinstance(child.tag, str):
             yield child
+
+
+def _is_understood(choice: Element) -> bool:
+    return all(choice.nsmap.get(prefix, "").endswith(_UNDERSTOOD) for prefix in choice.get("Requires", "").split())

@@ -37,12 +37,12 @@ class ResourceBudget:
     Attributes:
         name: What to call the file in a message.
         problems: A sentence for each thing that is missing from the result, without repetitions.
-        invisible: The number of words that were left out because they have the colour of their background.
+        invisible: The text that was left out because it is hidden or has the colour of its background.
     """
 
     name: str
     problems: dict[str, None] = field(default_factory=dict)
-    invisible: int = 0
+    invisible: list[str] = field(default_factory=list)
     _used: Counter[str] = field(default_factory=Counter)
 
     def spend(self, amount: int, limit: int, unit: str) -> None:

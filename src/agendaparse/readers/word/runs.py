@@ -43,6 +43,7 @@ class FormattedText(NamedTuple):
     struck: bool = False
     link: str | None = None
     icon: Icon | None = None
+    note: int = 0  # the number of the note that it refers to, if any
 
 
 @dataclass(slots=True)
@@ -67,6 +68,7 @@ class RunReader:
         heading: The heading level of the paragraph that is being read.
         boxes: The text boxes found since the caller last cleared this list.
         notes: The kind and id of each footnote and endnote reference so far.
+        unseen_notes: The numbers of those whose reference nobody sees.
         note: The number of the note that is being read.
         deleted: Whether the text is inside a tracked deletion, such as a deleted table row.
     """
@@ -78,18 +80,15 @@ class RunReader:
     heading: int | None = None
     boxes: list[Element] = field(default_factory=list)
     notes: list[tuple[str, str]] = field(default_factory=list)
+    unseen_notes: set[int] = field(default_factory=set)
     note: int = 0
     deleted: bool = False
     _fields: list[_Field] = field(default_factory=list)
     _pictures: dict[str, tuple[int | None, Outline]] = field(default_factory=dict)
 
     def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[FormattedText]:
-        """Return the spans of a paragraph, without hidden text."""
-        return [
-            span
-            for span in self._read_children(paragraph, style, bold, self.deleted, None)
-            if span.text and not span.run_format.hidden
-        ]
+        """Return the spans of a paragraph, including hidden text."""
+        return list(self._read_children(paragraph, style, bold, self.deleted, None))
 
     def _read_children(
         self, element: Element, style: str | None, bold: bool, struck: bool, link: str | None
@@ -140,23 +139,25 @@ class RunReader:
         if tag in (f"{W}drawing", f"{W}pict", f"{W}object"):
             yield from self._read_drawing(child, run_format, struck)
             return
+        if tag in _NOTE_REFERENCES:
+            if not struck:  # a note goes with its words
+                yield self._note_reference(child, run_format._replace(superscript=True), link)
+            return
         if tag == f"{W}sym":
             text, run_format = _symbol(child, run_format)
-        elif tag in _NOTE_REFERENCES or tag in _NOTE_NUMBERS:
-            text = self._note_number(child, tag)
+        elif tag in _NOTE_NUMBERS:
+            text = str(self.note) if self.note else ""
             run_format = run_format._replace(superscript=True)
         else:
             text = _text_of(child, tag, run_format)
         if text:
             yield FormattedText(text, run_format, struck, link)
 
-    def _note_number(self, element: Element, tag: str) -> str:
-        """The number that starts a note or refers to one; empty if a custom symbol follows. A reference is recorded."""
-        if tag in _NOTE_NUMBERS:
-            return str(self.note) if self.note else ""
-        self.notes.append((_NOTE_REFERENCES[tag], attribute_of(element, "id") or ""))
+    def _note_reference(self, element: Element, run_format: RunFormat, link: str | None) -> FormattedText:
+        """Record a reference to a note, and return its number, which is empty if a custom symbol follows."""
+        self.notes.append((_NOTE_REFERENCES[element.tag], attribute_of(element, "id") or ""))
         is_numbered = attribute_of(element, "customMarkFollows") in (None, "0", "false", "off")
-        return str(len(self.notes)) if is_numbered else ""
+        return FormattedText(str(len(self.notes)) if is_numbered else "", run_format, link=link, note=len(self.notes))
 
     def _read_drawing(self, drawing: Element, run_format: RunFormat, struck: bool) -> Iterator[FormattedText]:
         """Record the text boxes of a drawing, or yield it as an icon if it has none."""

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING
 from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
-from agendaparse.readers.invisible import WHITE, count_words, is_black
+from agendaparse.readers.invisible import UNKNOWN, blends_in
+from agendaparse.readers.word.backgrounds import colour_behind, paper_colour
 from agendaparse.readers.word.lines import PageStrip, set_paragraph
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
-from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting, shading
+from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting
 from agendaparse.readers.word.tables import TableOutline, TableSetter, only_cell, outline_of
 from agendaparse.runtime.deadline import checkpoint
 
@@ -28,7 +29,7 @@ TABLE_GAP_PT = 12.0  # between different tables that touch, so that their border
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
 _DELETED = (f"{W}del", f"{W}moveFrom")
-_BACKGROUNDS = (f"{W}background", f"{W}pict", "{*}anchor")
+_BLOCKS = (f"{W}p", f"{W}tbl", f"{W}sdt", f"{W}altChunk")
 
 
 class Story:
@@ -44,11 +45,12 @@ class Story:
         self._previous_spacing: tuple[float, str | None] = (0.0, None)
         self._depth = 0
         self._drop_cap = ""
+        self._unfinished: list[FormattedText] = []  # of paragraphs whose marks are deleted
         root = runs.package.part(runs.part)
         self._paragraphs = 0 if root is None else sum(1 for _ in root.iter(f"{W}p"))
         if self._paragraphs > limits.MAX_PARAGRAPHS:  # before any time is spent on them
             raise TooLargeError.beyond(self._budget.name, limits.MAX_PARAGRAPHS, "paragraphs")
-        self._on_white = root is not None and runs.part == runs.package.main and not _has(root, *_BACKGROUNDS)
+        self._paper = paper_colour(root) if root is not None and runs.part == runs.package.main else UNKNOWN
 
     def strips(
         self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False
@@ -128,7 +130,10 @@ class Story:
         mark_format = self._styles.run_format(None if properties is None else properties.find(f"{W}rPr"), style, bold)
         formatting["size"] = mark_format.style.size
         heading = self.runs.heading = self._heading(properties, style)
-        spans = self._without_blackouts(self._visible_spans(element, style, bold), element, formatting.get("fill"))
+        spans = self._unfinished + self._visible(self._spans(element, style, bold), element, formatting.get("backdrop"))
+        self._unfinished = spans if _runs_on(element, spans) else []
+        if self._unfinished:
+            return
         if child_value(properties, "framePr", "dropCap") in ("drop", "margin"):  # a paragraph of its own in the file
             self._drop_cap += "".join(span.text for span in spans)
             return
@@ -150,8 +155,8 @@ class Story:
             yield strip
         self._previous_spacing = formatting.get("after", 0.0), style if formatting.get("contextual_spacing") else None
 
-    def _visible_spans(self, paragraph: Element, style: str | None, bold: bool) -> list[FormattedText]:
-        """The spans of a paragraph, counted against the limits, without white text on white paper."""
+    def _spans(self, paragraph: Element, style: str | None, bold: bool) -> list[FormattedText]:
+        """The spans of a paragraph, counted against the limits."""
         spans = self.runs.spans(paragraph, style, bold)
         length = sum(len(span.text) for span in spans)
         if length > limits.MAX_PARAGRAPH_CHARACTERS:
@@ -160,31 +165,24 @@ class Story:
             )
         self._budget.spend(1, limits.MAX_PARAGRAPHS, "paragraphs")
         self._budget.spend(length, limits.MAX_CHARACTERS, "characters")
-        if self._on_white and self._depth == 1 and any(span.run_format.style.colour == WHITE for span in spans):
-            styles = [style, *(child_value(run, "rStyle") for run in paragraph.iter(f"{W}rPr"))]
-            formats = [paragraph, *(style_element for name in styles for style_element in self._styles.chain(name))]
-            if not any(_has(element, f"{W}shd", f"{W}highlight") for element in formats):
-                self._budget.invisible += sum(
-                    count_words(span.text) for span in spans if span.run_format.style.colour == WHITE
-                )
-                return [span for span in spans if span.run_format.style.colour != WHITE or span.text.isspace()]
         return spans
 
-    def _without_blackouts(
-        self, spans: list[FormattedText], paragraph: Element, fill: int | None
-    ) -> list[FormattedText]:
-        """Replace black words on a black background by a space. `fill` is the paragraph's shading."""
-        if not any(span.run_format.black_text for span in spans):
-            return spans
-        if fill is None and (cell := next(paragraph.iterancestors(f"{W}tc", f"{W}txbxContent"), None)) is not None:
-            fill = shading(cell.find(f"{W}tcPr/{W}shd"))
-
-        def is_blacked_out(span: FormattedText) -> bool:
-            on_black = is_black(fill) if span.run_format.on_black is None else span.run_format.on_black
-            return on_black and span.run_format.black_text and span.icon is None and not span.text.isspace()
-
-        self._budget.invisible += sum(count_words(span.text) for span in spans if is_blacked_out(span))
-        return [span._replace(text=" ", link=None) if is_blacked_out(span) else span for span in spans]
+    def _visible(self, spans: list[FormattedText], paragraph: Element, fill: int | None) -> list[FormattedText]:
+        """Drop hidden text, and put a space for text in the colour of its background. `fill` is the paragraph's."""
+        if fill is None:
+            is_coloured = any(span.run_format.ink != UNKNOWN for span in spans)
+            fill = colour_behind(paragraph, self._styles, self._paper) if is_coloured else UNKNOWN
+        visible = []
+        for span in spans:
+            look = span.run_format
+            backdrop = fill if look.backdrop is None else look.backdrop
+            if look.hidden or (not span.icon and not span.text.isspace() and blends_in(span.text, look.ink, backdrop)):
+                self._budget.invisible.append(span.text)
+                self.runs.unseen_notes.add(span.note)
+                visible += [] if look.hidden else [span._replace(text=" ", link=None)]
+            elif span.text:
+                visible.append(span)
+        return visible
 
     def _takes_a_number(self, paragraph: Element, spans: Sequence[FormattedText], mark_format: RunFormat) -> bool:
         """Whether Word counts a paragraph of a list. It counts one that is struck through, but not a deleted one."""
@@ -240,6 +238,15 @@ class Story:
 
 def _has(element: Element, *tags: str) -> bool:
     return next(element.iterdescendants(*tags), None) is not None
+
+
+def _runs_on(paragraph: Element, spans: Sequence[FormattedText]) -> bool:
+    """Whether a tracked change has joined what is left of a paragraph to the next, by deleting its mark."""
+    mark = paragraph.find(f"{W}pPr/{W}rPr")
+    if mark is None or not _has(mark, *_DELETED) or _has(paragraph, f"{W}sectPr") or _is_struck(spans):
+        return False
+    following = next(paragraph.itersiblings(*_BLOCKS), None)
+    return following is not None and following.tag == f"{W}p"
 
 
 def _is_struck(spans: Sequence[FormattedText]) -> bool:

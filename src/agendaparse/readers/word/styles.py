@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
-from agendaparse.readers.invisible import WHITE, is_black
+from agendaparse.readers.invisible import UNKNOWN, WHITE
 from agendaparse.readers.word.markup import DRAWING, W, attribute_of, child_value, is_on, parse_number, parse_twips
 
 if TYPE_CHECKING:
@@ -15,6 +15,12 @@ if TYPE_CHECKING:
 Formatting = dict[str, Any]
 
 MAX_DEPTH = 20  # the longest chain of styles based on each other
+HIGHLIGHTS = {
+    "black": 0x000000, "white": 0xFFFFFF, "lightGray": 0xC0C0C0, "darkGray": 0x808080,
+    "red": 0xFF0000, "green": 0x00FF00, "blue": 0x0000FF, "yellow": 0xFFFF00, "cyan": 0x00FFFF, "magenta": 0xFF00FF,
+    "darkRed": 0x800000, "darkGreen": 0x008000, "darkBlue": 0x000080,
+    "darkYellow": 0x808000, "darkCyan": 0x008080, "darkMagenta": 0x800080,
+}  # fmt: skip
 _SWITCHES = {
     f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "webHidden", "specVanish")
 }
@@ -23,8 +29,8 @@ _SWITCHES = {
 class RunFormat(NamedTuple):
     """The resolved formatting of a run.
 
-    `black_text` is whether its colour is set to black; the automatic colour turns white on dark shading. `on_black` is
-    whether its highlight, or else its shading, is black; None if it has neither.
+    `ink` is its colour; the automatic one is unknown, since it turns white on dark shading. `backdrop` is the colour of
+    its highlight, or else of its shading; None if it has neither.
     """
 
     style: Style
@@ -33,8 +39,8 @@ class RunFormat(NamedTuple):
     hidden: bool = False
     capitals: bool = False
     superscript: bool = False
-    black_text: bool = False
-    on_black: bool | None = None
+    ink: int = UNKNOWN
+    backdrop: int | None = None
 
 
 class Styles:
@@ -122,7 +128,7 @@ class Styles:
             bool(merged.get("vanish") or merged.get("specVanish")),
             bool(merged.get("caps")),
             superscript,
-            *_blackness(merged),
+            *_ink_and_backdrop(merged),
         )
         return self._interned.setdefault(run_format, run_format)
 
@@ -155,13 +161,21 @@ class Styles:
         return result
 
 
-def _blackness(formatting: Formatting) -> tuple[bool, bool | None]:
-    """The `black_text` and `on_black` of a run. Under a highlight, the automatic colour stays black."""
+def _ink_and_backdrop(formatting: Formatting) -> tuple[int, int | None]:
+    """The `ink` and `backdrop` of a run. Under a highlight, the automatic colour stays black."""
     highlight = attribute_of(formatting.get(f"{W}highlight"))
-    if highlight not in (None, "none"):
-        return is_black(formatting.get("colour") or 0), highlight == "black"
-    fill = shading(formatting.get(f"{W}shd"))
-    return is_black(formatting.get("own_colour")), None if fill is None else is_black(fill)
+    if highlight is not None and highlight != "none":
+        return formatting.get("colour") or 0, HIGHLIGHTS.get(highlight, UNKNOWN)
+    ink = formatting.get("own_colour")
+    return UNKNOWN if ink is None else ink, backdrop_of(formatting.get(f"{W}shd"))
+
+
+def backdrop_of(element: Element | None) -> int | None:
+    """The colour that a `w:shd` element puts behind text, which is unknown for a pattern; None if it puts none."""
+    pattern = attribute_of(element)
+    if pattern in (None, "clear", "nil"):
+        return shading(element)
+    return UNKNOWN if pattern != "solid" else shading(element) or 0
 
 
 def shading(element: Element | None) -> int | None:
@@ -191,6 +205,7 @@ def paragraph_formatting(properties: Element | None) -> Formatting:
             result["tabs"] = _tab_stops(child)
         elif tag == f"{W}shd":
             result["fill"] = shading(child)
+            result["backdrop"] = backdrop_of(child)
         elif tag == f"{W}pageBreakBefore":
             result["page_break"] = is_on(child)
         elif tag == f"{W}contextualSpacing":
