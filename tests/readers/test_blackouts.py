@@ -169,7 +169,7 @@ def test_blacked_out_on_a_web_page(data):
     [
         page("<span class=light style='background:black'>Quigley</span>"),
         page("<span style='background:black;color:ivory'>Quigley</span>"),
-        page("<span style='background:black'>Quigley</span>", "class=light"),
+        page("<span style='background:black'>Quigley</span>", "class=light style='background:navy'"),
         page("<span style='background:rgba(0, 0, 0, 0.05)'>Quigley</span>"),
         page("<span style='background:#0000'>Quigley</span>"),
         page("Quigley", "style='background:black'"),  # a rule that is not known may make it white

@@ -16,13 +16,12 @@ BLOCK_TAGS = _SITE_TAGS | {
     "main", "body", "html", "center", "dl", "figure", "form", "fieldset", "details", "thead", "tbody", "tfoot", "tr",
     "td", "th",
 }  # fmt: skip
-_SKIPPED_TAGS = frozenset({
+SKIPPED_TAGS = frozenset({
     "script", "style", "noscript", "template", "head", "title", "meta", "link", "svg", "math", "object", "iframe",
     "button", "input", "select", "textarea", "label", "audio", "video", "canvas", "map", "datalist", "colgroup",
 })  # fmt: skip
 
 _PLAIN_TEXT = ".//text()[not(ancestor::*[self::a or self::h2 or self::h3 or self::h4 or self::script])]"
-_HIDDEN_STYLE = regex.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", regex.IGNORECASE)
 _PAGE_BREAK_STYLE = regex.compile(
     r"page-break-(?:before|after)\s*:\s*always|break-(?:before|after)\s*:\s*page", regex.IGNORECASE
 )
@@ -43,13 +42,10 @@ _SITE_CLASS = regex.compile(
 
 def is_skipped(element: HtmlElement) -> bool:
     """Whether an element is not text, is hidden, or is a control of the page such as a link "Back to top"."""
-    if element.tag in _SKIPPED_TAGS or element.get("hidden") is not None or element.get("aria-hidden") == "true":
+    if element.tag in SKIPPED_TAGS or element.get("hidden") is not None or element.get("aria-hidden") == "true":
         return True
     if element.tag == "li":  # Modern.gov lists an item's links ("Webcast for 5.") in this class
         return "mgActionList" in (element.getparent().get("class") or "") and _is_all_links(element)
-    style = element.get("style")
-    if style and _HIDDEN_STYLE.search(style):
-        return True
     return element.tag == "a" and _TOOL_LINK.fullmatch(element.text or "") is not None
 
 

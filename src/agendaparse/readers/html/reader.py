@@ -11,10 +11,10 @@ from agendaparse.document import Document, ItemLink
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
-from agendaparse.readers.html.blackouts import remove_blackouts
 from agendaparse.readers.html.elements import mark_menus_after_items
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
+from agendaparse.readers.html.invisible import remove_invisible
 from agendaparse.readers.html.item_page import as_meeting_page
 from agendaparse.readers.html.item_table import is_named_table
 from agendaparse.readers.html.links import base_url, page_url, resolved
@@ -22,7 +22,7 @@ from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
 from agendaparse.readers.html.tables import check_table_sizes
-from agendaparse.readers.invisible import invisible_words
+from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
@@ -65,9 +65,8 @@ def read_html(text: str) -> Document:
         document.drawn = False
         document.page_count = len(document.pages)
         return document
+    report_invisible(document, remove_invisible(root), root.xpath("//body//text()[not(parent::script)]"))
     inline_class_styles(root)
-    if blacked_out := remove_blackouts(root):
-        document.notes.append(invisible_words(blacked_out))
     document.url = page_url(text, root)
     base = base_url(root, document.url)
     mark_menus_after_items(root)

@@ -45,7 +45,7 @@ _ELEMENT_STYLES = {
     "b": "bold", "strong": "bold", "i": "italic", "em": "italic", "u": "underlined", "ins": "underlined",
     "s": "struck", "strike": "struck", "del": "struck", "sup": "raised",
 }  # fmt: skip
-_UNREADABLE = (RecursionError, ValueError)  # from tinycss2, for very deep brackets, endless numbers and "color()"
+UNREADABLE = (RecursionError, ValueError)  # from tinycss2, for very deep brackets, endless numbers and "color()"
 _RGB_SPACES = ("srgb", "hsl", "hwb")  # which tinycss2 can convert to RGB
 
 
@@ -137,10 +137,10 @@ class StyleSheet:
 
     def read(self, sheet: str) -> None:
         """Add the class rules of a style sheet."""
-        with suppress(*_UNREADABLE):
+        with suppress(*UNREADABLE):
             for rule in tinycss2.parse_stylesheet(sheet, skip_comments=True):
                 names = _CLASS.findall(tinycss2.serialize(rule.prelude)) if rule.type == "qualified-rule" else []
-                declarations = _declarations_in(rule.content) if names else {}
+                declarations = declarations_in(rule.content) if names else {}
                 for name in names:
                     self._classes[name] = self._classes.get(name, {}) | declarations
 
@@ -179,12 +179,13 @@ def inline_class_styles(root: HtmlElement) -> None:
 @lru_cache(maxsize=1024)
 def parse_declarations(text: str) -> Declarations:
     """Parse "name: value; name: value". The result is shared, so it must not be changed."""
-    with suppress(*_UNREADABLE):
-        return _declarations_in(text)
+    with suppress(*UNREADABLE):
+        return declarations_in(text)
     return {}
 
 
-def _declarations_in(block: str | list[Node]) -> Declarations:
+def declarations_in(block: str | list[Node]) -> Declarations:
+    """The declarations in the block of a rule."""
     found = [node for node in tinycss2.parse_blocks_contents(block, skip_comments=True) if node.type == "declaration"]
     found.sort(key=lambda node: node.important)  # the last one wins
     return {node.lower_name: tinycss2.serialize(node.value).strip() for node in found}
@@ -222,7 +223,7 @@ def parse_transform(declarations: Declarations) -> tuple[float, int]:
 @lru_cache(maxsize=256)
 def read_colour(text: str) -> int | None:
     """The first colour in a CSS value such as "#c00" or "firebrick url(a.png)", as 0xRRGGBB; None if there is none."""
-    with suppress(*_UNREADABLE):
+    with suppress(*UNREADABLE):
         return _first_colour(tinycss2.parse_component_value_list(text))
     return None
 
