@@ -128,7 +128,7 @@ ENTRIES = (
     CatalogueEntry(
         "invisible-text-removed",
         "info",
-        "Invisible text (blacked out, in the background colour, or covered by a box) was left out.",
+        "Invisible text (hidden, covered, in the background colour, or marked for redaction) was left out.",
         "Nothing, if you want what is printed. A PDF viewer can still select the text in the cited area.",
     ),
     CatalogueEntry(

@@ -20,9 +20,9 @@ _DESCRIPTIONS = ("Title", "Subject", "Keywords", "Author")
 _TELLING_WORD = regex.compile(r"[^\W_]{3,}+")
 
 
-def is_black(colour: int | None) -> bool:
+def is_black(colour: int) -> bool:
     """Whether a colour is so dark that it cannot be read on black, nor black on it."""
-    return colour is not None and max(colour >> 16, colour >> 8 & 0xFF, colour & 0xFF) <= MAX_BLACK_CHANNEL
+    return max(colour >> 16, colour >> 8 & 0xFF, colour & 0xFF) <= MAX_BLACK_CHANNEL
 
 
 @lru_cache(maxsize=1024)

@@ -16,19 +16,20 @@ import pikepdf
 import pypdfium2
 import pypdfium2.raw as c
 
-from agendaparse.document import Box, Document, Notice, Page, Tag
+from agendaparse.document import Box, Document, Notice, Page, Run, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, MissingExtraError, UsageError
 from agendaparse.limits import MAX_PAGES
-from agendaparse.readers.invisible import count_words, invisible_words
+from agendaparse.readers.invisible import count_words, invisible_words, remove_from_titles
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
-from agendaparse.readers.pdf.blackouts import close_gaps
+from agendaparse.readers.pdf.covered_gaps import close_gaps
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import name_hidden_layers
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
+from agendaparse.readers.pdf.ocr_layers import drop_repeated_layers
 from agendaparse.readers.pdf.opening import encodable_password, open_structure, opened, reason_of, release_freed_memory
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.page_counter import PageCounter
@@ -88,6 +89,7 @@ def read_pdf(
 
         read: list[Page] = []
         for page in _read_pages(document, structure, hidden_layers, numbers):
+            drop_repeated_layers(page)
             read.append(page)
             if engine != "pdfplumber":
                 counter.count_unless_scanned(page)
@@ -133,6 +135,8 @@ def read_pdf(
             text_layer=_text_layer(read),
             notes=notes,
         )
+    invisible = (run.text for page in read for run in _unseen(page))
+    remove_from_titles(result, invisible, (run.text for page in read for run in page.shown_runs))
     if len(read) >= LONG_DOCUMENT_PAGES:
         release_freed_memory()
     counter.count_all(read)
@@ -171,7 +175,7 @@ def _read_pages(
 ) -> Iterator[Page]:
     """Read the pages with PDFium. Other threads can use it between two pages."""
     with pdfium_lock():
-        scanner = PageScanner(document, hidden_layers)
+        scanner = PageScanner(document, structure, hidden_layers)
     guard = Guard(structure) if structure else None
     checks = guard.check_pages(numbers) if guard else repeat((None, False))
     for number, (problem, refused) in zip(numbers, checks, strict=False):
@@ -278,8 +282,18 @@ def _undecodable_text(pages: list[Page], undecodable: set[int], *, ocr: bool) ->
 def _invisible_text(pages: list[Page]) -> Iterator[Notice]:
     """A note for each page with words that were left out."""
     for page in pages:
-        if words := sum(count_words(run.text) for run in page.invisible):
-            yield invisible_words(words, page.number, Box.around(run.box for run in page.invisible))
+        unseen = _unseen(page)
+        if words := sum(count_words(run.text) for run in unseen):
+            yield invisible_words(words, page.number, Box.around(run.box for run in unseen))
+        elif page.redactions:  # on a scan, whose words are not known
+            message = f"What PDF page {page.number} marks for redaction was left out."
+            yield Notice("invisible-text-removed", message, page.number, Box.around(page.redactions))
+
+
+def _unseen(page: Page) -> list[Run]:
+    """The text of a page that is not read: covered, in the colour of its background, or hidden and not a scan's."""
+    hidden = [run for run in page.runs if run.hidden]
+    return page.invisible + hidden if hidden and not page.has_text_layer else page.invisible
 
 
 def _attachments(structure: pikepdf.Pdf | None) -> Iterator[Notice]:

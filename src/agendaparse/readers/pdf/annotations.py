@@ -1,21 +1,27 @@
-"""Read the annotations that a viewer prints with a page: form values, typed notes and strike-outs.
+"""Read the annotations that a viewer prints with a page: form values, typed notes, edits and marks for redaction.
 
 They are not in the page's content. They are added as runs and rules, so that layout treats them as printed.
 """
 
 from __future__ import annotations
 
+import ctypes
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
+import pikepdf
 import pypdfium2.raw as c
 
 from agendaparse import limits
 from agendaparse.document import Box, Page, Run, Shape, Style
 from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.grammar.text_widths import length_of
+from agendaparse.readers.pdf.edits import Insertion
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.metadata import read_utf16
+from agendaparse.readers.pdf.textpage import Rect
+from agendaparse.runtime.interruptions import suppress_failures
 
 FONT = "Helvetica"
 DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
@@ -24,39 +30,112 @@ MAX_SIZE_SHARE = 0.75  # for a size that is chosen here, relative to the height 
 LEADING = 1.15  # ems
 FIRST_BASELINE = 0.85  # ems below the top of the first line
 MARGIN_PT = 2.0  # between the edge of a field and its text
+MAX_FORMATTED_CHARS = 10  # a longer part of a field's value is what fits in it, and not a rounded number
 MAX_ANNOTATIONS = 5_000  # on one page
 
+_TICK_BOXES = ("☐", "☒")
 _HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
-_COVERING = (
-    *(c.FPDF_ANNOT_SQUARE, c.FPDF_ANNOT_CIRCLE, c.FPDF_ANNOT_POLYGON, c.FPDF_ANNOT_LINE, c.FPDF_ANNOT_POLYLINE),
-    *(c.FPDF_ANNOT_INK, c.FPDF_ANNOT_HIGHLIGHT, c.FPDF_ANNOT_FREETEXT, c.FPDF_ANNOT_STAMP, c.FPDF_ANNOT_REDACT),
-)
+_NOT_COVERING = (c.FPDF_ANNOT_LINK, c.FPDF_ANNOT_POPUP, c.FPDF_ANNOT_TEXT, c.FPDF_ANNOT_CARET)  # a note's icon moves
 _FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
 
 
-def add_annotations(page: c.FPDF_PAGE, to_page: Matrix, result: Page, forms: c.FPDF_FORMHANDLE | None) -> None:
-    """Add the visible annotations of an open page to `result`. `forms` is the document's form environment, if any."""
+def add_marks(page: c.FPDF_PAGE, to_page: Matrix, result: Page, structure: pikepdf.Pdf | None) -> list[Insertion]:
+    """Add the strike-outs and marks for redaction of an open page to `result`, and return its insertions."""
+    insertions = []
+    for annotation, kind in _visible(page):
+        if kind == c.FPDF_ANNOT_STRIKEOUT:
+            for left, bottom, right, top in _marked_areas(annotation):
+                middle = (bottom + top) / 2
+                result.shapes.append(Shape("rule", box_of(to_page, left, middle - 0.25, right, middle + 0.25), 0))
+        elif kind == c.FPDF_ANNOT_REDACT:
+            position = c.FPDFPage_GetAnnotIndex(page, annotation)
+            areas = _areas_to_redact(structure, result.number, position) or [_rect(annotation)]
+            _paint_white(annotation, areas)
+            result.redactions += [box_of(to_page, *area) for area in areas]
+        elif kind == c.FPDF_ANNOT_CARET and (words := " ".join(_string_value(annotation, b"Contents").split())):
+            insertions.append(Insertion(words, box_of(to_page, *_rect(annotation))))
+    return insertions
+
+
+def add_typed_text(
+    page: c.FPDF_PAGE,
+    to_page: Matrix,
+    result: Page,
+    forms: c.FPDF_FORMHANDLE | None,
+    read_flattened: Callable[[], Page | None],
+) -> None:
+    """Add the form fields and typed notes of an open page to `result`.
+
+    Args:
+        page: The open page.
+        to_page: Transformation from user space to the page as it is read.
+        result: The page's own content.
+        forms: The document's form environment, if any.
+        read_flattened: Reads the page with its annotations as content.
+    """
     left = limits.MAX_ANNOTATION_CHARACTERS
+    own: set[tuple[str, Box]] | None = None
     for annotation, kind in _visible(page):
         if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT) and left >= 0:
             is_field = kind == c.FPDF_ANNOT_WIDGET
             text = _field_value(annotation, forms) if is_field else _string_value(annotation, b"Contents").strip()
-            result.runs.extend(_text_runs(annotation, text[:left], to_page))
+            box = box_of(to_page, *_rect(annotation))
+            if text and text not in _TICK_BOXES and (flat := read_flattened()):
+                own = own or {(run.text, run.box) for run in result.runs + result.invisible}
+                shown, covered = (_drawn_in(box, runs, own) for runs in (flat.runs, flat.invisible))
+                result.invisible += covered
+                is_marked = any(box.overlap(area) for area in result.redactions)
+                text = _as_shown(text, shown, is_covered=bool(covered) or is_marked)
+            result.runs.extend(_text_runs(annotation, text[:left], box))
             if (left := left - len(text)) < 0:
                 result.problem = (
                     f"The notes and fields of the page have more than {limits.MAX_ANNOTATION_CHARACTERS:,} characters; "
                     "the rest was not read."
                 )
-        elif kind == c.FPDF_ANNOT_STRIKEOUT:
-            result.shapes.extend(_strike_rules(annotation, to_page))
+
+
+def _drawn_in(box: Box, runs: list[Run], own: set[tuple[str, Box]]) -> list[Run]:
+    """The runs of a flattened page that the annotation in a box draws. `own` are those of the page itself."""
+    inside = [run for run in runs if run.in_xobject and box.overlap(run.box) and box.top < run.box.mid_y < box.bottom]
+    return [run for run in inside if (run.text, run.box) not in own]
+
+
+def _as_shown(stored: str, runs: list[Run], *, is_covered: bool) -> str:
+    """The text that a field shows: the name for a code, or a formatted number. A field that scrolls shows it all."""
+    shown = " ".join(" ".join(run.text for run in runs).split())
+    is_as_stored = "".join(shown.split()) in "".join(stored.split()) and len(shown) > MAX_FORMATTED_CHARS
+    is_legible = any(map(str.isalnum, shown)) and shown.isprintable() and "\ufffd" not in shown
+    is_same = shown.replace(" ", "") == "".join(stored.split())
+    return shown if is_covered or (is_legible and not is_as_stored and not is_same) else stored
 
 
 def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> Iterator[Box]:
     """The boxes of the annotations that may be painted over the text of an open page."""
-    rect = c.FS_RECTF()
     for annotation, kind in _visible(page):
-        if kind in _COVERING and c.FPDFAnnot_GetRect(annotation, rect):
-            yield box_of(to_page, rect.left, rect.bottom, rect.right, rect.top)
+        if kind not in _NOT_COVERING:
+            yield box_of(to_page, *_rect(annotation))
+
+
+def _areas_to_redact(structure: pikepdf.Pdf | None, number: int, position: int) -> list[Rect]:
+    """The stretches of text that a mark on a PDF page covers. PDFium gives only one box around them all."""
+    with suppress_failures(*STRUCTURE_ERRORS):
+        numbers = list(map(float, structure.pages[number - 1].Annots[position].QuadPoints)) if structure else []
+        corners = [(numbers[at : at + 8 : 2], numbers[at + 1 : at + 8 : 2]) for at in range(0, len(numbers), 8)]
+        return [(min(xs), min(ys), max(xs), max(ys)) for xs, ys in corners]
+    return []
+
+
+def _paint_white(mark: c.FPDF_ANNOTATION, areas: list[Rect]) -> None:
+    """Make a mark a cover in the open document, so that neither the test of visibility nor OCR sees under it."""
+    boxes = " ".join(f"{x0:f} {y0:f} {x1 - x0:f} {y1 - y0:f} re f" for x0, y0, x1, y1 in areas)
+    stream = ctypes.create_string_buffer(f"1 g {boxes}\0".encode("utf-16-le"))
+    c.FPDFAnnot_SetAP(mark, c.FPDF_ANNOT_APPEARANCEMODE_NORMAL, ctypes.cast(stream, c.FPDF_WIDESTRING))
+
+
+def _rect(annotation: c.FPDF_ANNOTATION) -> Rect:
+    rect = c.FS_RECTF()
+    c.FPDFAnnot_GetRect(annotation, rect)
+    return rect.left, rect.bottom, rect.right, rect.top
 
 
 def _visible(page: c.FPDF_PAGE) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
@@ -70,12 +149,8 @@ def _visible(page: c.FPDF_PAGE) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
                 c.FPDFPage_CloseAnnot(annotation)
 
 
-def _text_runs(annotation: c.FPDF_ANNOTATION, text: str, to_page: Matrix) -> Iterator[Run]:
+def _text_runs(annotation: c.FPDF_ANNOTATION, text: str, box: Box) -> Iterator[Run]:
     """The text of a field or note, as one run for each line."""
-    rect = c.FS_RECTF()
-    if not text or not c.FPDFAnnot_GetRect(annotation, rect):
-        return
-    box = box_of(to_page, rect.left, rect.bottom, rect.right, rect.top)
     size = _font_size(annotation, box)
     style = Style(FONT, round(max(size, 1.0), 2), False, False, 0)
     lines = list(_wrapped(text, 1.02 * box.width, style.size))  # viewers leave hardly any margin
@@ -99,7 +174,7 @@ def _field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE | None) -> s
     """The text of a form field, or a symbol for a check box."""
     state = _string_value(field, b"AS")  # check boxes have a state, push buttons do not
     if state:
-        return "☐" if state == "Off" else "☒"
+        return _TICK_BOXES[state != "Off"]
     if _string_value(field, b"FT") in ("Btn", "Sig"):
         return ""
     return (_string_value(field, b"V") or (_shared_field_value(field, forms) if forms else "")).strip()
@@ -126,15 +201,14 @@ def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
             yield " ".join(words)
 
 
-def _strike_rules(annotation: c.FPDF_ANNOTATION, to_page: Matrix) -> Iterator[Shape]:
-    """A rule through each stretch of text that is struck out."""
+def _marked_areas(annotation: c.FPDF_ANNOTATION) -> Iterator[Rect]:
+    """The stretches of text that an annotation marks."""
     corners = c.FS_QUADPOINTSF()
     for i in range(min(c.FPDFAnnot_CountAttachmentPoints(annotation), MAX_ANNOTATIONS)):
         if c.FPDFAnnot_GetAttachmentPoints(annotation, i, corners):
             xs = corners.x1, corners.x2, corners.x3, corners.x4
             ys = corners.y1, corners.y2, corners.y3, corners.y4
-            middle = (min(ys) + max(ys)) / 2
-            yield Shape("rule", box_of(to_page, min(xs), middle - 0.25, max(xs), middle + 0.25), 0)
+            yield min(xs), min(ys), max(xs), max(ys)
 
 
 def _string_value(annotation: c.FPDF_ANNOTATION, key: bytes) -> str:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import ctypes
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import pypdfium2.raw as c
 
-from agendaparse.document import Link
+from agendaparse.document import Link, Page
 from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.suspects import middle_of
 
 
 def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> Iterator[Link]:
@@ -28,6 +29,11 @@ def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> 
             yield Link(box, uri=buffer.value.decode("utf-8", "replace"))
         elif (number := page_of(document, c.FPDFLink_GetDest(document, link), action)) is not None:
             yield Link(box, page=number)
+
+
+def without_covered(links: Iterable[Link], page: Page) -> list[Link]:
+    """The links that have no invisible words. An address may spell them out."""
+    return [link for link in links if not any(link.box.overlap(middle_of(run)) for run in page.invisible)]
 
 
 def page_of(document: c.FPDF_DOCUMENT, target: c.FPDF_DEST, action: c.FPDF_ACTION) -> int | None:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
+from math import hypot
 
 import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page, Shape
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
+from agendaparse.readers.pdf.suspects import Paint
 
 MAX_SEGMENTS = 4_000  # of one path
 MIN_CORNERS = 4
@@ -110,6 +112,21 @@ class ObjectReader:
         points = tuple(point for subpath in subpaths for point in subpath.points) if is_icon else ()
         return [Shape("drawing", bounds, fill, stroke, points, mcid)]
 
+    def paints(self, handle: int, container: Matrix, shapes: Sequence[Shape]) -> list[Paint]:
+        """Those of a path's `shapes` that can hide text: all that are filled, and the strokes of a thick pen."""
+        paints = [
+            Paint(shape.kind, shape.box, shape.fill, handle)
+            for shape in shapes
+            if shape.fill is not None and (shape.kind == "area" or shape.kind == "drawing")
+        ]
+        if paints or not shapes or shapes[0].stroke is None:
+            return paints
+        bindings.get_stroke_width(handle, self._float_addresses[0])
+        width = self._floats[0]
+        if width * hypot(*self.matrix(handle, container)[:2]) <= MAX_RULE_THICKNESS_PT:
+            return []
+        return [Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle)]
+
     def _subpaths(self, handle: int, count: int, matrix: Matrix) -> list[_Subpath]:
         subpaths: list[_Subpath] = []
         for index in range(count):
@@ -127,6 +144,12 @@ class ObjectReader:
     def _point(self, segment: int) -> Point:
         bindings.get_point(segment, *self._float_addresses[:2])
         return self._floats[0], self._floats[1]
+
+
+def is_thin(shape: Shape) -> bool:
+    """Whether a shape is a thin rule. The box of a thick line is its centre line, which has no area."""
+    x0, top, x1, bottom = shape.box
+    return shape.kind == "rule" and (shape.stroke is None or (x0 < x1 and top < bottom))
 
 
 def _is_outside(box: Box, area: Box) -> bool:

@@ -12,7 +12,6 @@ import pypdfium2
 import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page
-from agendaparse.readers.invisible import MAX_BLACK_CHANNEL
 from agendaparse.readers.pdf.lock import pdfium_lock
 
 if TYPE_CHECKING:
@@ -20,7 +19,6 @@ if TYPE_CHECKING:
 
 MAX_SIDE_PX = 2000
 PIXELS_PER_POINT = 1.5
-_BLACK_VALUES = bytes(range(MAX_BLACK_CHANNEL + 1))
 
 
 def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, region: Box | None = None) -> Image:
@@ -68,10 +66,8 @@ class Raster:
         pixels: Blue, green, red and an unused byte for each pixel; empty if PDFium cannot allocate them.
     """
 
-    def __init__(
-        self, handle: c.FPDF_PAGE, page: Page, region: Box, earlier: Raster | None = None, *, annotations: bool = True
-    ) -> None:
-        """Render the region, or cut it from an `earlier` rendering of the page that contains it."""
+    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box, *, annotations: bool = True) -> None:
+        """Render the region."""
         self.region = region
         self._flags = c.FPDF_ANNOT if annotations else 0
         self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
@@ -79,8 +75,12 @@ class Raster:
         self._left, self._top, right, bottom = self._in_pixels(region)
         self._width = right - self._left
         self._height = bottom - self._top
-        cut = b"".join(earlier.rows(region)) if earlier else b""
-        self.pixels: bytes = cut if cut and len(cut) == 4 * self._width * self._height else self._render(handle)
+        self.pixels = self._render(handle)
+
+    @property
+    def size(self) -> tuple[int, int]:
+        """The width and height in pixels."""
+        return self._width, self._height
 
     def rows(self, box: Box) -> Iterator[bytes]:
         """The rows of the pixels that a box touches."""
@@ -91,11 +91,12 @@ class Raster:
             for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
                 yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
 
-    def is_black(self, box: Box) -> bool:
-        """Whether a box is on the page and all its pixels are black."""
-        rows = self.rows(box)
-        first = next(rows, b"")
-        return bool(first) and _are_black(first) and _are_black(b"".join(rows))
+    def nearest_pixels(self, box: Box) -> tuple[int, int, int, int]:
+        """The edges of a box in pixels of the region. It has at least one."""
+        x0, top, x1, bottom = box
+        left, upper = round(x0 * self._scale) - self._left, round(top * self._scale) - self._top
+        right, lower = round(x1 * self._scale) - self._left, round(bottom * self._scale) - self._top
+        return left, upper, max(right, left + 1), max(lower, upper + 1)
 
     def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
         x0, top, x1, bottom = (edge * self._scale for edge in box)
@@ -112,7 +113,3 @@ class Raster:
             return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
         finally:
             c.FPDFBitmap_Destroy(bitmap)
-
-
-def _are_black(pixels: bytes) -> bool:
-    return not any(pixels[channel::4].translate(None, _BLACK_VALUES) for channel in range(3))

@@ -10,20 +10,22 @@ import ctypes
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property, partial
 from math import sqrt
 from typing import NamedTuple
 
 import pypdfium2.raw as c
+from pikepdf import Pdf
 from pypdfium2 import PdfDocument
 
 from agendaparse import limits
-from agendaparse.document import Box, Image, Page, Run, Shape, Style
+from agendaparse.document import Image, Page, Run, Shape, Style
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
-from agendaparse.readers.pdf.annotations import add_annotations, covering_boxes
-from agendaparse.readers.pdf.blackouts import find_barred, split_at_blackouts
+from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_boxes
+from agendaparse.readers.pdf.edits import apply_edits
+from agendaparse.readers.pdf.flattening import flattened
 from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
 from agendaparse.readers.pdf.gaps import (
     Part,
@@ -47,15 +49,15 @@ from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
 from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
 from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
-from agendaparse.readers.pdf.links import read_links
+from agendaparse.readers.pdf.links import read_links, without_covered
 from agendaparse.readers.pdf.matrix import Matrix, page_matrix
-from agendaparse.readers.pdf.objects import ObjectReader, marked_content_id
-from agendaparse.readers.pdf.rendering import Raster
+from agendaparse.readers.pdf.objects import ObjectReader, is_thin, marked_content_id
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.superscripts import split_superscripts
+from agendaparse.readers.pdf.suspects import Paint, find_suspects
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
-from agendaparse.readers.pdf.visibility import Stretches, find_suspects, split_by_visibility
+from agendaparse.readers.pdf.visibility import split_by_visibility
 
 MAX_FORM_DEPTH = 8
 MAX_FONT_NAME_BYTES = 256
@@ -96,7 +98,8 @@ class OpenPage:
         to_page: The transformation from user space to points from the top left of the page as displayed.
         result: What has been read so far.
         fonts, widths: By the address of the font, which may belong to another font on the next page.
-        shapes_before: For each `DrawnText`, the number of shapes that were drawn before it.
+        paints: What is drawn that can hide text.
+        paints_before: For each `DrawnText`, how many of them were drawn before it.
         shadings: The area of each gradient that is painted without a path.
     """
 
@@ -106,7 +109,8 @@ class OpenPage:
     result: Page
     fonts: dict[int, Font] = field(default_factory=dict)
     widths: dict[int, Widths] = field(default_factory=dict)
-    shapes_before: list[int] = field(default_factory=list)
+    paints: list[Paint] = field(default_factory=list)
+    paints_before: list[int] = field(default_factory=list)
     shadings: list[Shape] = field(default_factory=list)
 
     @cached_property
@@ -122,8 +126,12 @@ class OpenPage:
 class PageScanner:
     """Reads the pages of an open PDFium document."""
 
-    def __init__(self, document: PdfDocument, hidden_layers: frozenset[str] = frozenset()) -> None:
+    def __init__(
+        self, document: PdfDocument, structure: Pdf | None = None, hidden_layers: frozenset[str] = frozenset()
+    ) -> None:
         """Objects on `hidden_layers` are skipped. The caller closes the document."""
+        self._pdf = document
+        self._structure = structure
         self._document = document.raw
         self._forms = document.formenv and document.formenv.raw
         self._layers = Layers(hidden_layers) if hidden_layers else None
@@ -148,11 +156,16 @@ class PageScanner:
                 opened = OpenPage(handle, characters, to_page, page)
                 self._read_content(opened)
             colour_gradients(handle, page, opened.shadings, has_patterns=has_patterns)
-            add_annotations(handle, to_page, page, self._forms)
-            page.links = list(read_links(self._document, handle, to_page))
+            add_typed_text(handle, to_page, page, self._forms, cache(partial(self._read_flattened, index)))
+            page.links = without_covered(read_links(self._document, handle, to_page), page)
             return page
         finally:
             c.FPDF_ClosePage(handle)
+
+    def _read_flattened(self, index: int) -> Page | None:
+        """Read a page with its annotations as content, to learn what they show."""
+        with flattened(self._pdf, index) as copy:
+            return None if copy is None else PageScanner(copy).read(0)
 
     def _read_content(self, page: OpenPage) -> None:
         runs = page.result.runs
@@ -160,7 +173,9 @@ class PageScanner:
         to_page = page.to_page
         join_accents(characters, to_page)
         mark_unknown_glyphs(characters)
-        texts = _without_invisible(self._read_objects(page), page)
+        texts = self._read_objects(page)
+        insertions = add_marks(page.handle, to_page, page.result, self._structure)
+        texts = _without_invisible(texts, page)
         edges = page.vertical_edges
         parts: list[Part] = []
         widths = {font.name: Widths(address) for address, font in page.fonts.items()}
@@ -178,6 +193,7 @@ class PageScanner:
         for run, _, _ in parts:
             if not (runs and merge(runs[-1], run, edges)):
                 runs.append(run)
+        apply_edits(page.result, insertions, parts, characters, to_page)
 
     def _read_objects(self, page: OpenPage) -> list[DrawnText]:
         """Add the shapes and images to the page, and return its text."""
@@ -232,14 +248,19 @@ class PageScanner:
     def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
         mcid = marked_content_id(handle, form)
         if kind == c.FPDF_PAGEOBJ_PATH:
-            page.result.shapes += self._objects.shapes(handle, container, mcid)
+            shapes = self._objects.shapes(handle, container, mcid)
+            page.result.shapes += shapes
+            if len(shapes) != 1 or not is_thin(shapes[0]):  # most paths are borders
+                page.paints += self._objects.paints(handle, container, shapes)
         elif kind == c.FPDF_PAGEOBJ_SHADING:
             page.shadings.append(Shape("area", self._objects.bounds(handle, container), mcid=mcid))
+            page.paints.append(Paint("picture", page.shadings[-1].box, handle=handle))
         elif kind == c.FPDF_PAGEOBJ_IMAGE:
             image = Image(self._objects.bounds(handle, container), mcid=mcid)
             if is_icon_sized(image.box):
                 image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
             page.result.images.append(image)
+            page.paints.append(Paint("picture", image.box, handle=handle))
 
     def _read_text(
         self, page: OpenPage, handle: int, raw: str, start: int, container: Matrix, form: int | None
@@ -256,7 +277,7 @@ class PageScanner:
             run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
         run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
         parts = split_superscripts((run, raw, start), page.characters, page.to_page)
-        page.shapes_before += [len(page.result.shapes)] * len(parts)
+        page.paints_before += [len(page.paints)] * len(parts)
         widths = page.widths.setdefault(font, Widths(font))
         stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
         return [(part, is_loose(part[0], widths, stretch)) for part in parts]
@@ -315,27 +336,14 @@ class PageScanner:
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
-    annotations = list(covering_boxes(page.handle, page.to_page))
-    runs = [part[0] for part, _ in texts]
-    shown: Raster | None = None
-    if suspects := find_suspects(runs, page.shapes_before, page.result, annotations):
-        parts = [texts[index][0] for index in suspects]
-        shown = Raster(page.handle, page.result, Box.around(runs[index].box for index in suspects))
-        split = split_by_visibility(parts, shown, page.handle, page.result, page.characters, page.to_page)
-        texts = _keep_visible(texts, zip(suspects, split, strict=True), page.result)
-        runs = [part[0] for part, _ in texts]
-    if barred := find_barred(runs, page.result, annotations):
-        parts = [texts[index][0] for index in barred]
-        raster = Raster(page.handle, page.result, Box.around(runs[index].box for index in barred), shown)
-        split = (split_at_blackouts(part, raster, page.characters, page.to_page) for part in parts)
-        texts = _keep_visible(texts, zip(barred, split, strict=True), page.result)
-    return texts
-
-
-def _keep_visible(texts: list[DrawnText], split: Iterable[tuple[int, Stretches]], page: Page) -> list[DrawnText]:
-    """Replace the texts at some indices by their visible stretches."""
+    paints = page.paints + [Paint("area", box) for box in covering_boxes(page.handle, page.to_page)]
+    found = find_suspects([part[0] for part, _ in texts], page.paints_before, paints, page.result)
+    if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
+        return texts
     kept = [[text] for text in texts]
-    for index, (visible, invisible) in split:
-        kept[index] = [(part, texts[index][1]) for part in visible]
-        page.invisible += [run for run, _, _ in invisible]
+    for at, (visible, invisible) in split_by_visibility(
+        suspects, page.handle, page.result, page.characters, page.to_page
+    ):
+        kept[at] = [(part, texts[at][1]) for part in visible]
+        page.result.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

@@ -1,0 +1,155 @@
+"""Find the text that may be invisible, from what is painted at its place. Most pages have none."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from typing import Literal, NamedTuple
+
+from agendaparse.document import Box, Page, Run
+from agendaparse.document.source import MIN_IMAGE_SHARE
+from agendaparse.readers.invisible import WHITE, is_same_colour, names_its_fill
+from agendaparse.utils.grouping import group_pairs
+
+SIDEWAYS = (90, 270)
+MIDDLE_EMS = 0.18  # on either side of the middle of a line: the band in which its letters are told apart
+MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
+MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
+MAX_COMPARISONS = 500_000  # of paint with text on one page
+
+
+class Paint(NamedTuple):
+    """Something that is drawn and is large enough to hide text.
+
+    Attributes:
+        kind: An `area` fills its box, a `drawing` may not. A gradient counts as a `picture`.
+        box: Its bounds.
+        colour: Its colour, if it has only one.
+        handle: Its page object; 0 for an annotation.
+    """
+
+    kind: Literal["area", "drawing", "picture"]
+    box: Box
+    colour: int | None = None
+    handle: int = 0
+
+
+class Suspect(NamedTuple):
+    """A run that may be invisible.
+
+    Attributes:
+        position: Its index among the runs.
+        covers: The boxes of what is over it.
+        copies: The pictures and drawings that may show its words in its stead, as a scan does for its text layer.
+        is_indivisible: Whether only a picture of the whole page is over it, whose words need not line up with its own.
+        is_overprinted: Whether another suspect is printed on its cover.
+    """
+
+    position: int
+    covers: list[Box]
+    copies: frozenset[int]
+    is_indivisible: bool
+    is_overprinted: bool = False
+
+
+def find_suspects(
+    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
+) -> list[Suspect]:
+    """The runs that have paint over them, or may have the colour of what is under them.
+
+    Args:
+        runs: The text of a page in drawing order.
+        paints_before: For each run, how many of the `paints` were drawn before it.
+        paints: The rest of the page, in drawing order.
+        page: The page with its images.
+    """
+    suspects = list(_suspects(runs, paints_before, paints, page))
+    texts = [runs[suspect.position] for suspect in suspects]
+    if not any(is_letter(character) for run in texts for character in run.text):
+        return []
+    places = [paints_before[suspect.position] for suspect in suspects]
+    overprinted = {low for low, high in _crossings(texts, [run.box for run in texts]) if places[low] < places[high]}
+    return [suspect._replace(is_overprinted=at in overprinted) for at, suspect in enumerate(suspects)]
+
+
+def _suspects(
+    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
+) -> Iterator[Suspect]:
+    crossing = group_pairs(_crossings(runs, [paint.box for paint in paints]))
+    is_scan = bool(crossing) and (page.mostly_images or 2 * sum([run.hidden for run in runs]) > len(runs))
+    for index in sorted({index for index, run in enumerate(runs) if run.style.colour}.union(crossing)):
+        run = runs[index]
+        order = crossing.get(index, [])
+        place = paints_before[index]
+        if run.hidden:  # a text layer is seen in its scan, whichever of them is drawn first
+            place = next((at + 1 for at in order if paints[at].kind == "picture"), place)
+        under = [paints[at] for at in order if at < place]
+        over = [paints[at] for at in order if at >= place]
+        is_indivisible = bool(over) and all(_is_picture_of_page(paint, page) for paint in over)
+        if (is_scan and over and not is_indivisible) if run.hidden else (over or _may_blend(run, under)):
+            # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
+            may_be_copied = is_scan or run.style.colour == WHITE
+            copies = [paint.handle for paint in under + over if may_be_copied and paint.kind != "area"]
+            yield Suspect(index, [paint.box for paint in over], frozenset(copies), is_indivisible and bool(copies))
+
+
+def is_letter(character: str) -> bool:
+    """Whether a character is a letter or digit, or an undecodable one that may be."""
+    return character.isalnum() or character == "\ufffd"
+
+
+def middle_of(run: Run) -> Box:
+    """The band along the middle of a run. A bar over it may leave the tips of the letters showing."""
+    box = run.box
+    half = MIDDLE_EMS * run.style.size
+    if run.rotation in SIDEWAYS:
+        return Box(box.mid_x - half, box.top, box.mid_x + half, box.bottom)
+    return Box(box.x0, box.mid_y - half, box.x1, box.mid_y + half)
+
+
+def _crossings(runs: Sequence[Run], paints: Sequence[Box]) -> Iterator[tuple[int, int]]:
+    """The index of a run and of a paint, for each paint that is on the middle of a run."""
+    if not paints:
+        return
+    boxes = [run.box for run in runs]
+    sideways = [index for index, run in enumerate(runs) if run.rotation in SIDEWAYS]
+    level = [index for index, run in enumerate(runs) if run.rotation not in SIDEWAYS]
+    heights = [(box.top + box.bottom) / 2 for box in boxes]
+    level.sort(key=heights.__getitem__)
+    heights = [heights[index] for index in level]
+    comparisons = 0
+    for at, paint in enumerate(paints):
+        x0, top, x1, bottom = paint
+        near = level[bisect_left(heights, top) : bisect_left(heights, bottom)] + sideways
+        if (comparisons := comparisons + len(near)) > MAX_COMPARISONS:
+            return
+        for index in near:
+            if boxes[index].x0 < x1 and boxes[index].x1 > x0 and _crosses(paint, runs[index]):
+                yield index, at
+
+
+def _crosses(paint: Box, run: Run) -> bool:
+    box = run.box
+    length = MIN_CROSSING_EMS * run.style.size
+    if run.rotation in SIDEWAYS:
+        return paint.x0 <= box.mid_x <= paint.x1 and paint.overlap_y(box) >= min(length, box.height / 2)
+    return paint.overlap_x(box) >= min(length, box.width / 2)
+
+
+def _is_picture_of_page(paint: Paint, page: Page) -> bool:
+    return paint.kind == "picture" and paint.box.width * paint.box.height > MIN_IMAGE_SHARE * page.width * page.height
+
+
+def _may_blend(run: Run, under: Sequence[Paint]) -> bool:
+    """Whether any of a run may have the colour of its background."""
+    if not any(map(is_letter, run.text)):
+        return False
+    colour = run.style.colour
+    for paint in reversed(under):
+        if paint.colour is None:
+            return colour == WHITE or paint.box.height <= MAX_BAR_PICTURE_PT
+        if is_same_colour(colour, paint.colour):
+            return not names_its_fill(run.text, paint.colour)
+        if paint.box.contains(run.box.mid_x, run.box.mid_y):
+            return False
+    return is_same_colour(colour, WHITE)

@@ -1,0 +1,167 @@
+"""One test of visibility for every kind of cover, on typed text, a scan's text and a form field."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import pikepdf
+import pypdfium2
+import pytest
+from pikepdf import Dictionary, Name
+from PIL import Image
+
+import agendaparse
+from agendaparse.layout.stages import prepare_pages
+from agendaparse.readers import read
+from tests.readers.pdf.build import pdf_of, text, with_annotations
+
+SENTENCE = "The tenant Quigley has paid no rent"
+LINE = text(SENTENCE)
+NAME = [149.5, 696, 186, 710]
+BOX = "149.5 696 36.5 14 re "
+ROUNDED = "149.5 696 m 186 696 l 186.5 700 186.5 706 186 710 c 149.5 710 l f "
+PHOTO = Image.effect_noise((40, 40), 80)
+WITHOUT_NAME = "The tenant has paid no rent"
+SCAN = pypdfium2.PdfDocument(pdf_of(LINE))[0].render(scale=2).to_pil()
+PAGE_PICTURE = "q 600 0 0 800 0 0 cm /P Do Q "
+LAYER = "q " + text(SENTENCE, more="3 Tr") + "Q "
+
+
+def words_of(data: bytes) -> tuple[str, bool]:
+    """The text that is laid out, and whether a removal is reported."""
+    document = read(data, ocr=False)
+    prepare_pages(document)
+    words = " ".join(run.text for run in document.pages[0].runs).split()
+    return " ".join(words), any(note.code == "invisible-text-removed" for note in document.notes)
+
+
+COVERS = {
+    "grey box": f"0.6 g {BOX} f",
+    "white rounded box": f"1 g {ROUNDED}",
+    "red marker": "1 0 0 RG 13 w 149.5 703 m 160 704 175 702 186 703 c S",
+    "scaled pen": "10 0 0 10 0 0 cm 1 G 1.3 w 14.95 70.3 m 18.6 70.3 l S",
+    "blue bar that leaves the tips of letters": "0 0 1 rg 149.5 699.5 36.5 6.5 re f",
+}
+NO_COVERS = {
+    "nothing": "",
+    "translucent box": f"/Half gs 1 0 0 rg {BOX} f",
+    "highlight": f"/Multiply gs 1 1 0 rg {BOX} f",
+    "frame": f"{BOX} S",
+    "thick frame": "4 w 90 690 200 28 re S",
+    "ring": "3 w 90 703 m 90 740 290 740 290 703 c 290 666 90 666 90 703 c S",
+    "opaque stroke of a watermark": "0.8 G 8 w 150 650 m 185 750 l S",
+}
+PAGES = {
+    "typed": lambda cover: pdf_of(LINE + cover),
+    "scan": lambda cover: pdf_of(PAGE_PICTURE + LAYER + cover, picture=SCAN),
+    "scan with the layer drawn last": lambda cover: pdf_of(f"{PAGE_PICTURE} q {cover} Q {LAYER}", picture=SCAN),
+    "scan over ordinary text": lambda cover: pdf_of(LINE + PAGE_PICTURE + cover, picture=SCAN),
+}
+
+
+@pytest.mark.parametrize("page", PAGES)
+@pytest.mark.parametrize("cover", COVERS)
+def test_covered_words_are_left_out(cover, page):
+    assert words_of(PAGES[page](COVERS[cover])) == (WITHOUT_NAME, True)
+
+
+@pytest.mark.parametrize("page", PAGES)
+@pytest.mark.parametrize("cover", NO_COVERS)
+def test_words_that_can_be_read_stay(cover, page):
+    assert words_of(PAGES[page](NO_COVERS[cover])) == (SENTENCE, False)
+
+
+@pytest.mark.parametrize(
+    ("content", "picture", "expected"),
+    [
+        (LINE + "q 36.5 0 0 120 149.5 650 cm /P Do Q", PHOTO, WITHOUT_NAME),
+        (LINE + PAGE_PICTURE, Image.new("RGB", (2, 2), "white"), ""),
+        (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "white"), ""),
+        (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "navy"), SENTENCE),
+        (PAGE_PICTURE + "/Clear gs " + LINE, SCAN, SENTENCE),  # text with effects
+        (LINE + "/Half gs q 300 0 0 200 50 600 cm /P Do Q", PHOTO, SENTENCE),
+        (f"q 1 g {ROUNDED} Q " + LINE, None, SENTENCE),
+        (f"q {ROUNDED} Q " + LINE, None, WITHOUT_NAME),
+        ("1 0 0 rg 90 690 200 30 re f " + text("Quigley"), None, ""),
+        (LINE + text("Moorings", y=600, more="3 Tr"), None, SENTENCE),
+    ],
+)
+def test_pictures_and_backgrounds(content, picture, expected):
+    is_reported = expected != SENTENCE or "Moorings" in content
+    assert words_of(pdf_of(content, picture=picture)) == (expected, is_reported)
+
+
+def test_text_on_a_cover_does_not_pass_for_the_text_under_it():
+    content = LINE + "q 1 g 90 696 200 14 re f Q " + text("Withdrawn by the Clerk today") + NO_COVERS["ring"]
+    assert words_of(pdf_of(content)) == ("Withdrawn by the Clerk today", True)
+
+
+def test_a_layer_that_misses_the_words_of_its_scan_is_kept():
+    layer = text(SENTENCE, more="3 Tr 130 Tz")
+    assert words_of(pdf_of(PAGE_PICTURE + layer + NO_COVERS["highlight"], picture=SCAN)) == (SENTENCE, False)
+
+
+def test_a_word_typed_on_a_scan_does_not_cost_its_text():
+    data = pdf_of(PAGE_PICTURE + LAYER + text("Approved", 300, 400), picture=SCAN)
+    assert words_of(data) == (f"{SENTENCE} Approved", False)
+
+
+@pytest.mark.parametrize("page", ["typed", "scan"])
+@pytest.mark.parametrize("corners", [{}, {"QuadPoints": [149.5, 710, 186, 710, 149.5, 696, 186, 696]}])
+def test_words_marked_for_redaction(page, corners):
+    mark = {"Subtype": Name.Redact, "Rect": [90, 690, 300, 720] if corners else NAME, **corners}
+    assert words_of(with_annotations(PAGES[page](""), mark)) == (WITHOUT_NAME, True)
+
+
+def test_a_mark_on_a_scan_without_text_is_reported():
+    data = with_annotations(pdf_of(PAGE_PICTURE, picture=SCAN), {"Subtype": Name.Redact, "Rect": NAME})
+    assert words_of(data) == ("", True)
+
+
+FIELD = {"T": "tenant", "DA": "/Helv 10 Tf 0 g"}
+
+
+def field(value: str, shown: str | None) -> dict:
+    look = {} if shown is None else {"AP": f"BT /F1 10 Tf 2 4 Td ({shown}) Tj ET"}
+    return {"Subtype": Name.Widget, "FT": Name.Tx, "Rect": [98, 696, 300, 710], "V": value, **look, **FIELD}
+
+
+@pytest.mark.parametrize(
+    ("cover", "expected"),
+    [
+        ({"Subtype": Name.Square, "IC": [1, 1, 1], "C": [1, 1, 1]}, WITHOUT_NAME),
+        ({"Subtype": Name.Redact}, WITHOUT_NAME),
+        ({"Subtype": Name.Square, "IC": [1, 1, 0], "C": [1, 1, 0], "CA": 0.3}, SENTENCE),
+    ],
+)
+def test_a_cover_on_a_form_field(cover, expected):
+    data = with_annotations(pdf_of(""), field(SENTENCE, SENTENCE), {"Rect": NAME, **cover})
+    assert words_of(data) == (expected, expected != SENTENCE)
+
+
+@pytest.mark.parametrize("cover", [{"Subtype": Name.Redact}, {"Subtype": Name.Square, "IC": [0, 0, 0]}])
+def test_a_cover_on_a_form_field_without_an_appearance(cover):
+    data = with_annotations(pdf_of(""), field(SENTENCE, None), {"Rect": [90, 690, 310, 720], **cover})
+    assert words_of(data) == ("", True)
+
+
+@pytest.mark.parametrize(
+    ("value", "shown", "expected"),
+    [("2", "refused", "refused"), ("0.045", "4.5%", "4.5%"), (SENTENCE, "The tenant Quigley", SENTENCE)],
+)
+def test_a_field_is_read_as_it_is_shown(value, shown, expected):
+    assert words_of(with_annotations(pdf_of(""), field(value, shown))) == (expected, False)
+
+
+@pytest.mark.parametrize(("cover", "is_secret"), [(f"{BOX} f", True), ("", False)])
+def test_links_bookmarks_and_titles_go_with_their_words(cover, is_secret):
+    link = {"Subtype": Name.Link, "Rect": NAME, "A": Dictionary(S=Name.URI, URI="https://example.org/quigley")}
+    with pikepdf.open(BytesIO(with_annotations(pdf_of(LINE + cover), link))) as pdf:
+        pdf.docinfo["/Title"] = "Rent of QUIGLEY"
+        with pdf.open_outline() as outline:
+            outline.root.append(pikepdf.OutlineItem("5 Tenant Quigley", 0))
+        pdf.save(out := BytesIO())
+    document = read(out.getvalue())
+    found = document.properties["Title"], document.outline[0].title, len(document.pages[0].links)
+    assert found == (("Rent of", "5 Tenant", 0) if is_secret else ("Rent of QUIGLEY", "5 Tenant Quigley", 1))
+    assert ("quigley" in agendaparse.parse(out.getvalue()).to_json().lower()) != is_secret

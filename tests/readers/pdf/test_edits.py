@@ -1,0 +1,72 @@
+"""An edited PDF is read as it now stands: without struck characters, with inserted words, and with one text layer."""
+
+from __future__ import annotations
+
+import pytest
+from pikepdf import Name
+from PIL import Image
+
+from agendaparse.grammar.text_widths import length_of
+from agendaparse.layout import lay_out
+from agendaparse.readers import read
+from tests.readers.pdf.build import page_of, pdf_of, text, with_annotations
+
+
+def x_after(words: str) -> float:
+    return 100 + 10 * length_of(words, "Helvetica", False)
+
+
+def edited(before: str, struck: str, after: str, inserted: str = "", overshoot: float = 0.0) -> str:
+    start, end = x_after(before) - overshoot, x_after(before + struck) + overshoot
+    rule = f"{start} 703 {end - start} 0.6 re f" if struck else ""
+    caret = {"Subtype": Name.Caret, "Rect": [end - 3, 696, end + 3, 703], "Contents": inserted}
+    data = with_annotations(pdf_of(text(before + struck + after) + rule), caret)
+    return " ".join(item.text for item in lay_out(read(data)).pages[0].items)
+
+
+@pytest.mark.parametrize(
+    ("parts", "expected"),
+    [
+        (("It will fill its till with ", "500", " 750 tokens"), "It will fill its till with 750 tokens"),
+        (("The plan was ", "dis", "approved"), "The plan was approved"),
+        (("A fee of 1", "2", "5,000"), "A fee of 15,000"),
+        (("", "The pool will stay shut for the whole of the winter until ", "May"), "May"),
+        (("Open on weekdays ", "and on Sundays", "."), "Open on weekdays."),
+        (("It was ", "not", " agreed", "", 5.5), "It was agreed"),
+        (("Held at ", "Mill Field", " in May", "the Forge"), "Held at the Forge in May"),
+        (("Held at ", "Mill Field", "", "the Forge"), "Held at the Forge"),
+        (("A fee of 1", "2", ",000", "5"), "A fee of 15,000"),
+        (("It was ", "", "agreed", "not"), "It was not agreed"),
+        (("It was", "", " agreed", "not"), "It was not agreed"),
+        (("Two bench", "", " were bought", "es"), "Two benches were bought"),
+    ],
+)
+def test_struck_and_inserted_characters(parts, expected):
+    assert edited(*parts) == expected
+
+
+def layer(lines: list[str], shift: float, *, by_word: bool) -> str:
+    return "".join(
+        text(f"{words} ", x_after(line[: line.index(words)]) + shift, 700 - 12 * number + shift, "3 Tr")
+        for number, line in enumerate(lines)
+        for words in (line.split() if by_word else [line])
+    )
+
+
+LINES = ["Members gave 500 to Scouts", "for one new tent", "before their summer camp"]
+
+
+@pytest.mark.parametrize(
+    "layers",
+    [
+        layer(LINES, 0, by_word=True),
+        layer(LINES, 0, by_word=True) + layer(LINES, 0.8, by_word=True),
+        layer(LINES, 0, by_word=False) + layer(LINES, 1.5, by_word=True),
+        layer(LINES[:2], 0, by_word=True) + layer(LINES, 1, by_word=False),
+        layer(LINES, 0, by_word=True) + layer(LINES, 1, by_word=True) + layer(LINES, 2, by_word=True),
+    ],
+    ids=["one", "two", "lines and words", "a part and the whole", "three"],
+)
+def test_one_layer_of_a_scan_is_read(layers):
+    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + layers, picture=Image.new("RGB", (2, 2)))
+    assert " ".join(run.text for run in page.runs).split() == " ".join(LINES).split()
