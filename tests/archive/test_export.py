@@ -93,7 +93,7 @@ def test_csv_escapes_formulas_but_not_numbers(archive: Archive, tmp_path: Path) 
     assert {path.name for path in written} == {path.name for path in tmp_path.glob("*.csv")}
     rows = {path.stem: list(csv.DictReader(path.open(encoding="utf-8", newline=""))) for path in written}
     assert {name: len(found) for name, found in rows.items()} == {
-        name: len(table) for name, table in archive.tables.items() if len(table)
+        name: len(table) for name, table in dict(archive.tables).items() if len(table)
     }
     formulas = {row["commentary"] for row in rows["rag_rows"] if row["ref"] == "CSAP 3.2"}
     assert formulas == {"'" + small.FORMULA}
@@ -128,7 +128,7 @@ def test_excel_has_a_sheet_per_table_and_no_formula(archive: Archive, tmp_path: 
     openpyxl = pytest.importorskip("openpyxl")
     (path,) = export(ArchiveRows(archive), "excel", tmp_path / "packs.xlsx")
     book = openpyxl.load_workbook(path)
-    assert book.sheetnames == ["contents", *(name for name, table in archive.tables.items() if len(table))]
+    assert book.sheetnames == ["contents", *(name for name, table in dict(archive.tables).items() if len(table))]
     for sheet in book:
         assert next(sheet.values).count("file") <= 1
         for row in sheet.iter_rows():

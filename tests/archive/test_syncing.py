@@ -38,7 +38,7 @@ def add(archive, folder, *months, **options):
 
 def counts(folder):
     with agendaparse.open_archive(folder) as archive:
-        found = {name: len(table) for name, table in archive.tables.items()}
+        found = {name: len(table) for name, table in dict(archive.tables).items()}
         found["hits"] = len(archive.search("inspected"))
         found["statuses"] = archive.sql("select status, count(*) from files group by 1 order by 1").fetchall()
         return found

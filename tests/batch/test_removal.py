@@ -333,7 +333,7 @@ def test_a_removal_that_is_killed_at_any_point_can_be_repeated(archive, tmp_path
     assert len(states) > 15
     for state in states:
         with agendaparse.open_archive(state) as opened:
-            sizes = {name: len(table) for name, table in opened.tables.items()}
+            sizes = {name: len(table) for name, table in dict(opened.tables).items()}
             assert sizes["agenda_items"] == 3
             assert len(opened.tables.decisions.named("text", "frozen")) >= 1
         remove_papers(state, "june.md")

@@ -111,7 +111,7 @@ def test_the_full_json_is_kept(store):
 
 def test_foreign_keys_hold_in_the_whole_archive(reference_archive):
     with agendaparse.open_archive(reference_archive) as archive:
-        rows = {name: table.rows() for name, table in archive.tables.items()}
+        rows = {name: table.rows() for name, table in dict(archive.tables).items()}
     ids = {name: {row["id"] for row in found} for name, found in rows.items()}
     for name, found in rows.items():
         keys = TABLES[name].foreign_keys.items()

@@ -157,7 +157,7 @@ def test_hits_and_tables_have_frames_and_table_names_complete(archive):
 
 
 def test_every_table_of_an_archive_shows_its_size_and_says_what_is_cut(archive):
-    for name, table in archive.tables.items():
+    for name, table in dict(archive.tables).items():
         text = str(table)
         assert text.startswith(f"{name}: {len(table)} row")
         assert not len(table) or f"Showing {min(len(table), 10)} of {len(table)} row" in text

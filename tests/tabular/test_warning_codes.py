@@ -36,7 +36,7 @@ def test_a_table_has_the_warnings_of_its_minute(pack, name, form):
     lines = pack.to_frame(name).first_line
     first, last = pack.minutes[0].items[1].where[0].lines
     expected = [CODE if first <= line <= last else "" for line in lines]
-    assert frame.warning_codes.fillna("").tolist() == expected
+    assert frame.warning_codes.tolist() == expected
     assert set(expected) == {CODE, ""}
 
 
@@ -46,7 +46,7 @@ def test_a_list_has_them_too(pack, form):
         votes = RecordTuple([item.motions[0].vote])
         for records in (RecordTuple([item]), item.resolutions, item.motions, votes, item.actions, item.applications):
             frame = records.to_frame(**form)
-            assert set(frame.warning_codes.fillna("")) == {expected}
+            assert set(frame.warning_codes) == {expected}
 
 
 @pytest.mark.parametrize("brief", [False, True])
@@ -61,7 +61,7 @@ def test_each_code_is_given_once_and_a_note_is_not(pack):
     codes = (CODE, "struck-text-removed", "decision-unclaimed")
     more = [Diagnostic(code=code, message="Look.", minutes_index=0, item_index=1) for code in codes]
     frame = pack.model_copy(update={"diagnostics": (*pack.diagnostics, *more)}).to_frame("minutes", brief=True)
-    assert frame.warning_codes.dropna().tolist() == [f"decision-unclaimed; {CODE}"]
+    assert list(filter(None, frame.warning_codes)) == [f"decision-unclaimed; {CODE}"]
 
 
 def test_diagnostics_join_to_their_minute(pack):
@@ -74,14 +74,15 @@ def test_diagnostics_join_to_their_minute(pack):
 def test_ordinary_pandas_calls_work(text, form, tmp_path):
     frame = agendaparse.parse_text(text).to_frame("motions", **form)
     frame = frame.drop(columns=["bbox", "struck"], errors="ignore")  # a plain table's lists
-    flagged = frame.warning_codes.notna().sum()
+    flagged = frame.warning_codes.ne("").sum()
     assert len(pd.concat([frame, frame]).drop_duplicates()) == len(frame.sort_values("warning_codes")) == 2
     assert frame.groupby("warning_codes", dropna=False).size().sum() == 2
     assert len(frame.merge(frame[["warning_codes"]].drop_duplicates(), on="warning_codes")) == 2
     assert frame.warning_codes.str.contains("vote", na=False).sum() == flagged
     for kind, suffix in (("csv", "csv"), ("excel", "xlsx"), ("parquet", "parquet")):
         getattr(frame, f"to_{kind}")(tmp_path / f"frame.{suffix}")
-        assert getattr(pd, f"read_{kind}")(tmp_path / f"frame.{suffix}").warning_codes.notna().sum() == flagged
+        saved = getattr(pd, f"read_{kind}")(tmp_path / f"frame.{suffix}")
+        assert saved.warning_codes.eq(CODE).sum() == flagged
 
 
 def test_displays_mark_the_minute(pack):

@@ -14,6 +14,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import parsed_files
 from agendaparse.errors import SourceError
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.decisions.kinds import decision_kind
 from agendaparse.matching.repeated_motions import repeated_motions
 from agendaparse.models.older_results import ALL_DECISIONS, DERIVED_VALUES, VOTE_LINKS, notice_of, release_lacks
 from agendaparse.utils.advice import warn_caller
@@ -80,7 +81,7 @@ def _with_carried(resolutions: Sequence[Row], motions: Sequence[Row], *, has_lin
     vague = [key for key, text in reversed(texts.items()) if key not in repeated and not (has_links and text)]
     recorded = {*linked, *repeated, *vague[: len(unlinked) - len(repeated)]}
     added = [
-        motion | {"id": None, "kind": None, "basis": "motion", "motion": motion["id"]}
+        motion | {"id": None, "kind": decision_kind(motion["text"] or ""), "basis": "motion", "motion": motion["id"]}
         for motion in carried
         if motion["id"] not in recorded
     ]

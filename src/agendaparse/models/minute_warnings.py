@@ -11,14 +11,14 @@ WARNING_CODES: Final = "warning_codes"
 """The name of the column."""
 
 
-def warning_codes(*records: object) -> str | None:
-    """The codes of the warnings and errors about the minutes of some records, in alphabetical order; None if none.
+def warning_codes(*records: object) -> str:
+    """The codes of the warnings and errors about the minutes of some records, in alphabetical order; "" if none.
 
     An example is "decision-unclaimed; vote-count-mismatch". It is text so that a frame can be sorted and grouped by it.
     """
     origins = map(origin_of, records)
     codes = {found.code for origin in origins for found in origin.diagnostics if found.severity != "info"}
-    return "; ".join(sorted(codes)) or None
+    return "; ".join(sorted(codes))
 
 
 def are_warnings_known(records: Iterable[object]) -> bool:

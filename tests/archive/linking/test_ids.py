@@ -129,7 +129,7 @@ def test_each_decision_is_listed_once(archive):
     rows = archive.sql("select title, kind, motion is not null, ayes, item_id from decisions order by title").fetchall()
     assert rows == [
         ("Flood Wall at Mill Lane", "resolved", True, 2, f"{JUNE}|3"),
-        ("Library Opening Hours", "carried", True, None, f"{JUNE}|4"),
+        ("Library Opening Hours", "resolved", True, None, f"{JUNE}|4"),
     ]
 
 

@@ -78,10 +78,10 @@ def test_each_basis_is_listed_once(tmp_path, version):
         ),
     )
     assert select(tmp_path, version, item, "kind, basis, ayes, resolution is not null") == [
-        ("carried", "motion", 4, True),
+        ("resolved", "motion", 4, True),
         ("noted", "narrative", None, True),
         ("resolved", "cue", None, True),
-        ("procedural", "motion", 6, False),
+        ("resolved", "procedural", 6, False),
     ]
 
 

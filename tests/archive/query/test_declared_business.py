@@ -75,7 +75,7 @@ def test_only_the_declared_business_is_shown(interests, day, case):
 
 
 def test_a_member_has_the_same_name_as_in_the_other_views(interests):
-    assert {(row["name"], row["printed_name"]) for row in interests.rows()} == {("Ann Ash", "Ash")}
+    assert {(row["name"], row["name_raw"]) for row in interests.rows()} == {("Ann Ash", "Ash")}
 
 
 @pytest.mark.parametrize(

@@ -81,7 +81,7 @@ def test_a_timeline_has_each_interest_and_decision_once(archive):
     events = archive.timeline("pier lease").events
     assert [(one.kind, one.text, one.outcome) for one in events if one.kind in ("interest", "decision")] == [
         ("interest", "Ann Ash: as a friend", "non-pecuniary, stayed"),
-        ("decision", LET, "carried"),
+        ("decision", LET, "resolved"),
         ("decision", PAINT, "resolved"),
     ]
 

@@ -33,7 +33,7 @@ def remote() -> Iterator[Archive]:
 
 def test_every_table_is_the_same_in_arrow_pandas_and_polars(archive: Archive) -> None:
     assert set(archive.tables) == set(TABLES)
-    for name, table in archive.tables.items():
+    for name, table in dict(archive.tables).items():
         arrow = table.to_arrow()
         assert arrow.schema.names == list(table.columns)
         assert len(table) == arrow.num_rows == len(table.to_frame()) == len(table.to_polars()), name

@@ -30,19 +30,19 @@ def tables():
 
 def test_a_person_has_one_name_and_each_row_its_file(tables):
     frame = tables["attendance"].to_frame(tidy=True)
-    rows = frame[frame.person_name == "Mr C J Oak"]
-    assert dict(zip(rows.file, rows.name, strict=True)) == {"first.md": "Mr C J Oak", "second.md": "Mr Oak"}
+    rows = frame[frame.name == "Mr C J Oak"]
+    assert dict(zip(rows.file, rows.name_raw, strict=True)) == {"first.md": "Mr C J Oak", "second.md": "Mr Oak"}
 
 
 def test_a_name_of_several_people_stays_as_printed(tables):
-    frame = tables["motions"].to_frame("seconder_name", "proposer_name", tidy=True)
+    frame = tables["motions"].to_frame("seconder", "proposer", tidy=True)
     assert frame.iloc[0].tolist() == ["Mr Elm", "Mrs A Ash"]
 
 
 def test_a_vote_names_its_minute(tables):
     frame = tables["votes"].to_frame(tidy=True)
     assert frame.loc[0, ["minute_number", "minute_title", "sequence"]].tolist() == ["2", "Pier", 1]
-    assert "rebuilt" in frame.motion[0]
+    assert "rebuilt" in frame.motion_text[0]
 
 
 def test_a_total_over_many_files_names_none(tables):
@@ -50,5 +50,5 @@ def test_a_total_over_many_files_names_none(tables):
 
 
 def test_a_carried_motion_has_its_kind_and_its_sums_in_plain_figures(tables):
-    frame = tables["decisions"].to_frame("kind", "resolution_kind", "pounds", tidy=True).drop_duplicates()
-    assert frame.to_csv(index=False, header=False).strip() == 'carried,recommended,"(1200000.0, 750.0)"'
+    frame = tables["decisions"].to_frame("kind", "basis", "pounds", tidy=True).drop_duplicates()
+    assert frame.to_csv(index=False, header=False).strip() == 'recommended,motion,"(1200000.0, 750.0)"'

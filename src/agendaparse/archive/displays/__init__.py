@@ -67,7 +67,7 @@ def _archive(archive: Archive) -> DisplayPart:
 
 @view_of.register
 def _tables(tables: Tables) -> DisplayPart:
-    rows = [(name, f"{len(table):,}", table.about.meaning.partition(". ")[0]) for name, table in tables.items()]
+    rows = [(table.name, f"{len(table):,}", table.about.meaning.partition(". ")[0]) for table in tables.values()]
     return DisplayPart("", [DisplayTable(("table", "rows", "content"), rows)])
 
 

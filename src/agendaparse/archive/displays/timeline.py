@@ -307,7 +307,7 @@ class _Entries:
         if isinstance(record, Resolution):
             return decision_outline(record, SHOWN_LINES)
         row = _row(event)
-        kind = row.get("resolution_kind") or event.outcome
+        kind = row.get("kind") or event.outcome
         if kind in ("resolved", "recommended", "noted"):
             cue = decision_label(kind, "cue" if row.get("basis") == "cue" else "narrative")
         else:

@@ -70,7 +70,12 @@ def _printed_files(folder: Path) -> list[str]:
 def _has_exported_header(path: Path) -> bool:
     """Whether a file starts with quoted columns of its table, in any order. An earlier version had fewer."""
     header = _head(path).partition(b"\n")[0].decode(errors="replace").rstrip().split(",")
-    return {'"id"', '"pack"'} <= set(header) <= {f'"{name}"' for name in TABLES[path.stem].names}
+    return {'"id"', '"pack"'} <= set(header) <= {f'"{name}"' for name in _exported_columns(path.stem)}
+
+
+def _exported_columns(table: str) -> set[str]:
+    """The columns of a table, and those that only the exports of earlier versions have."""
+    return {*TABLES[table].names, "resolution_kind", "printed_name"}
 
 
 def is_exported_file(path: Path, form: str) -> bool:
@@ -127,7 +132,7 @@ def _has_exported_schema(database: sqlite3.Connection) -> bool:
         if kind == "index":
             is_exported = name in {f"{table}_{column}" for column in columns}
         elif name in TABLES:
-            is_exported = columns.issubset(TABLES[name].names)
+            is_exported = columns <= _exported_columns(name)
         else:
             is_exported = name == "packs" or _FULL_TEXT_TABLE.fullmatch(name) is not None
         if kind not in ("table", "index") or not is_exported:

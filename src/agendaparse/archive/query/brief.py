@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 import pyarrow as pa
-import pyarrow.compute as pc
 
 from agendaparse.archive.query.row_names import lookups_of
 from agendaparse.archive.query.tidy import in_date_order, read_columns, with_pandas_types
@@ -35,14 +34,12 @@ def brief_table(reader: TableReader, *, by_date: bool = False) -> pd.DataFrame:
     renamed = _TIDY_NAMES.get(reader.name, {})
     content = {name: renamed.get(name, name) for name in CONTENT[reader.name]}
     available = {*reader.columns, *lookups_of(reader.about)}
-    others = [name for name in (*CONTEXT, *_PLACE, "resolution_kind") if name in available]
+    others = [name for name in (*CONTEXT, *_PLACE) if name in available]
     table = read_columns(reader, [*content.values(), *others], as_cited=True)
 
     columns = {name: table[tidy_name] for name, tidy_name in content.items()}
     if "ratings" in columns:
         columns["ratings"] = _ratings(reader)
-    if reader.name == "decisions":  # the view's own kind is "carried" where a list of decisions has "resolved"
-        columns["kind"] = pc.coalesce(table["resolution_kind"], table["kind"])
     for name, arrow_type in (("meeting_date", pa.date32()), ("committee", pa.string())):
         columns[name] = table[name] if name in available else pa.nulls(len(table), arrow_type)
     citations = (

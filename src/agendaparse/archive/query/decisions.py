@@ -88,7 +88,6 @@ def recorded_decisions(tables: Readers, files: Mapping[str, PackFile]) -> list[R
                 "committee": None, "meeting_key": None, "meeting_date": report["report_date"], "kind": "resolved",
                 "text": report["decision"], "pounds": sums_in(report["decision"]), "file": file.name_for(report),
                 "url": file.url, "basis": "record", "decided_by": _decided_by(report), "editions": [report, *reprints],
-                "resolution_kind": "resolved",
             }
         )  # fmt: skip
     return rows
@@ -107,15 +106,12 @@ def _decided_by(report: Row) -> str | None:
 
 def is_business(decision: Row) -> bool:
     """Whether a row of the view is more than a motion on the conduct of the debate."""
-    return bool(decision["resolution"] or decision["kind"] != "procedural")
+    return bool(decision["basis"] != "procedural")
 
 
 def _decision(resolution: Row | None, motion: Row | None) -> Row:
-    row = {"basis": "motion", **(resolution or motion or {})}
-    row["resolution_kind"] = resolution["kind"] if resolution else None
-    if row["basis"] == "motion":
-        row["kind"] = "procedural" if motion and motion["kind"] == "procedural" else "carried"
-    row |= {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
+    row = resolution or {**(motion or {}), "kind": "resolved", "basis": "procedural"}
+    row = row | {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
     return row | {"id": row["resolution"] or row["motion"]}
 
 

@@ -202,7 +202,7 @@ def _phrases(text: str, common: Terms) -> set[tuple[str, str]]:
 def _is_declared_in(question: Question, declaration: Row) -> bool:
     """Whether a declaration is printed between a question and its subheading or application."""
     interest = declaration["interest"]
-    name = declaration["name"]
+    name = declaration["name_raw"]
     if not interest or not name or _LATER_BUSINESS.search(interest):
         return False
     return any(name in line and interest in line for line in question.section.split("\n"))

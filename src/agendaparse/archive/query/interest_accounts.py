@@ -140,7 +140,7 @@ def _sentences_about(
 
 def _names_declarer(sentence: str, declaration: Row, full_name: str) -> bool:
     """Whether a sentence has a declaration's words for a member, or their surname other than as that of a namesake."""
-    who, name = declaration["who"], declaration["name"]
+    who, name = declaration["who"], declaration["name_raw"]
     if who and regex.search(rf"{regex.escape(who)}{_END_OF_NAME}", sentence):
         return True
     surname = regex.escape(name.partition(",")[0].split()[-1])

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import Final
 
 import pyarrow as pa
@@ -12,7 +11,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business
 from agendaparse.archive.query.declared_business import declared_questions
 from agendaparse.archive.query.parts import read_parts
-from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
+from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.tabular.definitions.link_tables import INTERESTS
 
@@ -21,15 +20,13 @@ _WITHDRAWAL: Final = {True: "withdrew", False: "stayed", None: None}
 
 def combine_interests(declarations: Sequence[Row], tables: Readers, files: Mapping[str, PackFile]) -> pa.Table:
     """Build the rows of the view for some rows of `declarations`."""
-    persons = by_id(replace(tables["persons"], condition=None, compute=None), "name")  # whichever file first names them
     business = _Business(tables, {key for row in declarations for key in row["concerns"] or ()}, files)
     rows = []
     for declaration in declarations:
         file = files.get(declaration["pack"], PackFile())
         own = declaration | {"declaration": declaration["id"], "file": file.name_for(declaration), "url": file.url}
-        printed = declaration["name"] or declaration["who"]
-        name = persons.get(declaration["person_id"], {}).get("name", printed)
-        own |= {"name": name, "printed_name": printed, "minute": None, "item_id": None}
+        own |= {name: declaration[name] or declaration["who"] for name in ("name", "name_raw")}
+        own |= {"minute": None, "item_id": None}
         found = [row for key in declaration["concerns"] or () for row in business.rows(key, declaration)]
         rows += [own | row | {"id": f"{declaration['id']}/{index}"} for index, row in enumerate(found or [{}])]
     return pa.Table.from_pylist(rows, INTERESTS.schema)

@@ -75,7 +75,9 @@ class Membership:
         """The ids of those whom no paper calls a councillor, and who are always listed after the councillors."""
         mentions = self._tables["people"].filter(is_in("council", [council])).rows("person_id", "office")
         titled = {row["person_id"] for row in mentions if row["office"]}
-        attendance = self._tables["attendance"].filter(is_in("council", [council]) & is_in("committee", [council]))
+        attendance = (
+            self._tables["attendance"].as_printed().filter(is_in("council", [council]) & is_in("committee", [council]))
+        )
         present = attendance.filter(is_in("status", ATTENDING)).rows("id", "meeting", "person_id")
         lists = grouped(sorted(present, key=_position), lambda row: row["meeting"])
         untitled = [row["person_id"] for row in present if row["person_id"] not in titled]

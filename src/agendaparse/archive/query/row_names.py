@@ -37,23 +37,12 @@ def _minute(key: str) -> dict[str, Lookup]:
     return {"minute_number": Lookup(key, "minutes", "number"), "minute_title": Lookup(key, "minutes", "title")}
 
 
-def _person(key: str = "person_id", printed: str = "name") -> Lookup:
-    """A name that may be that of several people has no id. It stays as printed, so that `groupby` drops no row."""
-    return Lookup(key, "persons", "name", printed)
-
-
 _FILE: Final = Lookup("pack", "files", "name")
 _MINUTE_OR_REPORT: Final = _minute("record") | {"report_title": Lookup("record", "reports", "title")}
 _LOOKUPS: Final = {
-    "members": {"person_name": _person()},
-    "attendance": {"person_name": _person()},
-    "declarations": _minute("minute") | {"person_name": _person()},
+    "declarations": _minute("minute"),
     "resolutions": _minute("minute"),
-    "motions": {
-        **_minute("minute"),
-        "proposer_name": _person("proposer_id", "proposer"),
-        "seconder_name": _person("seconder_id", "seconder"),
-    },
+    "motions": _minute("minute"),
     "votes": {
         **_minute("motion"),
         "motion_text": Lookup("motion", "motions", "text"),
@@ -65,7 +54,7 @@ _LOOKUPS: Final = {
     "rag_periods": {"rag_row_title": Lookup("rag_row", "rag_rows", "title")},
     "applications": {"minute_number": Lookup("record", "minutes", "number")},
     "table_cells": _MINUTE_OR_REPORT,
-    "people": _MINUTE_OR_REPORT | {"person_name": _person()},
+    "people": _MINUTE_OR_REPORT,
     "diagnostics": _minute("minute"),
     "payments": _minute("id"),
 }

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from agendaparse.utils.grouping import group_by
 
@@ -14,7 +14,13 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 Row = dict[str, Any]
-Readers = Mapping[str, "TableReader"]
+
+
+class Readers(Protocol):
+    """Tables by name."""
+
+    def __getitem__(self, name: str, /) -> TableReader:
+        """A table by name."""
 
 
 def by_id(table: TableReader, *columns: str) -> dict[str, Row]:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, fields, replace
 from functools import cache, cached_property, partial
 from typing import TYPE_CHECKING, Any
 
@@ -21,7 +21,9 @@ from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisi
 from agendaparse.archive.query.editions import withdrawn_packs
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
+from agendaparse.archive.query.person_names import name_sources, with_person_names
 from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.table_notes import warn_about_table
@@ -33,7 +35,7 @@ from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.definitions.columns import ArchiveTable
-from agendaparse.tabular.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.tabular.definitions.schema import PART_ID, PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.tabular.names import ID_HASH_CHARS, name_patterns
 from agendaparse.tabular.rows import with_column
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
@@ -44,6 +46,8 @@ from agendaparse.utils.extras import import_pandas
 if TYPE_CHECKING:
     import pandas as pd
     import polars as pl
+
+BATCH_ROWS = 10_000
 
 _NORMALISED_COLUMNS = ("status", "kind", "outcome", "role", "vote", "direction", "basis", "severity", "colour", "state")
 """How the names of columns with fixed values end. Checking a value reads its column, so no other is checked."""
@@ -60,12 +64,14 @@ class TableReader(ArchiveResult):
         catalogue: The chunks it is read from.
         condition: The filter on its rows, or None.
         compute: A function that returns the rows, for a table that is derived and not stored.
+        keeps_spellings: Whether `name` and the like are as printed, and not each person's one name.
     """
 
     name: str
     catalogue: Catalogue
     condition: pc.Expression | None = None
     compute: Callable[[], pa.Table] | None = None
+    keeps_spellings: bool = False
 
     @property
     def about(self) -> ArchiveTable:
@@ -91,7 +97,7 @@ class TableReader(ArchiveResult):
     def __getstate__(self) -> dict[str, object]:
         """Pickle a derived table as its rows, because the function that computes them may be local."""
         compute = self.compute and partial(pa.concat_tables, [self.compute()])
-        return {"name": self.name, "catalogue": self.catalogue, "condition": self.condition, "compute": compute}
+        return {field.name: getattr(self, field.name) for field in fields(self)} | {"compute": compute}
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
         """Export the rows through the Arrow C stream interface."""
@@ -107,13 +113,34 @@ class TableReader(ArchiveResult):
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
+        if self._names_people:
+            return ds.dataset(self.to_arrow())
         return self.dataset if self.condition is None else self.dataset.filter(self.condition)
+
+    def as_printed(self) -> TableReader:
+        """Return a lazy view of the stored rows, in which `name` and the like are as printed."""
+        return replace(self, keeps_spellings=True)
+
+    @property
+    def _names_people(self) -> bool:
+        """Whether the names of people are filled in as the rows are read."""
+        return self.name in PERSON_NAMES and self.compute is None and not self.keeps_spellings
+
+    def _read(self, columns: Sequence[str], read: Callable[[list[str]], pa.Table]) -> pa.Table:
+        """Read some columns, or all, with a function that returns stored ones."""
+        columns = columns or self.columns
+        if not (self._names_people and (sources := name_sources(self.name, columns))):
+            return read(list(columns))
+        stored = read(list(dict.fromkeys([*columns, *sources])))
+        return with_person_names(stored, self.name, self.catalogue).select(columns)
 
     @checks_types()
     def filter(self, condition: pc.Expression | None) -> TableReader:
         """Return a lazy view of the rows that match an Arrow expression, such as `pc.field("ayes") > 40`."""
         if condition is None:
             return self
+        if self._names_people and any(name in str(condition) for name in PERSON_NAMES[self.name]):
+            return replace(self, condition=condition, compute=cache(self.to_arrow))  # the parts lack the one name
         both = condition if self.condition is None else self.condition & condition
         return replace(self, condition=both)
 
@@ -195,7 +222,7 @@ class TableReader(ArchiveResult):
         """Read the given columns, or all of them, as an Arrow table."""
         with self.catalogue.scanning(self.name):
             try:
-                return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
+                return self._read(columns, partial(self.dataset.to_table, filter=self.condition))
             except pa.ArrowInvalid:
                 if unknown := [column for column in columns if column not in self.columns]:
                     message = f"The table {self.name!r} has no column {unknown[0]!r}."
@@ -251,9 +278,8 @@ class TableReader(ArchiveResult):
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
             with self.catalogue.scanning(self.name):
-                yield from fragment.to_batches(
-                    schema=self.about.schema, columns=list(columns) or None, filter=self.condition, batch_size=10_000
-                )
+                part = self._read(columns, partial(fragment.to_table, self.about.schema, filter=self.condition))
+            yield from part.to_batches(BATCH_ROWS)
 
     @checks_types()
     def rows(self, *columns: str) -> list[dict[str, Any]]:
@@ -262,10 +288,11 @@ class TableReader(ArchiveResult):
         return found
 
 
-class Tables(ArchiveResult, Mapping[str, TableReader]):
+class Tables(ArchiveResult):
     """The tables of an archive by name: `tables["minutes"]` or `tables.minutes`.
 
     Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
+    It is no `Mapping`, because `tables.items` is a table. Loop over the names, or over `values()`.
     """
 
     def __init__(
@@ -366,9 +393,21 @@ class Tables(ArchiveResult, Mapping[str, TableReader]):
         """Number of these tables."""
         return len(TABLES)
 
+    def __contains__(self, name: object) -> bool:
+        """Whether there is a table of a name."""
+        return name in self._readers
+
+    def keys(self) -> list[str]:
+        """Names of the tables that hold each record once, so that `dict(tables)` works."""
+        return list(self)
+
+    def values(self) -> list[TableReader]:
+        """The tables that hold each record once."""
+        return [self[name] for name in self]
+
     def __repr__(self) -> str:
         """Names and sizes."""
-        return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
+        return "\n".join(f"{name:<18} {len(self[name]):>10,}" for name in self)
 
 
 def _no_such_table(name: str) -> str:
@@ -408,7 +447,7 @@ def _agenda_applications(catalogue: Catalogue) -> pa.Table:
     return pa.Table.from_pylist(distinct_applications(rows, preferred, supplements), stored.about.schema)
 
 
-def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
+def _decisions(readers: Readers) -> pa.Table:
     rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
     files = _files(readers["files"].catalogue)
     minuted = combine_decisions(rows, files)
@@ -427,13 +466,13 @@ def _view(name: str, tables: Tables) -> pa.Table:
     return with_paper_flags(pa.Table.from_pylist(rows, TABLES[name].schema), tables, files)
 
 
-def _interests(readers: Mapping[str, TableReader]) -> pa.Table:
+def _interests(readers: Readers) -> pa.Table:
     files = _files(readers["files"].catalogue)
     return with_paper_flags(combine_interests(readers["declarations"].rows(), readers, files), readers, files)
 
 
 def _persons(stored: TableReader) -> pa.Table:
-    attendance = TableReader("attendance", stored.catalogue).rows(*LIST_COLUMNS)
+    attendance = TableReader("attendance", stored.catalogue).as_printed().rows(*LIST_COLUMNS)
     unnamed = LinkState.load(stored.catalogue.store).unnamed_packs
     return pa.Table.from_pylist(with_similar_names(stored.rows(), attendance, unnamed), stored.about.schema)
 

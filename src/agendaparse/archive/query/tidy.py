@@ -28,7 +28,6 @@ _PARENT: Final = {
     "resolutions": ("minute", "minute_title"),
     "motions": ("minute", "minute_title"),
     "actions": ("minute", "minute_title"),
-    "votes": ("motion", "motion_text"),
     "recommendations": ("report", "report_title"),
     "rag_periods": ("rag_row", "rag_row_title"),
 }

@@ -34,8 +34,11 @@ STEPS: Final[dict[int, dict[str, Step]]] = {
 }
 """Format version → table → migration to the next version. New columns need no migration."""
 
-DEFAULTS: Final[dict[str, dict[str, str]]] = {"resolutions": {"basis": "cue"}, "actions": {"basis": "cue"}}
-"""Table → column → its value in the parts that were written before it was added, where that is not null."""
+DEFAULTS: Final[dict[str, dict[str, str]]] = {
+    **{name: {"warning_codes": ""} for name in ("minutes", "motions", "votes", "applications", "items")},
+    **{name: {"warning_codes": "", "basis": "cue"} for name in ("resolutions", "actions")},
+}
+"""Table → column → its value where an earlier version wrote a null, or no such column."""
 
 
 def upgrade(
@@ -61,8 +64,9 @@ def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) 
     if table.schema.equals(schema, check_metadata=True):
         return table if wanted is None else table.select(list(wanted))
     schema = schema if wanted is None else pa.schema(map(schema.field, wanted), schema.metadata)
-    written = {column: pa.repeat(value, len(table)) for column, value in DEFAULTS.get(name, {}).items()}
-    written.update(zip(table.column_names, table.columns, strict=True))
+    written = dict(zip(table.column_names, table.columns, strict=True))
+    for column, value in DEFAULTS.get(name, {}).items():
+        written[column] = written[column].fill_null(value) if column in written else pa.repeat(value, len(table))
     found = (written[field.name] if field.name in written else pa.nulls(len(table), field.type) for field in schema)
     columns = [
         column if column.type == field.type else column.cast(field.type)
@@ -107,8 +111,7 @@ def _needs_steps(catalogue: Catalogue, table: str) -> bool:
 
 
 def _needs_defaults(stored: ds.Dataset, table: str) -> bool:
-    columns = DEFAULTS.get(table, ())
-    return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())
+    return any(stored.count_rows(filter=pc.field(column).is_null()) for column in DEFAULTS.get(table, ()))
 
 
 def _with_state_of_minutes(meetings: ds.Dataset, catalogue: Catalogue) -> ds.Dataset:

@@ -88,7 +88,7 @@ def _meetings(archive: Archive) -> list[_Meeting]:
     """The meetings that have minutes, by date."""
     tables = archive.tables
     meetings = {row["id"]: _Meeting(row) for row in tables["meetings"].where(source="minutes").rows()}
-    for row in tables["attendance"].rows("meeting", "name", "status", "substituting_for"):
+    for row in tables["attendance"].as_printed().rows("meeting", "name", "status", "substituting_for"):
         meetings.get(row["meeting"], _Meeting({})).attendance.append(row)
     texts = tables["minutes"].filter(pc.match_substring(pc.field("title"), "minute", ignore_case=True))
     text_of = {row["id"]: row["text"] for row in texts.rows("id", "text")}

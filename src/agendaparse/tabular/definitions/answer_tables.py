@@ -10,6 +10,8 @@ from agendaparse.tabular.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    NAME,
+    NAME_RAW,
     PAPER_NEEDS_REVIEW,
     PERSON_ID,
     TEXT,
@@ -21,7 +23,7 @@ from agendaparse.tabular.definitions.columns import (
 
 _SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if parsing the row's files gave a warning."))
 _WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
-_PERSON: Final = (("name", TEXT, "The member's fullest spelling."), PERSON_ID)
+_PERSON: Final = (NAME, PERSON_ID)
 _OUTCOME: Final = (
     ("decision", TEXT, "The item's decisions, one per line."),
     (
@@ -44,6 +46,7 @@ MEMBER_VOTES: Final = define_record_table(
         ("motion_kind", TEXT, "`original`, `amendment`, `substantive` or `procedural`."),
         ("outcome", TEXT, "Its outcome."),
         WARNING_CODES,
+        NAME_RAW,
         _WARD,
         *_SOURCE,
         PAPER_NEEDS_REVIEW,

@@ -129,11 +129,13 @@ PAPER_NEEDS_REVIEW: Final = (
     BOOLEAN,
     "True if parsing its own paper gave a warning; null if not known.",
 )
-WARNING_CODES: Final = (
-    "warning_codes",
+WARNING_CODES: Final = ("warning_codes", TEXT, "Codes of its minute's warnings, separated by semicolons; or empty.")
+NAME: Final = (
+    "name",
     TEXT,
-    "Codes of the warnings about its minute, separated by semicolons. Null if none, or if parsed before 0.19.",
+    "The person's one name, which is their fullest spelling; as printed if they are uncertain.",
 )
+NAME_RAW: Final = ("name_raw", TEXT, "The name as printed there, without office and post-nominals.")
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
 DUE_DATE: Final = ("due_date", DATE, "Last day of the day, month or quarter that `due` names; null if ambiguous.")

@@ -31,6 +31,15 @@ TABLES: Final[Mapping[str, ArchiveTable]] = MappingProxyType(
 RECORD_TABLES: Final = tuple(table.name for table in _RECORDS)
 """The tables of what documents contain. NAME leaves out copies, and `all_NAME` includes them."""
 
+PERSON_NAMES: Final[Mapping[str, Mapping[str, str]]] = {
+    "members": {"name": "person_id"},
+    "attendance": {"name": "person_id", "substituting_for": "substituting_for_id"},
+    "declarations": {"name": "person_id"},
+    "motions": {"proposer": "proposer_id", "seconder": "seconder_id"},
+    "people": {"name": "person_id"},
+}
+"""Table → each column with a person's one name → the column with their id. COLUMN_raw has the printed name."""
+
 RECORD_ID: Final = r"^([^/]+/(?:meeting|[^/]+/[^/]+))(?:/.*)?$"
 """Matches an `id`. Group 1 is the id of its top-level record ("3f2a…/minutes/0"), which is the unit of copies."""
 

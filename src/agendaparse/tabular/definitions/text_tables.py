@@ -7,6 +7,8 @@ from agendaparse.tabular.definitions.columns import (
     INTEGER,
     ITEM_ID,
     LOCATIONS,
+    NAME,
+    NAME_RAW,
     PERSON_ID,
     ROW_LINES,
     TEXT,
@@ -64,7 +66,7 @@ TEXT_TABLES: Final = (
         "people",
         "One mention of a person by name: in an attendance list, as a mover, voter, contact and so on.",
         [
-            ("name", TEXT, "Name as printed, without office and post-nominals."),
+            NAME,
             (
                 "part",
                 TEXT,
@@ -73,6 +75,7 @@ TEXT_TABLES: Final = (
             ),
             ("party", TEXT, "Party or group as printed (members only)."),
             ("position", TEXT, "Job title or office as printed."),
+            NAME_RAW,
             ("office", TEXT, "Office prefix as printed."),
             ("raw", TEXT, "The full name exactly as printed."),
             ("person_key", TEXT, "Normalised name, for grouping; not proof that two are one person."),

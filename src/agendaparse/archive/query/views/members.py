@@ -20,14 +20,13 @@ _ATTENDANCE_COLUMNS: Final = (
 
 def member_votes(tables: Readers) -> Iterator[Row]:
     """Yield each named vote with the motion that it was cast on."""
-    persons = by_id(tables["persons"], "name")
     minutes = by_id(tables["minutes"], "title", "matter_id", "warning_codes")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
     wards = _Wards(tables)
     for row in tables["people"].where(record_table="votes").rows():
         motion = motions[row["record"].removesuffix("/vote")]
         yield minutes[motion["minute"]] | row | {
-            "name": persons.get(row["person_id"], row)["name"], "vote": row["part"], "motion": motion["id"],
+            "vote": row["part"], "motion": motion["id"],
             "motion_kind": motion["kind"], "motion_text": motion["text"], "outcome": motion["outcome"],
             "ward": wards.at_meeting(row["person_id"], row["meeting_date"]),
         }  # fmt: skip
@@ -38,7 +37,7 @@ def attendance_rates(tables: Readers) -> Iterator[Row]:
     persons = by_id(tables["persons"], "name", "first_date", "last_date")
     counter = AttendanceCounter(tables)
     wards = _Wards(tables)
-    entries = tables["attendance"].rows(*_ATTENDANCE_COLUMNS)
+    entries = tables["attendance"].as_printed().rows(*_ATTENDANCE_COLUMNS)
     for key, own in grouped(entries, lambda row: row["person_id"] or f"{row['council']}|{row['person_key']}").items():
         dates = [row["meeting_date"] for row in own if row["meeting_date"]]
         unlinked = own[0] | {"first_date": min(dates, default=None), "last_date": max(dates, default=None)}
