@@ -5,6 +5,7 @@ import re
 import pytest
 
 from agendaparse import MinuteItem, Minutes
+from agendaparse.display.minutes_views import MAX_COMPARED_DECISIONS
 from tests.display import debate
 from tests.display.pages import in_pack, in_sight, page
 from tests.models import example
@@ -149,3 +150,11 @@ def test_a_meeting_ends_with_its_next_date_its_actions_its_coloured_tables_and_i
 def test_the_title_of_a_minute_says_if_it_was_exempt_or_deferred(fields, titles):
     items = Minutes(items=[MinuteItem(number="7", **fields)]).items
     assert [str(items), str(items[0]).split("\n")[1]] == titles
+
+
+def test_an_action_is_compared_with_a_limited_number_of_decisions():
+    texts = [f"That club {number} be paid." for number in range(1, MAX_COMPARED_DECISIONS + 2)]
+    item = in_pack(resolutions=[{"text": text} for text in texts], actions=[{"text": text} for text in texts[-2:]])
+    _, compared, repeated = str(item).split("Action")
+    assert f"as in decision {MAX_COMPARED_DECISIONS} above" in compared
+    assert texts[-1] in repeated

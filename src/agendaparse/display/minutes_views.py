@@ -45,6 +45,7 @@ from agendaparse.display.wording import (
     warning_line,
 )
 from agendaparse.grammar.decisions.cues import opening_cue
+from agendaparse.grammar.text import letters_of
 from agendaparse.models import Action, Application, Declaration, MinuteItem, Minutes, Motion, Resolution, Vote
 from agendaparse.models.overlap import reading_position
 
@@ -56,6 +57,7 @@ LINES_IN_LIST = 8
 LINES_OF_MOTION = 3
 
 MAX_ACTION_CHARS = 240  # of an action that a meeting shows unfolded
+MAX_COMPARED_DECISIONS = 100  # with each action; the words of later ones are shown again
 MIN_REPEATED_WORDS = 5  # a shorter decision may be in an action by chance
 
 Business = Motion | Vote | Resolution
@@ -132,7 +134,7 @@ def _item_entry(item: MinuteItem) -> Entry:
         *map(_interest_entry, item.declarations),
         *_motions_and_decisions(item),
         fold(_applications_title(item.applications), [applications_table(item.applications, "outcome")]),
-        *(_brief_action(action, item.resolutions) for action in item.actions),
+        *map(_brief_action, _action_entries(item)),
     ]
     title = " ".join((item.title or "No title was read", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
@@ -163,6 +165,8 @@ def _motions_and_decisions(item: MinuteItem) -> Iterator[Content]:
 
 def _motions_before(item: MinuteItem, position: int) -> int:
     """How many motions come before a decision: its own, and any others that are printed above it."""
+    if not item.motions:
+        return 0
     decision, *later = item.resolutions[position:]
     own = 0 if decision.motion_index is None else decision.motion_index + 1
     recorded_later = [other.motion_index for other in later if other.motion_index is not None]
@@ -196,23 +200,30 @@ def _interest_entry(declaration: Declaration) -> Entry:
     return Entry("Interest", [Line(declaration.interest or "")], detail=detail)
 
 
-def _action_entry(action: Action, decisions: Sequence[Resolution]) -> Entry:
-    """An action, without the words of a decision above it."""
+def _action_entries(item: MinuteItem) -> list[Entry]:
+    """The actions of a minute, without the words of the decisions above them."""
+    decisions = item.resolutions[:MAX_COMPARED_DECISIONS]
+    names = ["the decision"] if len(decisions) == 1 else [f"decision {n} above" for n in range(1, len(decisions) + 1)]
+    named = [(name, one.text, letters_of(one.text)) for name, one in zip(names, decisions, strict=True)]
+    return [_action_entry(action, named) for action in item.actions]
+
+
+def _action_entry(action: Action, decisions: Sequence[tuple[str, str, str]]) -> Entry:
+    """An action, given the name, text and letters of each decision."""
     cue = opening_cue(action.text)
     task = action.text[cue.end :] if cue else action.text
+    task_letters = letters_of(task)
     text = action.text
-    for number, decision in enumerate(decisions, 1):
-        name = "the decision" if len(decisions) == 1 else f"decision {number} above"
-        if task.strip() and contains_wording(decision.text, task):
+    for name, wording, letters in decisions:
+        if task_letters in letters and task.strip():
             return Entry("Action", detail=joined((action.owner, action.due, f"as in {name}")))
-        if len(decision.text.split()) >= MIN_REPEATED_WORDS:
-            text = text.replace(decision.text, f"[as in {name}]")
+        if wording in text and len(wording.split()) >= MIN_REPEATED_WORDS:
+            text = text.replace(wording, f"[as in {name}]")
     return Entry("Action", [Line(text)], detail=joined((action.owner, action.due)))
 
 
-def _brief_action(action: Action, decisions: Sequence[Resolution]) -> Content:
+def _brief_action(entry: Entry) -> Content:
     """An action among other business. One that is a whole paragraph is folded."""
-    entry = _action_entry(action, decisions)
     text = " ".join(line.text for line in entry.body if isinstance(line, Line))
     if len(text) <= MAX_ACTION_CHARS:
         return entry
@@ -242,7 +253,7 @@ def item_view(item: MinuteItem) -> DisplayPart:
         *_debate(item),
         *map(_interest_entry, item.declarations),
         applications_table(item.applications, "outcome"),
-        *(_action_entry(action, item.resolutions) for action in item.actions),
+        *_action_entries(item),
     ]
     body = [
         heading,
