@@ -65,6 +65,19 @@ def batch(papers, archive, engine):
     return write_and_run
 
 
+def test_a_removed_paper_comes_back_only_on_request(batch, archive, papers, shared_workers):
+    batch({"june.md": WITHDRAWN, "other.md": OTHER})
+    remove_papers(archive, "june.md")
+    summary = batch({"renamed.md": WITHDRAWN, "README.md": "Notes"}, redo=True)
+    assert summary.removed == (str(papers / "june.md"), str(papers / "renamed.md"))
+    assert "with --restore-removed" in run("batch", papers / "june.md", "--out", archive).stdout
+    assert not folders_with_secret(archive)
+    assert batch({"june.md": DRAFT}).parsed == 1  # another edition at its path
+    run("batch", papers / "renamed.md", "--out", archive, "--restore-removed")
+    assert hits(archive, SECRET)
+    assert not batch(redo=True).removed
+
+
 def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     batch({"june.md": WITHDRAWN.replace("evicted", "warned"), "draft.md": DRAFT, "other.md": OTHER}, version="0.1")
     batch({"june.md": WITHDRAWN, "same.md": WITHDRAWN}, version="0.1")
@@ -83,13 +96,13 @@ def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     listed, _, afterwards = result.output.partition("Delete these?")
     for line in (f"identical copy: {papers / 'same.md'}", "earlier version:", "corrections:", "answers: 1"):
         assert line in listed
-    assert "`batch` would add it again" in afterwards
+    assert "--restore-removed" in afterwards
     assert not folders_with_secret(archive)
     assert every_file(papers) == sources
     assert len(list(archive.glob("answers/*"))) == 2
     assert rows_of(archive, "select distinct file from decisions") == ["draft.md", "other.md"]
     assert hits(archive, "frozen")
-    assert batch().parsed == 1
+    assert batch(restore_removed=True).parsed == 1
 
 
 @pytest.fixture

@@ -4,6 +4,7 @@ import json
 import shutil
 import zipfile
 from hashlib import sha256
+from pathlib import Path
 
 import pytest
 
@@ -66,19 +67,73 @@ def test_corrections_that_an_earlier_release_did_not_store_are_not_undone(option
     assert titles() == {title}
 
 
-def test_a_run_warns_before_it_drops_a_profile(tmp_path):
-    (tmp_path / "elmbury.toml").write_text('members = ["Ann Ash"]')
-    assert "Warning" not in batch("--profile", "elmbury.toml")
-    output = batch()
-    assert output.index("Warning: files that were stored with a profile") < output.index("1 parsed")
-    assert "Stored with a profile, and now parsed without: 1." in output
+ORDAINED = minutes({"Weir": "the weir be mended"}).replace("RESOLVED", "ORDAINED")
+
+
+@pytest.fixture
+def profiled(papers, tmp_path):
+    """An archive with a decision that only its profile finds, and a paper that has no profile."""
+    (tmp_path / "elmbury.toml").write_text('[decisions]\nresolved = ["Ordained"]')
+    (papers / "minutes.md").write_text(ORDAINED, "utf8")
+    batch("--profile", "elmbury.toml", source="papers/minutes.md")
+    assert "1 parsed, 0 duplicates, 1 unchanged" in batch()
+    assert decisions() == 1
+
+
+def decisions():
+    with agendaparse.open_archive("archive") as archive:
+        return len(archive.sql("from decisions").fetchall())
+
+
+def test_each_paper_keeps_its_profile_until_it_is_given_another(profiled, papers, tmp_path):
+    assert "2 parsed" in batch("--redo")
+    assert decisions() == 1
+    assert {row["name"] for row in table(open_store("archive"), "files") if "profile" in row["version"]} == {
+        "minutes.md"
+    }
+    (papers / "minutes.md").write_text(f"{ORDAINED}\nThe meeting closed at 9pm.\n", "utf8")
+    assert "1 parsed" in batch()
+    assert decisions() == 1
+    (tmp_path / "empty.toml").touch()
+    batch("--profile", "empty.toml")
+    assert decisions() == 0
+
+
+@pytest.mark.parametrize("lose", [Path.unlink, lambda path: path.write_text("{")], ids=["never stored", "damaged"])
+def test_a_result_stays_if_its_profile_is_not_in_the_archive(profiled, tmp_path, lose):
+    lose(*(tmp_path / "archive/profiles").iterdir())
+    assert "Not parsed again, because they were stored with a profile: 1." in batch("--redo")
+    assert decisions() == 1
+    batch("--profile", "elmbury.toml", source="papers/minutes.md")
+    assert "2 parsed" in batch("--redo")
+    assert decisions() == 1
 
 
 @pytest.mark.parametrize(
-    ("version", "text_layer", "dropped"), [("2", "mixed", ["OCR"]), ("2", "native", []), ("2+ocr", "ocr", [])]
+    ("version", "text_layer", "missing"), [("2", "mixed", "OCR"), ("2", "native", None), ("2+ocr", "ocr", None)]
 )
-def test_only_a_scan_loses_by_a_run_without_ocr(version, text_layer, dropped):
-    assert list(KnownFiles(version)._dropped_options({"version": "1+ocr", "text_layer": text_layer})) == dropped
+def test_only_a_scan_keeps_its_result_in_a_run_without_ocr(version, text_layer, missing):
+    row = {"id": "a", "status": "parsed", "json": "a.json", "version": "1+ocr", "text_layer": text_layer}
+    assert KnownFiles(version)._missing_option(row) == missing
+
+
+def test_each_empty_file_is_a_failure(papers):
+    (papers / "a.pdf").touch()
+    (papers / "b.pdf").touch()
+    assert "0 duplicates, 0 unchanged, 2 failed" in batch()
+    run("remove", "archive", "a.pdf", "--yes")
+    (papers / "c.pdf").touch()
+    assert "0 duplicates, 1 unchanged, 3 failed" in batch()
+
+
+def test_an_empty_file_that_was_stored_as_a_duplicate_becomes_a_failure(papers, monkeypatch):
+    (papers / "a.pdf").touch()
+    (papers / "b.pdf").touch()
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr("agendaparse.batch.plan.EMPTY", "")
+        assert "1 duplicates" in batch()
+    batch()
+    assert rows() == [("a.pdf", "failed"), ("agenda.md", "parsed"), ("b.pdf", "failed")]
 
 
 def test_a_document_is_a_paper_whatever_its_name(papers):

@@ -65,7 +65,8 @@ def test_batch_parses_again_when_the_profile_changes():
     other = {"decisions": {"recommended": ["ordained"]}}
     assert batch("b.md", other) == (1, ["recommended"] * 2 + ["resolved"] * 2)  # a.md keeps its own
     assert batch("a.md", other) == (1, ["recommended"] * 4)
-    assert batch("a.md", None) == (1, ["recommended"] * 2)
+    assert batch("a.md", None) == (0, ["recommended"] * 4)
+    assert batch("a.md", {}) == (1, ["recommended"] * 2)
 
 
 def test_an_interrupted_run_with_another_profile_is_not_resumed():

@@ -56,6 +56,7 @@ def run_batch(
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,
     reset_corrections: bool = False,
+    restore_removed: bool = False,
     council: str | None = None,
     profile: ProfileLike | None = None,
     **model_options: Unpack[ModelOptions],
@@ -83,9 +84,11 @@ def run_batch(
         corrections: A folder of corrections saved from review pages. The archive keeps them for later runs, and
             papers whose corrections have changed are parsed again.
         reset_corrections: Remove the corrections that earlier runs were given.
+        restore_removed: Add the papers among the sources again that `remove_papers` took out.
         council: The council of papers that do not print theirs, such as separately published reports.
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
-            with none, are parsed again. Its `council` is the default for the argument `council`.
+            with none, are parsed again. Without one, each paper keeps the profile that it had. Its `council` is the
+            default for the argument `council`.
         **model_options: `model` and the other options of the model reader, as in `parse`. The archive keeps the
             answers, and later runs use them whether they name a model or not.
 
@@ -138,10 +141,11 @@ def run_batch(
             )  # fmt: skip
             summary = run.execute(
                 reporter.passing(_find_tracking_empty(names, listed, limits.seconds, empty)), redo=redo, retry=retry,
-                reset_corrections=reset_corrections,
+                reset_corrections=reset_corrections, restore_removed=restore_removed,
             )  # fmt: skip
             rejected = summary.failed or summary.left
-            accepted = summary.parsed or summary.duplicates or summary.skipped or summary.corrections_missing
+            held_back = summary.corrections_missing or summary.kept_for or summary.removed
+            accepted = summary.parsed or summary.duplicates or summary.skipped or held_back
             summary.empty = tuple(names if rejected and not accepted else empty)
             summary.model = usage
             return summary
@@ -160,8 +164,8 @@ def remove_papers(
 ) -> Removal:
     """Delete papers from an archive, with their identical copies, earlier versions, corrections and model answers.
 
-    The source files are not touched, so `run_batch` would add them again. After an interruption, repeat the call.
-    An `Archive` that is open must be refreshed.
+    The source files are not touched, but `run_batch` adds them again only with `restore_removed`. After an
+    interruption, repeat the call. An `Archive` that is open must be refreshed.
 
     Args:
         archive: Folder or URL of the archive.

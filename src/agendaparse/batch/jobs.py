@@ -26,6 +26,8 @@ MODELLED: Final = "+model-"
 """Precedes the digest of the model's options in `files.version`, once every request for the file has been answered."""
 PROFILED: Final = "+profile-"
 """Precedes the digest of the profile in `files.version`."""
+EMPTY: Final = hashlib.sha256().hexdigest()
+"""The hash of an empty file. Such files are no copies of one another: each is a failure of its own."""
 KILLED: Final = frozenset({"timeout", "memory", "crashed"})
 """The reasons for failure after which a file is retried on its own."""
 

@@ -18,7 +18,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
-from agendaparse.batch.jobs import MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
+from agendaparse.batch.jobs import EMPTY, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.locations import is_gone, outermost
 from agendaparse.batch.unfinished import is_partial
 from agendaparse.batch.work import hash_files, unreadable_outcome
@@ -60,10 +60,14 @@ class Planner:
         submit: The engine's `submit`, used for hashing.
         ahead: Number of hashing calls to keep in flight.
         seconds: The time limit for one download.
+        removed: The hashes of the papers that were removed.
+        restore: Called with the hash of each such paper that is found, if they are to be added again.
+        left_out: The locations of the removed papers that were found, and not added.
         skipped: Number of files that need no work.
         reassigned: Ids of files that need only the user's council, not another parse.
         superseded: Ids of the rows that say that a file could not be read, although it now can.
         corrections_missing: Number of outdated files that are not parsed again, because that would undo corrections.
+        kept_for: The same by option, for those that would lose "a profile" or "OCR".
         moved: Id of a stored file that is gone → id of the duplicate that the run found.
         restored: Ids of files that are back at a location where other content had replaced them.
     """
@@ -73,10 +77,14 @@ class Planner:
     submit: Submit
     ahead: int = 4
     seconds: float = FileLimits().seconds
+    removed: Collection[str] = ()
+    restore: Callable[[str], None] | None = None
+    left_out: list[str] = field(default_factory=list)
     skipped: int = 0
     reassigned: list[str] = field(default_factory=list)
     superseded: list[str] = field(default_factory=list)
     corrections_missing: int = 0
+    kept_for: Counter[str] = field(default_factory=Counter)
     moved: dict[str, str] = field(default_factory=dict)
     restored: list[str] = field(default_factory=list)
     _duplicates: dict[str, Job] = field(default_factory=dict)  # the first that was found of each content
@@ -95,9 +103,14 @@ class Planner:
         job = job_for(file, sha)
         first_with_content = self.known.first_with_content(sha)
         self._supersede_failure(file)
+        if sha in self.removed:
+            if self.restore is None:
+                self.left_out.append(file.source)
+                return
+            self.restore(sha)
         if self.known.was_replaced(job):
             self.restored.append(job.id)
-        if first_with_content in (None, job.id):
+        if first_with_content in (None, job.id) or sha == EMPTY:
             yield from self._unless_current(job)
         else:
             self._duplicates.setdefault(sha, job)
@@ -120,6 +133,8 @@ class Planner:
         self.known.add(job.id, job.pack)
         if job.id in self.known.lacking_corrections:
             self.corrections_missing += 1
+        elif option := self.known.lacking_option.get(job.id):
+            self.kept_for[option] += 1
         else:
             done = self.staged.get(job.id)
             yield done if done is not None and self.known.has_current_options(done.version) else job
@@ -191,13 +206,14 @@ class KnownFiles:
         outdated_in: Chunk → its number of outdated files.
         of_other_council: Source → its current files that print no council and do not yet have the user's.
         lacking_corrections: Ids of outdated files whose corrections an earlier release applied but did not store.
-        dropped: Id of an outdated file → what it was parsed with and this run lacks, such as "a profile".
+        lacking_option: Id of an outdated file → what it was parsed with and this run lacks: "a profile" or "OCR".
         unread: Source → id of the row that says that it could not be read.
     """
 
     def __init__(
         self, version: str, *, redo: bool = False, retry: bool = False, marks: Mapping[str, str] | None = None,
         council: str | None = None, model: str = "", lost: Collection[str] = (),
+        profiles: Collection[str] = (),
     ) -> None:  # fmt: skip
         """Start with an empty index.
 
@@ -209,7 +225,10 @@ class KnownFiles:
             council: The council that the user names for papers that do not print theirs.
             model: The digest of the model's options, if the run names a model. A paper with another is outdated.
             lost: The names of the results that are missing or damaged. Their papers are outdated.
+            profiles: The digests of the profiles that the archive has kept.
         """
+        self._stored_profiles = profiles
+        self._profiles: dict[str, str] = {}  # id or location → digest, if the run has no profile of its own
         self._lost = lost
         self._model = model
         self._version = version
@@ -231,7 +250,7 @@ class KnownFiles:
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
         self.lacking_corrections: set[str] = set()
-        self.dropped: dict[str, list[str]] = {}
+        self.lacking_option: dict[str, str] = {}
         self.unread: dict[str, str] = {}
 
     def load(self, catalogue: Catalogue) -> KnownFiles:
@@ -244,6 +263,8 @@ class KnownFiles:
                     self._add_current(row)
                 elif mark_in(row["version"], CORRECTED) and row["pack"] not in self._marks:
                     self.lacking_corrections.add(row["id"])
+                elif option := self._missing_option(row):
+                    self.lacking_option[row["id"]] = option
                 else:
                     self._add_outdated(row, chunk)
         return self
@@ -252,6 +273,8 @@ class KnownFiles:
         if row["pack"] is None:
             self.unread[row["source"]] = row["id"]
             return
+        if not profile_digest(self._version) and (digest := profile_digest(row["version"])):
+            self._profiles[row["id"]] = self._profiles[row["source"]] = digest
         location = _stat_key(row["source"])
         own = (time_added(row), bytes.fromhex(row["id"]))
         if (other := self._latest.setdefault(location, own)) != own:
@@ -262,7 +285,7 @@ class KnownFiles:
 
     def _is_outdated(self, row: Mapping[str, Any]) -> bool:
         if row["status"] == "duplicate":
-            return False
+            return bool(row["pack"] == EMPTY)  # as releases before 0.22 stored it
         if self._redo or row["json"] in self._lost or is_older(row["version"], self._version):
             return True
         if row["status"] == "failed":
@@ -278,16 +301,17 @@ class KnownFiles:
             self.parsed.add(row["id"])
             if _has_ocr(row["version"]) and not is_partial(row):
                 self.whole.add(row["id"])
-            if dropped := list(self._dropped_options(row)):
-                self.dropped[row["id"]] = dropped
         if is_older(_without_options(row["version"]), _without_options(self._version) or ""):
             self.from_older_parser.add(row["id"])
 
-    def _dropped_options(self, row: Mapping[str, Any]) -> Iterator[str]:
-        if profile_digest(row["version"]) and not profile_digest(self._version):
-            yield "a profile"
-        if _has_ocr(row["version"]) and not _has_ocr(self._version) and row["text_layer"] in ("ocr", "mixed"):
-            yield "OCR"
+    def _missing_option(self, row: Mapping[str, Any]) -> str | None:
+        """Name what a new parse would lack, so that its result would be poorer than the stored one."""
+        if row["status"] != "parsed" or row["json"] in self._lost:
+            return None
+        if row["id"] in self._profiles and self._profiles[row["id"]] not in self._stored_profiles:
+            return "a profile"
+        needs_ocr = _has_ocr(row["version"]) and row["text_layer"] in ("ocr", "mixed")
+        return "OCR" if needs_ocr and not _has_ocr(self._version) else None
 
     def _add_current(self, row: Mapping[str, Any]) -> None:
         self._files.add(bytes.fromhex(row["id"]))
@@ -306,9 +330,13 @@ class KnownFiles:
         return council_from != "spelling" or may_be_spelling_of(council or "", self._council)
 
     def has_current_options(self, version: str | None) -> bool:
-        """Return whether a result was parsed with this run's profile and, if it names one, its model."""
+        """Return whether a result was parsed with this run's profile and model, as far as it names them."""
         has_model = self._model in ("", mark_in(version, MODELLED))
-        return has_model and profile_digest(version) == profile_digest(self._version)
+        return has_model and profile_digest(self._version) in ("", profile_digest(version))
+
+    def earlier_profile(self, job: Job) -> str:
+        """Return the digest of the profile of a file, or of the one that it replaces; empty if the run has its own."""
+        return self._profiles.get(job.id) or self._profiles.get(job.source, "")
 
     def is_unchanged(self, found: FoundFile) -> bool:
         """Return whether a file is up to date, judging only by its size and modification time."""

@@ -19,11 +19,12 @@ from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
-from agendaparse.archive.storage.folder import Store, staged_name
+from agendaparse.archive.storage.folder import Store, removed_name, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.displays import removal_view
+from agendaparse.batch.jobs import EMPTY
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.unlisted_results import unlisted_files
 from agendaparse.batch.work import read_staged
@@ -151,6 +152,8 @@ def carry_out(store: Store, removal: Removal) -> None:
         files = [file for file in known if file.content in contents]  # a run may have added a copy
         unfinished = [file for file in unfinished_removals(store) if file.content not in contents]
         _write_journal(store, unfinished + files)
+        for pack in {file.pack for file in files if file.pack and file.pack != EMPTY}:
+            store.write(removed_name(pack), b"removed", flush=True)
         try:
             own_files = _own_files(files, Traces(store, contents, known))  # a run may have added answers since the plan
             strays = _stray_copies(load_catalogue(store), files, own_files)

@@ -231,7 +231,7 @@ class Repair:
         def preference(result: tuple[str, str]) -> tuple[bool, tuple[int, ...], bool, int]:
             pack, version = result
             parser, *options = version.split("+")
-            has_profile = profile_digest(version) == profile_digest(self._setup.version)
+            has_profile = profile_digest(self._setup.version) in ("", profile_digest(version))
             return (
                 mark_in(version, CORRECTED) == marks.get(pack, ""),
                 version_numbers(parser),

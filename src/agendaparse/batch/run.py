@@ -22,7 +22,7 @@ from agendaparse.archive.linking.files import (
 from agendaparse.archive.linking.state import protect_names
 from agendaparse.archive.lost_manifests import restore_manifests
 from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
-from agendaparse.archive.storage.folder import manifest_name, staged_name
+from agendaparse.archive.storage.folder import manifest_name, removed_name, removed_packs, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import (
     Catalogue,
@@ -35,11 +35,12 @@ from agendaparse.archive.storage.manifest import (
     new_chunk,
     sweep,
 )
+from agendaparse.archive.storage.profiles import store_profile, stored_profiles
 from agendaparse.archive.storage.recovery import complete_records
 from agendaparse.archive.syncing import delete_repeats
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
-from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
+from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
 from agendaparse.batch.locations import MissingPapers
 from agendaparse.batch.lost_results import LostResults
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
@@ -57,6 +58,7 @@ from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
 if TYPE_CHECKING:
     from agendaparse.batch.model import WaitingFiles
     from agendaparse.model_reader.asking import Usage
+    from agendaparse.profiles import Profile
 
 FILES_PER_CHUNK = 64
 """Default number of files that are committed together."""
@@ -85,7 +87,8 @@ class Summary(Displayed):
         needs_review: How many of the parsed files need review.
         corrections_missing: Files that keep the result of an earlier release, which applied corrections to them but
             did not store these. They are parsed again when a run is given the corrections.
-        dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
+        kept_for: "a profile" or "OCR" → number of outdated files that keep their result, because the run lacks that.
+        removed: Locations of the papers that were not added, because they had been removed.
         model: The requests and tokens, if the run named a model.
         without_council: How many of the archive's agendas, minutes, reports and appendices have no council.
         unmatched_entries: The entries of the profile that match nothing in the files parsed. It is empty if files were
@@ -119,7 +122,8 @@ class Summary(Displayed):
     reassigned: int = 0
     needs_review: int = 0
     corrections_missing: int = 0
-    dropped: dict[str, int] = field(default_factory=dict)
+    kept_for: dict[str, int] = field(default_factory=dict)
+    removed: tuple[str, ...] = ()
     model: Usage | None = None
     without_council: int = 0
     unmatched_entries: tuple[str, ...] = ()
@@ -202,7 +206,7 @@ class BatchRun:
         self._unmatched = UnmatchedEntries()
         self._known = KnownFiles(setup.version)
         self._lost = LostResults(setup.store)
-        self._warned: set[str] = set()
+        self._profiles: dict[str, Profile] = {}
         self._failed: set[str] = set()
         self._stop = threading.Event()
         self._jobs: dict[Future[Outcome | Waiting], tuple[Job, _Chunk]] = {}
@@ -217,8 +221,9 @@ class BatchRun:
         self._stop.set()
 
     def execute(
-        self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False, reset_corrections: bool = False
-    ) -> Summary:
+        self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False, reset_corrections: bool = False,
+        restore_removed: bool = False,
+    ) -> Summary:  # fmt: skip
         """Parse the files that are new, changed or outdated.
 
         Args:
@@ -226,6 +231,7 @@ class BatchRun:
             redo: Parse every file again.
             retry: Also parse the files that failed or were only partly read before.
             reset_corrections: Remove the corrections of earlier runs.
+            restore_removed: Add the removed papers among the files again.
 
         Raises:
             SourceError: The archive cannot be written, or has lost a result whose paper is not among the files.
@@ -240,12 +246,19 @@ class BatchRun:
             if store.local is not None:  # without a lock, another run could still be writing
                 sweep(store, catalogue, keep_file_lists=True)
             marks = self._store_corrections(catalogue, reset=reset_corrections)
+            if self._setup.profile:
+                store_profile(store, self._setup.profile)
+            self._profiles = stored_profiles(store)
             known = self._known = KnownFiles(
                 self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council,
                 model=self._setup.model.digest if self._setup.model else "", lost=self._lost.names,
+                profiles=self._profiles,
             ).load(catalogue)  # fmt: skip
             staged = {} if redo or retry else read_staged(store)
-            plan = Planner(known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds)
+            plan = Planner(
+                known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds,
+                removed_packs(store), (lambda pack: store.remove(removed_name(pack))) if restore_removed else None,
+            )  # fmt: skip
             try:
                 self._run_jobs(plan(self._reporting_skipped(self._missing.watch(found), plan)))
                 while self._retries and not self._stop.is_set():
@@ -255,12 +268,16 @@ class BatchRun:
                 self._finish()
             self._summary.skipped = plan.skipped
             self._summary.corrections_missing = plan.corrections_missing
+            self._summary.kept_for = dict(plan.kept_for)
+            self._summary.removed = tuple(plan.left_out)
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
                 self._summarise_archive(load_catalogue(store))
-                self._summary.unmatched_entries = () if plan.skipped else self._unmatched.entries
+                self._summary.unmatched_entries = (
+                    self._unmatched.entries if self._setup.profile and not plan.skipped else ()
+                )
                 delete_unread(catalogue)
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
@@ -348,7 +365,11 @@ class BatchRun:
                     self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
 
     def _setup_for(self, job: Job) -> Setup:
-        return replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
+        setup = replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
+        digest = self._known.earlier_profile(job)
+        if digest not in self._profiles:
+            return setup
+        return replace(setup, profile=self._profiles[digest], version=f"{setup.version}{PROFILED}{digest}")
 
     def _show_ocr(self, jobs: Iterable[Job]) -> None:
         if not hasattr(self._progress, "show_ocr"):  # a caller's own reporter need not derive from `Progress`
@@ -365,23 +386,12 @@ class BatchRun:
         job = item if isinstance(item, Job) else item.job
         chunk = self._chunk_of(job)
         chunk.pending += 1
-        self._warn_of_dropped_options(job)
         if job.found_at and self._progress.total:
             self._progress.total += 1  # it was counted once already, as a duplicate
         if isinstance(item, Job):
             self._jobs[self._engine.submit(process, item, self._setup_for(item))] = (item, chunk)
         else:
             self._record(item, chunk)
-
-    def _warn_of_dropped_options(self, job: Job) -> None:
-        """Warn once for each option, before the first file loses it."""
-        for option in self._known.dropped.get(job.id, ()):
-            if option not in self._warned:
-                self._warned.add(option)
-                self._progress.note(
-                    f"Warning: files that were stored with {option} will be parsed again without, starting with "
-                    f"{job.found_at or job.source}. Press Ctrl-C to stop."
-                )
 
     def _chunk_of(self, job: Job) -> _Chunk:
         old = self._known.outdated.pop(job.id, None)
@@ -443,8 +453,6 @@ class BatchRun:
         if outcome.status == "parsed":
             if outcome.job.id in self._known.from_older_parser:
                 self._summary.upgraded += 1
-            for option in self._known.dropped.get(outcome.job.id, ()):
-                self._summary.dropped[option] = self._summary.dropped.get(option, 0) + 1
         elif outcome.status == "failed":
             self._failed.add(outcome.job.id)
         self._progress.done(outcome)

@@ -60,6 +60,9 @@ def batch(
     reset_corrections: Annotated[
         bool, typer.Option("--reset-corrections", help="Remove the corrections that earlier runs were given.")
     ] = False,
+    restore_removed: Annotated[
+        bool, typer.Option("--restore-removed", help="Add the papers again that `remove` took out.")
+    ] = False,
     profile: ProfileOption = None,
     council: Annotated[
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
@@ -100,7 +103,7 @@ def batch(
         summary = run_batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
-            reset_corrections=reset_corrections, **model_options,
+            reset_corrections=reset_corrections, restore_removed=restore_removed, **model_options,
         )  # fmt: skip
         for line in _closing_lines(summary, out, council):
             typer.echo(escape_controls(line))
@@ -210,8 +213,8 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
         yield f"Moved or renamed, and now recorded at the new location: {summary.moved}."
     if summary.upgraded:
         yield f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}."
-    for option, number in summary.dropped.items():
-        yield f"Stored with {option}, and now parsed without: {number}. To undo this, run again with {option}."
+    for option, number in summary.kept_for.items():
+        yield f"Not parsed again, because they were stored with {option}: {number}. Run once with {option}."
     if summary.corrections_missing:
         yield (
             f"Not parsed again, because their corrections would be lost: {summary.corrections_missing}. "
@@ -241,6 +244,11 @@ def _lines_on_removals(summary: Summary, archive: str) -> Iterator[str]:
         if len(summary.gone) > _GONE_SHOWN:
             yield "  … (`run_batch` returns them all as `gone`)"
         yield f"To take one out, run: {command} FILE"
+    if summary.removed:
+        yield (
+            f"Removed earlier, and not added again: {_files(summary.removed)}. "
+            "To add one, run batch on it with --restore-removed."
+        )
     if summary.partly_removed:
         yield f"Warning: a removal was interrupted. To finish it, run: {command} {quote(*summary.partly_removed)}"
 

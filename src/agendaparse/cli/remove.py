@@ -52,7 +52,7 @@ def remove(
             typer.echo("Removed, but the text may still be in the files that stay, which are listed above.")
         else:
             typer.echo("Removed.")
-        typer.echo("No source file was touched: while one is in its folder, `batch` would add it again.")
+        typer.echo("No source file was touched. `batch` adds a removed paper again only with --restore-removed.")
 
 
 def _is_confirmed() -> bool:

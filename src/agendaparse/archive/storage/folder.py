@@ -9,6 +9,8 @@ recovery/names.json                   a second copy of the councils and people t
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
 packs/AB/HASH-VERSION.json.zst.lost   marks that a run found it missing or damaged
 corrections/HASH.json                 the corrections that every run applies to a paper
+profiles/DIGEST.json                  the profiles that papers were parsed with
+removed/HASH                          marks a paper that was removed, and that no run adds again
 enclosed/HASH-HASH                    marks that a model was asked about a file inside an e-mail
 linked/TIME.json                      what had been linked when a run ended
 runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
@@ -67,6 +69,8 @@ _OWN_NAMES: Final = {
     "linked": rf"{CHUNK_STAMP}\.json",
     "runs": rf"{CHUNK_STAMP}(?:\.ended)?",
     "staging": r"[0-9a-f]{32}\.json",
+    "profiles": r"[0-9a-f]+\.json",
+    "removed": r"[0-9a-f]{64}",
     "cache": INDEX_NAME,
 }
 """The names that an archive writes in each folder that it cleans up or reads whole. Other files are the user's."""
@@ -397,6 +401,16 @@ def json_name(pack: str, version: str) -> str:
 def stored_results(store: Store) -> list[tuple[str, str]]:
     """Return the pack and the version of each stored result."""
     return [(found[1], found[2]) for found in map(_RESULT_NAME.fullmatch, store.names("packs")) if found]
+
+
+def removed_name(pack: str) -> str:
+    """Name of the marker of a paper that was removed."""
+    return f"removed/{pack}"
+
+
+def removed_packs(store: Store) -> set[str]:
+    """Return the hashes of the papers that were removed."""
+    return {name.removeprefix("removed/") for name in store.names("removed")}
 
 
 def staged_name(file: str) -> str:
