@@ -221,19 +221,57 @@ FLOOR = {"text": ROOF["text"].replace("roof", "floor")}
 )
 def test_a_record_is_added_beside_a_like_one_that_the_user_saw(path, parsed, added):
     pack = pack_with(path, [parsed])
-    *kept, _ = listed(correct(pack, [addition(path, added, read=1)]), path)
+    seen = [parsed.get("text") or parsed["title"]]
+    *kept, _ = listed(correct(pack, [addition(path, added, read=seen)]), path)
     assert kept == listed(pack, path)
-    assert len(listed(correct(pack, [addition(path, added, read=0)]), path)) == 1  # the list has gained it since
+    assert len(listed(correct(pack, [addition(path, added, read=[])]), path)) == 1  # the list has gained it since
 
 
 @pytest.mark.parametrize("parsed", [[NOTED, ROOF], [ROOF, FLOOR]])
 def test_a_record_that_takes_the_place_of_a_deleted_one_is_listed_once(parsed):
     deletion = Change(action="strike", path=f"{RESOLUTIONS}[0]", record=NOTED)
-    corrected = correct(pack_with(RESOLUTIONS, parsed), [deletion, addition(RESOLUTIONS, FLOOR, read=1)])
+    corrected = correct(pack_with(RESOLUTIONS, parsed), [deletion, addition(RESOLUTIONS, FLOOR, read=[ROOF["text"]])])
     assert [{"text": decision["text"]} for decision in listed(corrected, RESOLUTIONS)] == [ROOF, FLOOR]
 
 
 @pytest.mark.parametrize(("second", "count"), [(FLOOR, 2), (ROOF, 1)])
 def test_two_like_additions_stay_two_unless_they_are_equal(second, count):
-    additions = [addition(RESOLUTIONS, value, read=0) for value in (ROOF, second)]
+    additions = [addition(RESOLUTIONS, value, read=[]) for value in (ROOF, second)]
     assert len(listed(correct(pack_with(RESOLUTIONS, []), additions), RESOLUTIONS)) == count
+
+
+@pytest.mark.parametrize(
+    ("parsed", "seen", "expected"),
+    [
+        ([FLOOR], [NOTED], [FLOOR]),  # the parser finds it, and has lost another
+        ([FLOOR], [NOTED, DRAINS], [FLOOR]),
+        ([ROOF, FLOOR], [ROOF], [ROOF, FLOOR]),
+        ([ROOF, NOTED], [ROOF], [ROOF, NOTED, FLOOR]),  # it finds another, and still misses this one
+    ],
+)
+def test_an_addition_is_listed_once_whatever_else_its_list_gains_or_loses(parsed, seen, expected):
+    change = addition(RESOLUTIONS, FLOOR, read=[record["text"] for record in seen])
+    corrected = correct(pack_with(RESOLUTIONS, parsed), [change])
+    assert [{"text": decision["text"]} for decision in listed(corrected, RESOLUTIONS)] == expected
+
+
+def test_a_namesake_is_added_after_another_addition():
+    people = [{"person": {"name": name}, "status": "present"} for name in ("Oak", "Hale")]
+    changes = [addition(ATTENDANCE, person, read=["Hale"]) for person in people]
+    corrected = correct(pack_with(ATTENDANCE, people[1:]), changes)
+    assert [entry["person"]["name"] for entry in listed(corrected, ATTENDANCE)] == ["Hale", "Oak", "Hale"]
+
+
+@pytest.mark.parametrize(("last_line", "count"), [(5, 1), (9, 0)])
+def test_another_items_decision_is_the_added_one_only_if_the_item_was_divided(last_line, count):
+    items = [ITEM | {"where": [{"lines": [3, 5]}]}, {"title": "Dues", "resolutions": [NOTED | on_line(9)]}]
+    pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": items}]})
+    saved = {"record": ITEM, "where": [{"lines": [3, last_line]}], "read": []}
+    corrected = correct(pack, [Change(action="add", path=RESOLUTIONS, value=NOTED | on_line(9), **saved)])
+    assert len(listed(corrected, RESOLUTIONS)) == count
+
+
+@pytest.mark.parametrize(("seen", "count"), [(["Business"], 2), ([], 1)])
+def test_a_report_is_added_beside_a_namesake_that_the_user_saw(seen, count):
+    corrected = correct(pack_with("reports", []), [addition("reports", {"title": "Business"}, read=seen)])
+    assert len(corrected.reports) == count

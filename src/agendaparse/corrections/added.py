@@ -6,10 +6,25 @@ or a wording that only leaves words out. A wrong match would overwrite another r
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from typing import Any, Final
 
-from agendaparse.corrections.find import Found, Steps, is_empty, is_nearby, is_provenance, path_of, value_at, words_of
+from agendaparse.corrections.find import (
+    Found,
+    Json,
+    Steps,
+    is_empty,
+    is_in_place,
+    is_provenance,
+    overlap,
+    path_of,
+    share_lines,
+    steps_of,
+    value_at,
+    words_of,
+)
+from agendaparse.corrections.papers import saved_where
 from agendaparse.corrections.saved import Change
 from agendaparse.grammar.names.person import same_person
 from agendaparse.matching.titles import terms_of
@@ -21,9 +36,28 @@ _NUMBERS: Final = ("reference", "ref", "number", "label")
 _WORDINGS: Final = ("site", "proposal", "title", "heading", "text")
 _TITLES: Final = ("title", "heading")
 _NAMES: Final = (("person", "name"), ("name",))
+_MAIN_WORDS: Final = (*_NAMES, ("title",), ("text",), ("reference",))  # as the review page saves them
 _MOVERS: Final = (("proposer", "name"), ("seconder", "name"))
 _LABELS: Final = terms_of("action that")  # which a user may copy with a text
 _NEGATIONS: Final = frozenset({"no", "not"})
+
+
+def unseen_records(known: list[Found], parent: Found | None, change: Change) -> list[Found]:
+    """Leave out the records that the user saw when they added one to `parent`. Those are others, however alike.
+
+    A record of another list may be the added one only if the parent now cites another place, as when it is divided.
+    """
+    if parent is None or not isinstance(change.read, list):
+        return known
+    own_list = (*parent.steps, *steps_of(change.path)[-1:])
+    listed = Counter(_main_words(record) for record in value_at(parent.record, own_list[-1:]) or ())
+    gained = listed - Counter(map(str, change.read))
+    has_moved = parent.where != saved_where(change)
+    return [one for one in known if (_main_words(one.record) in gained if one.steps[:-1] == own_list else has_moved)]
+
+
+def _main_words(record: Json) -> str:
+    return next(filter(None, (value_at(record, path) for path in _MAIN_WORDS)), "")
 
 
 def find_added_record(known: Iterable[Found], added: Found) -> Found | None:
@@ -57,9 +91,9 @@ def _is_in_reach(parsed: Found, added: Found) -> bool:
     """
     if _is_in_list(parsed, added):
         return True
-    are_boxed = parsed.is_positioned and added.is_positioned
-    are_comparable = are_boxed or bool(_lines(parsed) and _lines(added))
-    return added.steps[-2] != "people" and are_comparable and not _are_apart(parsed, added)
+    if added.steps[-2] == "people":
+        return False
+    return overlap(parsed.where, added.where) > 0 or share_lines(parsed.where, added.where) is True
 
 
 def _is_another_motion(parsed: Found, added: Found) -> bool:
@@ -93,36 +127,20 @@ def _is_in_list(parsed: Found, added: Found) -> bool:
     return parsed.steps[:-1] == added.steps[:-1]
 
 
-def _are_apart(parsed: Found, added: Found) -> bool:
-    """Whether two records cite boxes that do not overlap, or different lines of a text."""
-    if parsed.is_positioned and added.is_positioned:
-        return not is_nearby(parsed, added)
-    ours, theirs = _lines(parsed), _lines(added)
-    if not (ours and theirs):
-        return False
-    return not any(first <= end and start <= last for first, last in ours for start, end in theirs)
-
-
-def _lines(found: Found) -> list[list[int]]:
-    return [place["lines"] for place in found.where if place.get("lines")]
-
-
 def _is_same_record(parsed: Found, added: Found) -> bool:
     if is_another_record(parsed, added):
         return False
-    is_in_list = _is_in_list(parsed, added)
-    is_in_place = is_nearby(parsed, added) and not _are_apart(parsed, added)
     numbers = [_compare_numbers(parsed.record.get(name), added.record.get(name)) for name in _NUMBERS]
     has_same_reference = _compare_numbers(parsed.record.get("reference"), added.record.get("reference"))
-    if has_same_reference and is_in_place:
+    if has_same_reference and is_in_place(parsed, added):
         return True
     people = [_compare_people(parsed, added, path) for path in _NAMES]
     wordings = [_compare_wordings(parsed, added, name) for name in _WORDINGS]
     if False in (*numbers, *people, *wordings):
         return False
-    if any(numbers) and is_in_list:
+    if any(numbers) and _is_in_list(parsed, added):
         return True
-    if not is_in_place or any(_differ_in(parsed, added, name) for name in _TITLES):
+    if not is_in_place(parsed, added) or any(_differ_in(parsed, added, name) for name in _TITLES):
         return False
     return _has_same_name(parsed, added) or _shares_terms(parsed, added)
 

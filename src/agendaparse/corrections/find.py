@@ -114,8 +114,7 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
         sought: The other record's scalar fields, `where` and path.
     """
     if sought.record and _is_blank(sought.record, sought.record):  # an item without number and title
-        nearby = (found for found in known if is_nearby(found, sought) and not are_apart(found.where, sought.where))
-        return _only(found for found in nearby if _is_blank(found.record, sought.record))
+        return _only(found for found in known if is_in_place(found, sought) and _is_blank(found.record, sought.record))
     similar = [(similarity(sought.record, found.record), found) for found in known if _may_overlap(found, sought)]
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:
@@ -159,7 +158,7 @@ def with_current_wording(known: list[Found], sought: Found) -> Found:
 
     A short text would otherwise share too few words with the saved one: "to pay. Page 2 of 4" is now "to pay."
     """
-    nearby = [found for found in known if is_nearby(found, sought) and not are_apart(found.where, sought.where)]
+    nearby = [found for found in known if is_in_place(found, sought)]
     record = dict(sought.record)
     for name in _WORDING_FIELDS:
         saved = record.get(name)
@@ -311,11 +310,22 @@ def is_nearby(found: Found, other: Found) -> bool:
     return found.steps[:-1] == other.steps[:-1]
 
 
+def is_in_place(found: Found, other: Found) -> bool:
+    """Whether two records are nearby, and not on different lines or pages."""
+    return is_nearby(found, other) and not are_apart(found.where, other.where)
+
+
+def share_lines(where: list[Json], other: list[Json]) -> bool | None:
+    """Whether two records have a line of a text in common; None if either cites no lines."""
+    lines, other_lines = ([place["lines"] for place in places if place.get("lines")] for places in (where, other))
+    shared = [first <= end and start <= last for first, last in lines for start, end in other_lines]
+    return any(shared) if shared else None
+
+
 def are_apart(where: list[Json], other: list[Json]) -> bool:
     """Whether two records are known to have no line or no page in common."""
-    lines, other_lines = ([place["lines"] for place in places if place.get("lines")] for places in (where, other))
-    if lines and other_lines:
-        return all(last < start or end < first for first, last in lines for start, end in other_lines)
+    if (shared := share_lines(where, other)) is not None:
+        return not shared
     pages, other_pages = ({place["page"] for place in places if place.get("page")} for places in (where, other))
     return bool(pages and other_pages) and pages.isdisjoint(other_pages)
 
@@ -336,8 +346,8 @@ def _start(record: Json) -> tuple[int, float] | None:
 
 def overlap(where: list[Json], other: list[Json]) -> float:
     """The intersection over union of two records' boxes, on the page where it is largest."""
-    boxes = {place["page"]: place["bbox"] for place in where if place["bbox"]}
-    both = [(boxes[place["page"]], place["bbox"]) for place in other if place["bbox"] and place["page"] in boxes]
+    boxes = {place["page"]: place["bbox"] for place in where if place.get("bbox")}
+    both = [(boxes[place["page"]], place["bbox"]) for place in other if place.get("bbox") and place["page"] in boxes]
     return max((_intersection_over_union(*pair) for pair in both), default=0.0)
 
 

@@ -277,12 +277,12 @@ def was_joined(found: Found, sought: Found) -> bool:
     return pages[0] != saved_pages[0] if pages and saved_pages else found.steps < sought.steps
 
 
-def find_added_paper(result: Json, change: Change) -> Found | None:
+def find_added_paper(known: Iterable[Found], change: Change) -> Found | None:
     """The report, minutes or table that the user added, if the parser now finds it."""
     if change.action != "add" or not is_paper_list(change.path) or not isinstance(change.value, dict):
         return None
     added = Found((change.path, 0), change.value)
-    same = [paper for paper in records_like(result, added.steps) if _is_same_paper(paper, added)]
+    same = [paper for paper in known if _is_same_paper(paper, added)]
     return max(same, key=lambda paper: similarity(added.record, paper.record), default=None)
 
 

@@ -23,7 +23,7 @@ class Change(BaseModel):
     Attributes:
         action: "correct" a field, "add" a record to a list, or "strike" (delete) a record.
         path: The field, list or record in the reviewed result, such as "minutes[0].items[3].title".
-        read: The parsed value. For an addition, the number of parsed records that the user kept in its list.
+        read: The parsed value. For an addition, the main words of each record that the user kept in its list.
         value: The correct value.
         record: The scalar fields of the enclosing record, used to find it in another result.
         where: The position of that record, or of the added one.

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
 from agendaparse.corrections.actions import is_action, tasks_repeated_by
-from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record
+from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record, unseen_records
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by, with_current_text
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
@@ -98,15 +98,12 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     def is_struck(found: Found | None) -> bool:
         return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
 
-    def without_false_match(verdict: Verdict) -> Verdict:
-        if verdict.change.action != "add":
-            return verdict
-        missing = _missing(result, verdict.change)
-        return missing if is_struck(verdict.found) or _is_still_missing(missing, struck) else verdict
-
-    verdicts = list(map(without_false_match, verdicts))
+    verdicts = [
+        _missing(result, verdict.change) if verdict.change.action == "add" and is_struck(verdict.found) else verdict
+        for verdict in verdicts
+    ]
     verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
-    verdicts = _with_additions_found(result, verdicts, struck)
+    verdicts = _with_additions_found(result, verdicts, is_struck)
     reviewed = {verdict.found.steps for verdict in verdicts if verdict.found}
     return [
         replace(
@@ -134,23 +131,23 @@ def _with_lost_judged_again(result: Json, verdicts: list[Verdict]) -> list[Verdi
 
 
 def _for_fields(result: Json, verdict: Verdict) -> list[Verdict]:
-    paper = find_added_paper(result, verdict.change) if verdict.state == "right" else None
+    paper = find_added_paper([verdict.found], verdict.change) if verdict.found and verdict.state == "right" else None
     return [judge(result, change) for change in for_found_record(verdict.change, paper)] if paper else []
 
 
-def _with_additions_found(result: Json, verdicts: list[Verdict], struck: Collection[Steps]) -> list[Verdict]:
+def _with_additions_found(result: Json, verdicts: list[Verdict], is_struck: Callable[[Found], bool]) -> list[Verdict]:
     """Turn each addition that the parser now finds into corrections of the fields that the user typed differently.
 
     A record that another correction changes or matches is not the added one, as when the user divided it in two.
     """
-    parsed = [None if _is_still_missing(verdict, struck) else _parsed_addition(result, verdict) for verdict in verdicts]
+    parsed = [_parsed_addition(result, verdict) for verdict in verdicts]
     claims = Counter(found.steps for found in parsed if found)
     for verdict, found in zip(verdicts, parsed, strict=True):
         if verdict.found and not found and (verdict.change.action != "add" or verdict.state == "right"):
             claims[verdict.found.steps] += 1
     judged = []
     for verdict, found in zip(verdicts, parsed, strict=True):
-        if found is None or claims[found.steps] > 1 or any(found.steps[: len(steps)] == steps for steps in struck):
+        if found is None or claims[found.steps] > 1 or is_struck(found):
             judged.append(verdict)
             continue
         fields = [_judge_found_field(change, found) for change in for_found_record(verdict.change, found)]
@@ -161,16 +158,15 @@ def _with_additions_found(result: Json, verdicts: list[Verdict], struck: Collect
 def _parsed_addition(result: Json, verdict: Verdict) -> Found | None:
     """The record below a paper that an addition describes, if the parser now finds it."""
     change = verdict.change
-    if change.action != "add" or verdict.found is None or not isinstance(change.value, dict):
-        return None
-    if is_paper_list(change.path):
+    if change.action != "add" or is_paper_list(change.path) or not (verdict.found and isinstance(change.value, dict)):
         return None
     is_matched = verdict.state == "right"
     parent = _missing(result, change).found if is_matched else verdict.found
     if parent is None:
         return None
     steps = (*parent.steps, *steps_of(change.path)[-1:], 0)
-    return find_added_record([verdict.found] if is_matched else records_like(result, steps), Found(steps, change.value))
+    known = [verdict.found] if is_matched else unseen_records(records_like(result, steps), parent, change)
+    return find_added_record(known, Found(steps, change.value))
 
 
 def _judge_found_field(change: Change, found: Found) -> Verdict:
@@ -256,28 +252,14 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
     if not isinstance(change.value, dict):
         return Verdict(change, "lost")
     missing = _missing(result, change)
-    if _is_still_missing(missing):
-        return missing
     steps = steps_of(change.path)
     steps = (*missing.found.steps, *steps[-1:]) if missing.found else steps
     known, added = _candidates(result, (*steps, 0), change.value)
-    known = [other for other in known if not is_another_record(other, added)]
-    found = (
-        find_added_paper(result, change)
-        or find_same(known, added)
-        or next((other for other in known if _is_same_interest(other, added)), None)
-    )
+    unseen = unseen_records(known, missing.found, change)
+    alike = [other for other in unseen if not is_another_record(other, added)]
+    same_interests = (other for other in alike if _is_same_interest(other, added))
+    found = find_added_paper(unseen, change) or find_same(alike, added) or next(same_interests, None)
     return Verdict(change, "right", found) if found else missing
-
-
-def _is_still_missing(verdict: Verdict, struck: Collection[Steps] = ()) -> bool:
-    """Whether a list has gained nothing since the user added a record to it. One that is like it is then another."""
-    change = verdict.change
-    if (change.action, verdict.state) != ("add", "wrong") or verdict.found is None or not isinstance(change.read, int):
-        return False
-    name = steps_of(change.path)[-1]
-    count = len(value_at(verdict.found.record, (name,)) or ())
-    return sum((*verdict.found.steps, name, at) not in struck for at in range(count)) <= change.read
 
 
 def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], Found]:

@@ -22,7 +22,7 @@ function correctionsFile() {
       return {
         action,
         path: formatPath(path.slice(0, -1)),
-        read: keptRecords(path.slice(0, -1), original).length,
+        read: keptRecords(path.slice(0, -1), original).map(mainWords),
         value: savedValue(path),
         record: scalarFields(originalValue(parent)),
         where: locationsOf(parent),
@@ -43,6 +43,11 @@ function correctionsFile() {
   });
   const { sha256, name } = DATA.pack.source;
   return { sha256, name, agendaparse: DATA.version, changes: [...DATA.settled, ...changes], follows: DATA.follows };
+}
+
+// By these `parse` knows which records the user saw beside an added one.
+function mainWords({ person, name, title, text, reference }) {
+  return person?.name || name || title || text || reference || "";
 }
 
 // What identifies each record above another, from its paper inwards. Their indices may change with the parser.
