@@ -5,6 +5,7 @@ import json
 import pytest
 
 import agendaparse
+from agendaparse.corrections import with_corrections
 from agendaparse.corrections.find import steps_of, value_at
 from agendaparse.errors import UsageError
 from tests.cli.commands import run
@@ -230,11 +231,21 @@ def test_a_voter_is_moved_and_another_minutes_decision_is_added(user, write):
     assert [decision.text for decision in lamps.resolutions] == [NOTED]
 
 
-def test_a_record_is_added_beside_one_that_has_nearly_its_words(user):
+def test_a_record_is_added_beside_a_like_one_until_the_parser_finds_it(user):
     user.open()
     user.press("minutes[0].items[0].resolutions", "Add")
     user.keys("That the pier be re-let soon.")
-    assert len(user.corrected().minutes[0].items[0].resolutions) == 2
+    user.press(f"{MOTION}.vote.ayes.people", "Add")
+    user.keys("Ash")
+    user.press("membership", "Add")
+    user.keys("Ann Ash")
+    file = user.save()
+    pack = user.corrected(file)
+    assert [len(value_in(pack, change.path.rpartition("[")[0])) for change in pack.corrections] == [2, 2, 2]
+
+    as_now_parsed = pack.model_copy(update={"corrections": ()})
+    again = with_corrections(as_now_parsed, file)
+    assert (again.minutes, again.membership, again.corrections) == (pack.minutes, pack.membership, ())
 
 
 def test_a_click_fills_in_only_the_next_record_that_is_added(user):
@@ -257,6 +268,9 @@ def test_a_click_fills_in_only_the_next_record_that_is_added(user):
     click_text()
     user.keys(ESCAPE)
     assert add("membership", "Dropped") == ""
+    click_text()
+    user.find("#find").send_keys("lamps")  # which hides the text that was clicked
+    assert add("membership", "Sought") == ""
     click_text()
     assert add("membership", "Cited") == ""  # a sentence is no name
     assert [member.person.name for member in user.corrected().membership if member.where] == ["Cited"]

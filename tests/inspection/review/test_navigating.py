@@ -95,6 +95,13 @@ def test_enter_steps_through_the_matches_with_whole_words_first(user):
     assert (user.focused_path, user.find("#found").is_displayed()) == ("agenda[1]", False)
 
 
+@pytest.mark.parametrize(("words", "path"), [("oak", f"{MOTION}.vote.abstentions"), ("no dogs", "meeting")])
+def test_a_voter_or_a_line_of_a_list_is_found(user, words, path):
+    user.open(correcting=False)
+    user.keys(f"/{words}{ENTER}{ESCAPE}")
+    assert user.focused_path == path
+
+
 def test_a_diagnostic_is_found_and_opened_by_keyboard(user):
     user.open(LONG, correcting=False)
     user.keys(f"/not found{DOWN}{ENTER}")

@@ -235,18 +235,15 @@ function recordView(path) {
 function fieldViews(path) {
   const record = valueAt(path);
   const editing = canEdit(path);
+  const isWorthShowing = (name, node) => isStated(record[name], node) && !isRedundant(record, name);
   const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name, node]) => name !== "where" && (editing || actionAt([...path, name]) || isWorthShowing(record, name, node)),
+    ([name, node]) => name !== "where" && (editing || actionAt([...path, name]) || isWorthShowing(name, node)),
   );
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
   if (record.code)
     shown.push(...(DATA.codes[record.code] || []).map((text) => make("p", { className: "explanation" }, text)));
   return editing && canDelete(path) ? [...shown, strikeButton(path)] : shown;
-}
-
-function isWorthShowing(record, name, node) {
-  return isStated(record[name], node) && !isRedundant(record, name);
 }
 
 // Whether a field has a value. False is one if the field can also be null: "stayed" is not "not minuted".
@@ -320,16 +317,9 @@ function valueView(value, kind) {
   if (kind.name === "PageRange")
     return value.first === value.last ? `${value.first}` : `${value.first} to ${value.last}`;
   if (typeof value === "boolean") return value ? "yes" : "no";
-  if (kind.kind === "map") {
-    return grid(Object.entries(value).map(([key, text]) => [key, String(text)]));
-  }
+  if (kind.kind === "map") return grid(Object.entries(value));
   if (kind.kind === "list" && Array.isArray(value[0])) return grid(value);
-  if (kind.kind === "list")
-    return make(
-      "span",
-      {},
-      ...value.map((text) => make("span", { className: "line" }, valueView(text, shape(kind.of)))),
-    );
+  if (kind.kind === "list") return value.map((part) => valueView(part, shape(kind.of))).join("\n");
   if (kind.format === "date") return formatDate(value);
   return kind.enum ? spaced(value) : String(value);
 }

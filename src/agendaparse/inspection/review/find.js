@@ -12,7 +12,7 @@ function find(text) {
   shownMatches = [];
   currentMatch = null;
   if (found.hidden) return;
-  document.getElementById("here").hidden = true;
+  forgetClick();
   const whole = wholeWords(text);
   const matches = [...factMatches(query, whole), ...unclaimedMatches(query)];
   const best = matches.sort((one, other) => whole.test(other.wording) - whole.test(one.wording)).slice(0, MAX_MATCHES);
@@ -49,7 +49,7 @@ function unclaimedMatches(query) {
       .map(([box, wording, , number]) => ({
         wording,
         place: page.number ? `In no field, PDF page ${page.number}` : "In no field",
-        show: () => markUnclaimed(page, box, number),
+        show: () => bringIntoView(markUnclaimed(page, box, number)),
       })),
   );
 }
@@ -60,7 +60,7 @@ function markUnclaimed(page, box, number) {
     ? PAGE_VIEWS.get(page.number).appendChild(boxElement(page, box, "mark"))
     : TEXT_BLOCKS.get(number).element;
   element.classList.add("mark");
-  bringIntoView(element);
+  return element;
 }
 
 function pageMatches(text) {

@@ -91,16 +91,11 @@ function boxElement(page, [x0, top, x1, bottom], kind) {
 // Highlights a fact. A single value is looked up in the blocks, so that not all of its record is highlighted.
 function mark(path, keepScroll) {
   clearMarks();
-  const marks = [];
-  for (const place of locationsOf(path)) {
-    const pageView = PAGE_VIEWS.get(place.page);
-    if (pageView && place.bbox)
-      marks.push(
-        ...narrowedBoxes(pageView.page, place.bbox, valueAt(path)).map((box) =>
-          pageView.appendChild(boxElement(pageView.page, box, "mark")),
-        ),
-      );
-  }
+  const marks = locationsOf(path).flatMap(({ page, bbox }) => {
+    const view = PAGE_VIEWS.get(page);
+    if (!view || !bbox) return [];
+    return view.appendChild(boxElement(view.page, narrowedBox(view.page, bbox, valueAt(path)), "mark"));
+  });
   marks.push(...markBlocks(path));
   if (marks.length && !keepScroll) bringIntoView(marks[0]);
 }
@@ -125,11 +120,11 @@ function printedForm(value) {
   return query.length < MIN_MATCH_CHARS ? "" : query;
 }
 
-function narrowedBoxes(page, box, value) {
+function narrowedBox(page, box, value) {
   const query = printedForm(value);
-  if (!query) return [box];
+  if (!query) return box;
   const matches = page.blocks.filter(([own, text]) => own && overlaps(own, box) && comparable(text).includes(query));
-  return matches.length ? [matches.sort((one, other) => one[1].length - other[1].length)[0][0]] : [box];
+  return matches.sort((one, other) => one[1].length - other[1].length)[0]?.[0] ?? box;
 }
 
 function overlaps(one, other) {

@@ -23,11 +23,10 @@ function indexed(record, path) {
   return { path, record, texts: ownTexts(record).map((wording) => ({ wording, key: comparable(wording) })) };
 }
 
-// The text values of a record, without nested records. A person counts as text.
+// The texts and names of a record, also those in its lists, without nested records.
 function ownTexts(record) {
-  return Object.entries(record || {}).flatMap(([name, value]) =>
-    name === "basis" ? [] : typeof value === "string" ? [value] : value?.name ? [personName(value)] : [],
-  );
+  const values = Object.entries(record || {}).flatMap(([name, value]) => (name === "basis" ? [] : value));
+  return values.flatMap((value) => (typeof value === "string" ? value : value?.post_nominals ? personName(value) : []));
 }
 
 let selected = null; // the path of the selected fact
@@ -71,8 +70,8 @@ function onPageClick(pageView, event) {
   const paths = page.width ? factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE) : factsFrom(number);
   showClickedBlock(block, paths);
   if (paths.length) showFact(fieldMatching(paths[0], block), true);
+  else if (bbox) markUnclaimed(page, bbox);
   else clearMarks();
-  if (block && !paths.length && block[0]) pageView.append(boxElement(page, block[0], "mark"));
 }
 
 // The path of the record's field that matches a block, or else of the record.
@@ -116,13 +115,7 @@ function showClickedBlock(block, paths) {
     : { unclaimed: "Text in no field", furniture: "Header or footer", claimed: "Extracted from here" }[block[2]];
   const facts = paths
     .slice(0, MAX_LINKED_FACTS)
-    .map((path) =>
-      factLink(
-        path,
-        breadcrumbs(path),
-        make("span", { className: "more" }, headline(path).join(" · ")),
-      ),
-    );
+    .map((path) => factLink(path, breadcrumbs(path), make("span", { className: "more" }, headline(path).join(" · "))));
   here.replaceChildren(...(block ? [make("strong", {}, state), make("p", {}, block[1])] : []), ...facts);
   if (block && editing) here.append(make("div", { className: "cited" }, "Add starts from this text. Esc drops it."));
 }

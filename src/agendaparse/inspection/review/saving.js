@@ -18,31 +18,22 @@ function savedValue(path) {
 function correctionsFile() {
   const changes = savedChanges().map(({ action, path }) => {
     if (action === "add") {
-      const parent = path.slice(0, -2);
-      return {
-        action,
-        path: formatPath(path.slice(0, -1)),
-        read: keptRecords(path.slice(0, -1), original).map(mainWords),
-        value: savedValue(path),
-        record: scalarFields(originalValue(parent)),
-        where: locationsOf(parent),
-        within: enclosingRecords(parent),
-      };
+      const list = path.slice(0, -1);
+      const read = keptRecords(list, original).map(mainWords);
+      return { action, path: formatPath(list), read, value: savedValue(path), ...identityOf(list.slice(0, -1)) };
     }
     const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
-    const known = {
-      action,
-      path: formatPath(path),
-      record: scalarFields(originalValue(owner) ?? {}),
-      where: locationsOf(owner),
-      within: enclosingRecords(owner),
-    };
+    const known = { action, path: formatPath(path), ...identityOf(owner) };
     if (action === "strike" && typeof path.at(-1) === "number") return known;
     const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
     return { ...known, action: "correct", read: originalValue(path), value };
   });
   const { sha256, name } = DATA.pack.source;
   return { sha256, name, agendaparse: DATA.version, changes: [...DATA.settled, ...changes], follows: DATA.follows };
+}
+
+function identityOf(path) {
+  return { record: scalarFields(originalValue(path) ?? {}), where: locationsOf(path), within: enclosingRecords(path) };
 }
 
 // By these `parse` knows which records the user saw beside an added one.
@@ -62,19 +53,12 @@ function enclosingRecords(path) {
 
 // The fields of a record, without lists of records.
 function scalarFields(record) {
-  const kept = Object.entries(record).filter(
-    ([name, value]) =>
-      name !== "where" &&
-      !isEmpty(value) &&
-      !(Array.isArray(value) && typeof value[0] === "object") &&
-      name !== "source",
-  );
-  return Object.fromEntries(
-    kept.map(([name, value]) => [
-      name,
-      typeof value === "object" && !Array.isArray(value) ? scalarFields(value) : value,
-    ]),
-  );
+  const kept = Object.entries(record).flatMap(([name, value]) => {
+    if (name === "where" || name === "source" || isEmpty(value)) return [];
+    if (Array.isArray(value)) return typeof value[0] === "object" ? [] : [[name, value]];
+    return [[name, typeof value === "object" ? scalarFields(value) : value]];
+  });
+  return Object.fromEntries(kept);
 }
 
 function download() {
