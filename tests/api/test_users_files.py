@@ -291,9 +291,14 @@ def test_a_picture_does_not_replace_its_paper(home):
     assert (home / "agenda.pdf").read_bytes() == PDF.read_bytes()
 
 
-def test_a_workbook_with_an_added_sheet_is_the_users(minutes, home):
+@pytest.mark.parametrize(
+    "edit",
+    [lambda book: book.create_sheet("My notes"), lambda book: book["minutes"].cell(2, 1, "Checked")],
+    ids=["sheet", "value"],
+)
+def test_an_edited_workbook_is_the_users(minutes, home, edit):
     (path,) = minutes.export("~/minutes.xlsx")
     workbook = openpyxl.load_workbook(path)
-    workbook.create_sheet("My notes")
+    edit(workbook)
     workbook.save(path)
     assert "not an earlier export" in run("export", "~/minutes.md", "--to", "excel", "-o", "~/").output

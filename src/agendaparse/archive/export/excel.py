@@ -9,9 +9,11 @@ from contextlib import suppress
 from io import BytesIO
 from pathlib import Path
 from typing import Any, Final
+from zipfile import ZipFile
 
 from lxml.etree import SerialisationError
 
+from agendaparse.archive.export.ownership import workbook_checksum
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.errors import MissingExtraError, SourceError
 from agendaparse.exporters.output_files.writing import writing_output
@@ -50,6 +52,8 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS)
     except (OSError, SerialisationError) as error:  # openpyxl writes each sheet to a temporary file
         _abandon(book, error)
         raise _temporary_file_error(error) from error
+    with ZipFile(content, "a") as workbook:
+        workbook.comment = workbook_checksum(workbook)
     with writing_output(target) as temporary:
         temporary.write_bytes(content.getbuffer())
     return [target]

@@ -3,6 +3,7 @@
 A folder of CSV files has a hidden list of their checksums, so a file that was edited since counts as the user's.
 Without the list, an export can be recognised but an edit cannot, so such files are kept as backups.
 A database has its checksum in `user_version`. Without one, only an addition to its schema can be recognised.
+A workbook has its checksum in the comment of its zip file. Without one, it is the user's.
 """
 
 from __future__ import annotations
@@ -25,7 +26,6 @@ PRINTED_FOLDER: Final = "printed"
 
 _HEAD_BYTES: Final = 1 << 16
 _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which may be a whole report
-_SHEET_LIST_BYTES: Final = 1 << 20
 _HASH: Final = re.compile(rb',"([0-9a-f]{64})"')
 _DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
 _DATABASE_SIGNATURE: Final = b"SQLite format 3\0"
@@ -140,18 +140,17 @@ def _has_exported_schema(database: sqlite3.Connection) -> bool:
     return _DATABASE_TABLES.issubset(name for _, name, *_ in schema)
 
 
+def workbook_checksum(workbook: zipfile.ZipFile) -> bytes:
+    """A checksum of the parts of a workbook, for the comment of its zip file."""
+    return b"agendaparse %08x" % zlib.crc32(ascii([part.CRC for part in workbook.infolist()]).encode())
+
+
 def _is_exported_workbook(path: Path) -> bool:
     try:
-        with zipfile.ZipFile(path) as workbook, workbook.open("xl/workbook.xml") as file:
-            sheets = re.findall(rb'<sheet [^>]*?name="([^"]*)"', file.read(_SHEET_LIST_BYTES))
-    except (zipfile.BadZipFile, KeyError):
+        with zipfile.ZipFile(path) as workbook:
+            return workbook.comment == workbook_checksum(workbook)
+    except zipfile.BadZipFile:
         return False
-    return sheets[:1] == [b"contents"] and all(map(_is_exported_sheet, sheets[1:]))
-
-
-def _is_exported_sheet(name: bytes) -> bool:
-    """Whether a sheet is named as in an export: "votes", "votes 2" or "printed 1"."""
-    return name.decode(errors="replace").rstrip(" ()0123456789") in (*TABLES, "printed")
 
 
 def _checksum_line(folder: Path, name: str) -> str:
