@@ -1,5 +1,6 @@
 """Sources on a web server on loopback that is busy, refuses, stalls, or needs its URLs unchanged."""
 
+import re
 import time
 from base64 import b64decode
 from contextlib import suppress
@@ -7,6 +8,7 @@ from email.utils import formatdate
 from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Event, Thread
+from unittest.mock import patch
 
 import pyarrow.parquet as pq
 import pytest
@@ -15,9 +17,11 @@ import agendaparse
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
 from agendaparse.archive.manifest import vacuum
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from tests.batch.archives import files
+from tests.batch.archives import files, table
+from tests.batch.withdrawn_paper import SECRET, folders_with_secret
 from tests.readers.word.build import packed
 from tests.utils.proxy_settings import set_proxies
 from tools.folders import FIXTURES
@@ -243,6 +247,62 @@ def test_a_login_in_netrc_goes_only_to_its_machine(server, tmp_path, entry, in_u
     assert fetch(server.url.replace("//", f"//{in_url}") + "/a", "a").read() == sent
 
 
+@pytest.mark.parametrize("pattern", ["Môr 5/Minutes *.txt", "M%C3%B4r%205/Minutes%20*.txt", "*/* May.txt"])
+def test_a_pattern_matches_names_as_a_browser_shows_them(server, pattern):
+    paper = "/M%C3%B4r%205/Minutes%20May.txt"
+    server.replies = {"/": [listing("M%C3%B4r%205/")], "/M%C3%B4r%205/": [listing(paper, "May.txt")], paper: [reply()]}
+    assert [found.name for found in find([f"{server.url}/{pattern}"])] == ["Minutes May.txt"]
+
+
+@pytest.fixture
+def private_site(server):
+    """The sources of a paper, its copy, a zip file, and three failures, on a site that needs a login."""
+
+    def private(send):
+        return [lambda request: (send if "Authorization" in request.headers else reply(401))(request)]
+
+    server.replies = {
+        "/papers/": private(listing("a.pdf", "copy.pdf", "b.zip", "gone.pdf", "stalled.pdf")),
+        "/papers/a.pdf": private(reply()),
+        "/papers/copy.pdf": private(reply()),
+        "/papers/b.zip": private(reply(body=packed({"b.pdf": "Other"}))),
+        "HEAD /papers/stalled.pdf": [reply()],
+        "/open.pdf": [reply(body=b"Open")],
+    }
+    server.plain_url, server.url = server.url, server.url.replace("//", f"//ann:{SECRET}@")
+    return "/papers/", "/"
+
+
+def test_a_login_in_a_url_is_used_and_not_stored(batch, private_site, tmp_path):
+    summary, _ = batch(*private_site)
+    assert (summary.parsed, summary.duplicates, summary.failed) == (2, 1, {"unreadable": 3})
+    assert SECRET not in repr(summary)
+    assert batch(*private_site, redo=True)[0].parsed == 2
+    assert not folders_with_secret(tmp_path / "archive")
+
+
+@pytest.mark.parametrize("is_killed", [False, True])
+def test_the_next_run_takes_passwords_out_of_an_archive(server, batch, private_site, tmp_path, monkeypatch, is_killed):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(input_files, "_LOGIN", re.compile("(?!)"))
+        batch(*private_site, "/open.pdf")
+        server.url = server.plain_url
+        batch("/open.pdf")
+    assert folders_with_secret(tmp_path / "archive") >= {"tables", "recovery"}
+    if is_killed:
+        with (
+            patch("agendaparse.batch.passwords.vacuum", side_effect=KeyboardInterrupt),
+            pytest.raises(KeyboardInterrupt),
+        ):
+            batch("/open.pdf")
+    summary, rows = batch("/open.pdf")
+    assert not folders_with_secret(tmp_path / "archive")
+    assert (summary.parsed, summary.duplicates, summary.skipped) == (0, 0, 1)
+    assert rows["copy.pdf"]["duplicate_of"] == rows["a.pdf"]["id"]
+    assert [rows[name]["status"] for name in ("a.pdf", "b.pdf", "open.pdf")] == ["parsed"] * 3
+    assert len(table(open_store(tmp_path / "archive"), "files")) == len(rows)
+
+
 def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch, tmp_path):
     def stored_messages():
         parts = (tmp_path / "archive/tables/files").iterdir()
@@ -263,6 +323,7 @@ def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch,
     [
         ("attachment; filename=Parks minutes.pdf", "Parks minutes.pdf"),
         ("inline; filename*=UTF-8''M%C3%B4r.pdf; filename=\"Mor.pdf\"", "Môr.pdf"),
+        ("attachment; filename*=UTF-8''a.pdf; filename*0=a.pdf", "get"),
     ],
 )
 def test_names_and_long_headers(server, disposition, name):

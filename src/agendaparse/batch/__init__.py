@@ -102,6 +102,7 @@ def run_batch(
     """
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
+        from agendaparse.archive.inputs.files import without_login
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup
@@ -146,7 +147,7 @@ def run_batch(
             rejected = summary.failed or summary.left
             held_back = summary.corrections_missing or summary.kept_for or summary.removed
             accepted = summary.parsed or summary.duplicates or summary.skipped or held_back
-            summary.empty = tuple(names if rejected and not accepted else empty)
+            summary.empty = tuple(map(without_login, names if rejected and not accepted else empty))
             summary.model = usage
             return summary
     finally:

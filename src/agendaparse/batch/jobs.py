@@ -107,6 +107,7 @@ class Job:
         size: Size in bytes, if known.
         modified: Modification time or entity tag, if known.
         found_at: Where the run found the same content, if it did not find it at `source`.
+        url: The URL to read it from, if that has a login. It is never stored.
     """
 
     id: str
@@ -116,6 +117,7 @@ class Job:
     size: int | None = None
     modified: str | None = None
     found_at: str | None = None
+    url: str | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +166,7 @@ class Outcome:
 
     def to_json(self) -> bytes:
         """Serialise it for the staging folder."""
-        return json.dumps(asdict(self)).encode()
+        return json.dumps(asdict(self) | {"job": self._stored_job()}).encode()
 
     @classmethod
     def from_json(cls, data: bytes) -> Outcome:
@@ -182,8 +184,10 @@ class Outcome:
     def row(self) -> dict[str, Any]:
         """The columns of `files` that are known without reading the pack."""
         values = {field.name: getattr(self, field.name) for field in fields(self) if field.name not in _NOT_COLUMNS}
-        job = {field.name: getattr(self.job, field.name) for field in fields(self.job)}
-        return {**job, **values, "recorded": dt.datetime.now(dt.UTC)}
+        return {**self._stored_job(), **values, "recorded": dt.datetime.now(dt.UTC)}
+
+    def _stored_job(self) -> dict[str, Any]:
+        return {name: value for name, value in asdict(self.job).items() if name != "url"}
 
 
 def mark_in(version: str | None, prefix: str) -> str:

@@ -6,7 +6,7 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from agendaparse.archive.inputs.files import address
+from agendaparse.archive.inputs.files import address, without_login
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.storage.manifest import Catalogue
@@ -58,7 +58,7 @@ def outermost(source: str) -> str:
 
 def location_of(name: str) -> str:
     """Return a path or URL as the table `files` has it."""
-    return name if "://" in name else address(os.path.abspath(name))
+    return without_login(name) if "://" in name else address(os.path.abspath(name))
 
 
 class MissingPapers:

@@ -124,7 +124,7 @@ class Planner:
             if is_gone(row["source"]):
                 self.moved[row["id"]] = duplicate.id
             if not self.known.has(row["id"]):
-                yield from self._unless_current(replace(job_of_row(row), found_at=duplicate.source))
+                yield from self._unless_current(replace(job_of_row(row), found_at=duplicate.source, url=duplicate.url))
 
     def _unless_current(self, job: Job) -> Iterator[Job | Outcome]:
         if self.known.has(job.id):
@@ -192,7 +192,7 @@ def job_of_row(row: Row) -> Job:
 
 def job_for(file: FoundFile, sha: str) -> Job:
     """Return the job for an input file with a hash."""
-    return Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
+    return Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified, url=file.url)
 
 
 class KnownFiles:

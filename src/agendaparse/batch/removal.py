@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.inputs.files import without_login
 from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
 from agendaparse.archive.removal import remove_rows
@@ -219,7 +220,7 @@ def _contents(files: Iterable[ArchivedFile]) -> set[str]:
 def _at_location(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]:
     """The file with a path or URL, or else those whose paths end with it, such as "june/minutes.pdf"."""
     location = location_of(name)
-    if exact := [file for file in files if file.source == location]:
+    if exact := [file for file in files if without_login(file.source) == location]:
         return exact
     if linked := _through_links(name, files):
         return linked

@@ -43,6 +43,7 @@ from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
 from agendaparse.batch.locations import MissingPapers
 from agendaparse.batch.lost_results import LostResults
+from agendaparse.batch.passwords import remove_passwords
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.removal import unfinished_removals
@@ -241,7 +242,7 @@ class BatchRun:
         with locked(store) as token, _handle_interrupts(self):
             self._setup = replace(self._setup, run=token)
             found = self._repair(found, may_drop=redo)
-            catalogue = delete_repeats(store, token)
+            catalogue = remove_passwords(delete_repeats(store, token), token)
             begin_run(store)
             if store.local is not None:  # without a lock, another run could still be writing
                 sweep(store, catalogue, keep_file_lists=True)

@@ -11,6 +11,7 @@ from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from agendaparse.archive.inputs.files import without_login
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import LinkState
@@ -88,7 +89,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
-        file, url = fetch_with_url(job.found_at or job.source, job.name, setup.budget.seconds)
+        file, url = fetch_with_url(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
         budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
         with monitoring_ocr(budget):
             pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
@@ -190,7 +191,8 @@ def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Ou
             job, "failed", reason=found.reason, message=found.message, remedy=remedy, form=found.kind, left=True
         )
     if error is not None:
-        return Outcome(job, "failed", reason=failure_reason(error), message=str(error), remedy=error.remedy)
+        message = without_login(str(error))
+        return Outcome(job, "failed", reason=failure_reason(error), message=message, remedy=error.remedy)
     remedy = found.remedy or "Check that the file exists and opens. If it does, unpack or copy it and run again."
     return Outcome(job, "failed", reason=found.reason, message=found.message, remedy=remedy)
 
@@ -240,14 +242,13 @@ def parsed_outcome(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Ou
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
-    reason = failure_reason(error)
+    reason, message = failure_reason(error), without_login(str(error))
     if isinstance(error, NotAPdfError) and error.kind is not None:
-        return Outcome(job, "failed", setup.version, reason, str(error), error.remedy, form=error.kind, left=True)
+        return Outcome(job, "failed", setup.version, reason, message, error.remedy, form=error.kind, left=True)
     if isinstance(error, AgendaParseError):
-        return Outcome(job, "failed", setup.version, reason, str(error), error.remedy)
+        return Outcome(job, "failed", setup.version, reason, message, error.remedy)
     logger.error("%r could not be parsed", job.name, exc_info=error)
-    message = f"{type(error).__name__}: {error}"
-    return Outcome(job, "failed", setup.version, reason, message, _REMEDIES[reason])
+    return Outcome(job, "failed", setup.version, reason, f"{type(error).__name__}: {message}", _REMEDIES[reason])
 
 
 def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcome:

@@ -7,10 +7,12 @@ in a zip file is `zip://MEMBER::ZIPFILE`, where MEMBER is unique even if the zip
 from __future__ import annotations
 
 import io
+import math
 import os
+import re
 import zipfile
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import lru_cache
 from importlib import import_module
@@ -32,6 +34,9 @@ MIN_RANGED_BYTES: Final = 32 << 20
 
 _RANGE_BYTES: Final = 1 << 20
 _LOCAL: Final = "file://"
+_BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
+# The second form of password has a "/", "?" or "#" that was not escaped. It is neither a port nor part of an ARN.
+_LOGIN: Final = re.compile(r"(?<=://)(?<!zip://)(?<!file://)[^/?#:\[]*:(?:[^/?#]*|[^\d:/][^:@]*)@")
 
 
 def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
@@ -43,6 +48,46 @@ def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
     # fsspec takes any "::" for a chain of filesystems.
     filesystem, path = fsspec.core.url_to_fs(start if is_in_name else url, **{"use_listings_cache": False, **options})
     return filesystem, filesystem._strip_protocol(url) if is_in_name else path
+
+
+def protocols_of(filesystem: Any) -> set[str]:
+    """Return the schemes that name a filesystem."""
+    protocol = filesystem.protocol
+    return {protocol} if isinstance(protocol, str) else set(protocol)
+
+
+def is_bucket(filesystem: Any) -> bool:
+    """Whether a filesystem is an object store, which has no real folders."""
+    return bool(_BUCKET_PROTOCOLS & protocols_of(filesystem))
+
+
+def list_files(
+    filesystem: Any, folder: str, on_error: Callable[[str, OSError], None], depth: float = math.inf
+) -> Iterator[dict[str, Any]]:
+    """Yield the details of the files below a folder. fsspec's own walk takes one that it cannot list for empty.
+
+    Args:
+        filesystem: An fsspec filesystem.
+        folder: A path in it.
+        on_error: Called with a subfolder that cannot be listed, and the error.
+        depth: The number of levels of subfolders to list.
+    """
+    if is_bucket(filesystem) and depth == math.inf:  # one listing, without a walk
+        yield from filesystem.find(folder, detail=True).values()
+        return
+    for info in filesystem.ls(folder, detail=True):
+        if info["type"] != "directory":
+            yield info
+        elif depth and info["name"].rstrip("/") != folder.rstrip("/"):
+            try:
+                yield from list_files(filesystem, info["name"], on_error, depth - 1)
+            except OSError as error:
+                on_error(info["name"], error)
+
+
+def without_login(text: str) -> str:
+    """Take the user name and password out of each URL in a text that has both."""
+    return _LOGIN.sub("", text)
 
 
 def address(path: str) -> str:

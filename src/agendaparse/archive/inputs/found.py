@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Final
@@ -14,6 +14,7 @@ from urllib.parse import unquote
 from agendaparse.archive.inputs.files import (
     DOWNLOAD_SECONDS,
     opened,
+    without_login,
 )
 from agendaparse.errors import SourceError, failure_reason
 from agendaparse.readers import FORMS, identify
@@ -52,6 +53,7 @@ class FoundFile:
         message: That reason as a sentence.
         kind: What it is, if it was left out because it is not a paper, such as "settings file".
         remedy: What to do about the reason, if that is known.
+        url: The URL to read it from, if that has a login which `source` lacks. It is never stored.
     """
 
     source: str
@@ -62,6 +64,14 @@ class FoundFile:
     message: str | None = None
     kind: str | None = None
     remedy: str | None = None
+    url: str | None = field(default=None, repr=False)
+
+    def storable(self) -> FoundFile:
+        """Return the file with its login only in `url`."""
+        source = without_login(self.source)
+        if source == self.source:
+            return self
+        return replace(self, source=source, message=self.message and without_login(self.message), url=self.source)
 
 
 class FolderVisits:
@@ -86,7 +96,7 @@ class FolderVisits:
 
 def unreadable_file(source: str, reason: str, message: str) -> FoundFile:
     """An input file that cannot be read, with the reason."""
-    return FoundFile(source, clean_name(source.partition("::")[0]), reason=reason, message=message)
+    return FoundFile(source, clean_name(without_login(source).partition("::")[0]), reason=reason, message=message)
 
 
 def failed_request(url: str, error: SourceError) -> FoundFile:
@@ -104,7 +114,7 @@ def clean_name(path: str) -> str:
 
 def name_in(url: str) -> str:
     """The last part of a URL's path, decoded."""
-    return unquote(url.partition("#")[0].partition("?")[0].rstrip("/").rpartition("/")[2])
+    return unquote(without_login(url).partition("#")[0].partition("?")[0].rstrip("/").rpartition("/")[2])
 
 
 def unless_working_file(found: FoundFile, first_bytes: Callable[[], bytes] | None = None) -> FoundFile:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any, Final
 from urllib.parse import unquote
@@ -14,6 +15,7 @@ from agendaparse.archive.inputs.files import (
     DOWNLOAD_SECONDS,
     filesystem_of,
     is_web,
+    list_files,
     web_client,
 )
 from agendaparse.archive.inputs.found import (
@@ -41,18 +43,19 @@ _ZIPPED_DOCUMENTS: Final = (".docx", ".odt", ".xlsx", ".ods", ".pptx", ".odp")
 
 def find_remote(url: str) -> Iterator[FoundFile]:
     """Find the files at a URL of any fsspec filesystem: a folder, a glob or one file."""
+    errors: dict[str, Exception] = {}
     try:
         filesystem, path = filesystem_of(url)
-        infos, in_folder = _list_remote(filesystem, path, url)
+        url_of = partial(_url_of, filesystem, url)
+        infos, in_folder = _list_remote(filesystem, path, url, lambda name, error: errors.update({url_of(name): error}))
     except Exception as error:  # each filesystem has its own exceptions
-        yield unreadable_file(url, "unreadable", f"{url!r} could not be read: {type(error).__name__}: {error}")
-        return
+        infos, errors = [], {url: error}
+    for folder, cause in errors.items():
+        yield unreadable_file(folder, "unreadable", f"{folder!r} could not be read: {type(cause).__name__}: {cause}")
     for info in sorted(infos, key=lambda info: str(info["name"])):
-        if info.get("type") == "directory" or info["name"].endswith("/"):  # a bucket marks a folder with such an object
+        if info["name"].endswith("/") or is_mac_companion(info["name"]):  # a bucket marks a folder with such an object
             continue
-        if is_mac_companion(info["name"]):
-            continue
-        location = str(filesystem.unstrip_protocol(info["name"]))
+        location = url_of(info["name"])
         size = info.get("size")
         if location.lower().endswith(ZIP):
             yield from find_in_zip(location, size)
@@ -61,17 +64,30 @@ def find_remote(url: str) -> Iterator[FoundFile]:
             yield _unless_remote_working_file(found) if in_folder else found
 
 
-def _list_remote(filesystem: Any, path: str, url: str) -> tuple[list[dict[str, Any]], bool]:
+def _url_of(filesystem: Any, listed_url: str, path: str) -> str:
+    """The URL of a listed path. fsspec leaves out the host, login or account that it took from `listed_url`."""
+    if not filesystem._get_kwargs_from_urls(listed_url):
+        return str(filesystem.unstrip_protocol(path))
+    origin = "/".join(listed_url.split("/")[:3]) + "/"
+    return origin + path.removeprefix(filesystem._strip_protocol(origin)).lstrip("/")
+
+
+def _list_remote(
+    filesystem: Any, path: str, url: str, on_error: Callable[[str, OSError], None]
+) -> tuple[list[dict[str, Any]], bool]:
     """The fsspec details of the files that a glob, folder or single URL refers to, and whether it is a folder."""
     if GLOB_CHARS & set(path) and not filesystem.exists(path):
-        return list(filesystem.glob(path, detail=True).values()), False
-    if not (url.endswith("/") or filesystem.isdir(path)):
-        return [filesystem.info(path)], False
-    files = filesystem.find(path, detail=True)
+        folder = re.split(r"[*?[]", path)[0].rpartition("/")[0] or filesystem.root_marker
+        depth = math.inf if "**" in path else path.removeprefix(folder).lstrip("/").count("/")
+        pattern = re.compile(glob_translate(path))
+        return [info for info in list_files(filesystem, folder, on_error, depth) if pattern.match(info["name"])], False
+    if not url.endswith("/") and (info := filesystem.info(path))["type"] != "directory":
+        return [info], False
+    files = {info["name"]: info for info in list_files(filesystem, path, on_error)}
     archives = tuple(
         name.removesuffix(ARCHIVE_DESCRIPTOR)
         for name in files
-        if name.endswith(f"/{ARCHIVE_DESCRIPTOR}") and is_archive(filesystem.unstrip_protocol(name))
+        if name.endswith(f"/{ARCHIVE_DESCRIPTOR}") and is_archive(_url_of(filesystem, url, name))
     )
     visible = [
         info for name, info in files.items() if not name.startswith(archives) and not is_hidden(name.removeprefix(path))
@@ -109,9 +125,11 @@ def find_on_web(url: str, seconds: float) -> Iterator[FoundFile]:
     for link in _web_links(folder, depth, seconds):
         if isinstance(link, FoundFile):
             yield link
-        elif not pattern and not is_hidden(unquote(link.removeprefix(folder))):
+            continue
+        path = unquote(link.removeprefix(folder).partition("?")[0])
+        if not pattern and not is_hidden(path):
             yield from (_unless_remote_working_file(found, seconds) for found in _web_file(link, seconds))
-        elif pattern and re.match(glob_translate(pattern), link.removeprefix(folder).partition("?")[0]):
+        elif pattern and re.match(glob_translate(unquote(pattern)), path):
             yield from _web_file(link, seconds)
 
 

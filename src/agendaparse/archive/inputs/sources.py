@@ -63,9 +63,9 @@ def find(sources: Iterable[str], lines: Iterable[str] = (), seconds: float = DOW
         if source == "-":
             yield from find(listed_sources(lines), seconds=seconds)
         elif is_web(source):
-            yield from find_on_web(source, seconds)
+            yield from map(FoundFile.storable, find_on_web(source, seconds))
         elif "://" in source:
-            yield from find_remote(source)
+            yield from map(FoundFile.storable, find_remote(source))
         elif os.path.isdir(source):
             yield from _folder(os.path.abspath(source))
         elif os.path.lexists(source):
@@ -96,7 +96,7 @@ def digest(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> str:
         SourceError: It cannot be read, is not downloaded in `seconds`, or is larger than `MAX_FILE_BYTES`.
     """
     sha = hashlib.sha256()
-    for block in _read_blocks(found.source, seconds):
+    for block in _read_blocks(found.url or found.source, seconds):
         sha.update(block)
     return sha.hexdigest()
 
@@ -156,14 +156,30 @@ def _glob(pattern: str) -> Iterator[FoundFile]:
     paths = sorted(glob.iglob(pattern, recursive=True, include_hidden=True))
     if not paths:
         yield unreadable_file(pattern, "unreadable", f"Nothing matches {pattern!r}.")
+    for folder in _searched_folders(pattern):  # `glob` hides such errors
+        try:
+            os.scandir(folder).close()
+        except OSError as error:
+            yield _unreadable(os.path.abspath(folder), error)
     for path in paths:
         if not os.path.isdir(path) and not is_mac_companion(path):
             yield from _file(os.path.abspath(path))
 
 
+def _searched_folders(pattern: str) -> Iterator[str]:
+    """The folders that must be listed to match a pattern."""
+    folder, name = os.path.split(pattern)
+    if GLOB_CHARS & set(name):
+        folders = os.path.join(folder or os.curdir, "**" if name == "**" else "", "")
+        yield from glob.iglob(folders, recursive=True, include_hidden=True)
+    if GLOB_CHARS & set(folder) and folder != pattern:
+        yield from _searched_folders(folder)
+
+
 def _folder(path: str) -> Iterator[FoundFile]:
     visits = FolderVisits(path)
-    for folder, folders, files in os.walk(path, followlinks=True):
+    errors: list[OSError] = []
+    for folder, folders, files in os.walk(path, onerror=errors.append, followlinks=True):
         if ARCHIVE_DESCRIPTOR in files and is_archive(os.path.join(folder, ARCHIVE_DESCRIPTOR)):
             folders.clear()
             continue
@@ -171,6 +187,13 @@ def _folder(path: str) -> Iterator[FoundFile]:
         for name in sorted(files):
             if not is_hidden(os.path.relpath(os.path.join(folder, name), path)):
                 yield from map(unless_working_file, _file(os.path.join(folder, name)))
+    for error in errors:
+        if error.filename == path or not is_hidden(os.path.relpath(error.filename, path)):
+            yield _unreadable(error.filename, error)
+
+
+def _unreadable(path: str, error: OSError) -> FoundFile:
+    return unreadable_file(address(path), "unreadable", str(SourceError.for_path(address(path), error)))
 
 
 def _file(path: str) -> Iterator[FoundFile]:
@@ -178,7 +201,7 @@ def _file(path: str) -> Iterator[FoundFile]:
     try:
         status = os.stat(path)
     except OSError as error:
-        yield unreadable_file(location, "unreadable", str(SourceError.for_path(location, error)))
+        yield _unreadable(path, error)
         return
     if not stat.S_ISREG(status.st_mode):  # a pipe or device might never end
         yield unreadable_file(location, "unreadable", f"{location!r} is not a regular file.")

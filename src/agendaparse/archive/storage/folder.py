@@ -34,7 +34,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Final
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from agendaparse.archive.inputs.files import filesystem_of
+from agendaparse.archive.inputs.files import filesystem_of, is_bucket, list_files, protocols_of
 from agendaparse.archive.inputs.found import FORMAT, is_mac_companion
 from agendaparse.archive.storage.compression import decompress, has_valid_checksum, with_checksum
 from agendaparse.errors import MissingExtraError, SourceError, UsageError
@@ -56,7 +56,6 @@ _REPAIR_PART: Final = "run batch again, which rebuilds the tables from the store
 _REPAIR_RESULT: Final = "run batch on its paper with --redo"
 _RESULT_NAME: Final = re.compile(r"packs/\w\w/([0-9a-f]{64})-([-+.\w]+)\.json\.zst")
 _PARALLEL_READS: Final = 16
-_BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
 CHUNK_STAMP: Final = r"\d{8}T\d{12}-[0-9a-f]{6}"  # the time and random digits of `new_chunk`
 INDEX_NAME: Final = r"search-\d\d?(?:-\d[.a-z\d]*)?\.sqlite(?:-\w+)?"
@@ -139,24 +138,21 @@ class Store:
     @cached_property
     def local(self) -> Path | None:
         """The folder on the local disk, or None for a remote archive."""
-        return Path(self._location[1]) if "file" in self._protocols else None
-
-    @property
-    def _protocols(self) -> set[str]:
-        protocol = self.filesystem.protocol
-        return {protocol} if isinstance(protocol, str) else set(protocol)
+        return Path(self._location[1]) if "file" in protocols_of(self.filesystem) else None
 
     @contextmanager
-    def _remote_errors(self) -> Iterator[None]:
-        """Report missing credentials, a refusal or a lost connection as a `SourceError`."""
+    def _access_errors(self) -> Iterator[None]:
+        """Report a refusal, a failing disk or a lost connection as a `SourceError`, so that none looks like a loss."""
         try:
             yield
         except Exception as error:  # each filesystem has its own exceptions
-            if self.local is not None or isinstance(error, FileNotFoundError):
+            if isinstance(error, FileNotFoundError | NotADirectoryError) or is_from_signal_handler(error):
                 raise
             raise SourceError(
                 f"{self.url!r} cannot be accessed: {str(error).rstrip('.') or type(error).__name__}.",
-                remedy="Check the URL, your credentials and their permissions.",
+                remedy="Check the drive and your permissions."
+                if self.local
+                else "Check the URL, your credentials and their permissions.",
             ) from error
 
     def path(self, name: str) -> str:
@@ -165,15 +161,16 @@ class Store:
 
     def exists(self, name: str) -> bool:
         """Return whether a file exists."""
-        with self._remote_errors():
-            return bool(self.filesystem.exists(self.path(name)))
+        with suppress(FileNotFoundError, NotADirectoryError), self._access_errors():
+            return bool(self.filesystem.info(self.path(name)))  # fsspec's `exists` takes any error for a no
+        return False
 
     def read(self, name: str) -> bytes:
         """Return the content of a file."""
-        if self.local is not None:
-            with open(self.path(name), "rb") as file:  # several times faster than through fsspec
-                return file.read()
-        with self._remote_errors():
+        with self._access_errors():
+            if self.local is not None:
+                with open(self.path(name), "rb") as file:  # several times faster than through fsspec
+                    return file.read()
             data: bytes = self.filesystem.cat_file(self.path(name))
         return data
 
@@ -274,8 +271,8 @@ class Store:
         folder = target.rpartition("/")[0]
         temporary = f"{folder}/{temporary_name()}"
         try:
-            with self._remote_errors():
-                if not self._protocols & _BUCKET_PROTOCOLS:  # a bucket has no folders, and this would create the bucket
+            with self._access_errors():
+                if not is_bucket(self.filesystem):  # a bucket has no folders, and this would create the bucket
                     self.filesystem.makedirs(folder, exist_ok=True)
                 self.filesystem.pipe_file(temporary, data)
                 self.filesystem.cp_file(temporary, target)  # `mv` often treats "[" in a name as a glob
@@ -288,13 +285,13 @@ class Store:
     def is_empty(self) -> bool:
         """Return whether the folder is missing or has nothing in it."""
         root = self._location[1]
-        with suppress(FileNotFoundError, NotADirectoryError), self._remote_errors():
+        with suppress(FileNotFoundError, NotADirectoryError), self._access_errors():
             return all(name.rstrip("/") == root for name in self.filesystem.ls(root, detail=False))
         return True
 
     def remove(self, name: str) -> None:
         """Delete a file if it exists."""
-        with suppress(FileNotFoundError), self._remote_errors():
+        with suppress(FileNotFoundError), self._access_errors():
             self.filesystem.rm_file(self.path(name))
 
     def drafts(self) -> list[str]:
@@ -307,10 +304,16 @@ class Store:
 
     def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
-        with suppress(FileNotFoundError), self._remote_errors():
-            paths = sorted(self.filesystem.find(self.path(folder)))
+        with suppress(FileNotFoundError, NotADirectoryError), self._access_errors():
+            paths = sorted(info["name"] for info in list_files(self.filesystem, self.path(folder), _unless_gone))
             return [path[path.index(root) + len(root) :] for path in paths if not is_mac_companion(path)]
         return []
+
+
+def _unless_gone(folder: str, error: OSError) -> None:
+    """Raise an error in listing a subfolder, unless that was deleted meanwhile."""
+    if not isinstance(error, FileNotFoundError):
+        raise error
 
 
 def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: Any) -> Store:

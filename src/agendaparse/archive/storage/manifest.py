@@ -231,7 +231,10 @@ def changed_since_last_run(store: Store) -> Callable[[str], bool]:
     def has_changed(name: str) -> bool:
         if store.local is None:
             return False
-        status = os.stat(store.path(name))
+        try:
+            status = os.stat(store.path(name))
+        except OSError:
+            return True  # reading it will show what is wrong
         return max(status.st_mtime, status.st_ctime) >= began  # a sync keeps `mtime`
 
     return has_changed

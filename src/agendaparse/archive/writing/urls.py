@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import re
-
+from agendaparse.archive.inputs.files import without_login
 from agendaparse.models import AgendaItem, AgendaPack
 from agendaparse.readers.html.links import resolved
-
-_CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 
 
 def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> AgendaPack:
@@ -18,7 +15,7 @@ def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> Ag
     """
     if "://" not in source or source.startswith(("zip://", "file://")):
         return pack
-    url, base = (_CREDENTIALS.sub(r"\1", address) for address in (source, redirected or source))
+    url, base = without_login(source), without_login(redirected or source)
     agenda = tuple(_with_full_links(item, base) if item.documents else item for item in pack.agenda)
     return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url}), "agenda": agenda})
 
