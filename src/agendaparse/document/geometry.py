@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import partial
 from typing import NamedTuple
 
 MAX_SIDE_OVERLAP_PT = 2.0  # of two boxes that count as side by side
@@ -72,4 +73,8 @@ class Box(NamedTuple):
             top = upper if upper < top else top
             x1 = right if right > x1 else x1
             bottom = lower if lower > bottom else bottom
-        return tuple.__new__(Box, (x0, top, x1, bottom))
+        return new_box((x0, top, x1, bottom))
+
+
+new_box: Callable[[tuple[float, float, float, float]], Box] = partial(tuple.__new__, Box)
+"""Make a box from its edges in half the time of `Box`, for code that runs for every word."""

@@ -52,11 +52,11 @@ def _letter_under(accent: int, candidates: Iterable[int], characters: TextPage, 
     ink = characters.box(accent)
     if ink is None:
         return None
-    mark = box_of(to_page, *ink)
+    mark = box_of(to_page, ink)
     for index in candidates:
         letter = characters.chars[index]
         if letter.isalpha() and letter not in _COMBINING and (found := characters.box(index)):
-            box = box_of(to_page, *found)
+            box = box_of(to_page, found)
             centred = abs(box.mid_x - mark.mid_x) < max(box.width, mark.width) / 2
             if centred and box.overlap_y(mark) > -box.height / 2:
                 return index

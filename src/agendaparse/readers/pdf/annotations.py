@@ -46,14 +46,14 @@ def add_marks(page: c.FPDF_PAGE, to_page: Matrix, result: Page, structure: pikep
         if kind == c.FPDF_ANNOT_STRIKEOUT:
             for left, bottom, right, top in _marked_areas(annotation):
                 middle = (bottom + top) / 2
-                result.shapes.append(Shape("rule", box_of(to_page, left, middle - 0.25, right, middle + 0.25), 0))
+                result.shapes.append(Shape("rule", box_of(to_page, (left, middle - 0.25, right, middle + 0.25)), 0))
         elif kind == c.FPDF_ANNOT_REDACT:
             position = c.FPDFPage_GetAnnotIndex(page, annotation)
             areas = _areas_to_redact(structure, result.number, position) or [_rect(annotation)]
             _paint_white(annotation, areas)
-            result.redactions += [box_of(to_page, *area) for area in areas]
+            result.redactions += [box_of(to_page, area) for area in areas]
         elif kind == c.FPDF_ANNOT_CARET and (words := " ".join(_string_value(annotation, b"Contents").split())):
-            insertions.append(Insertion(words, box_of(to_page, *_rect(annotation))))
+            insertions.append(Insertion(words, box_of(to_page, _rect(annotation))))
     return insertions
 
 
@@ -79,7 +79,7 @@ def add_typed_text(
         if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT) and left >= 0:
             is_field = kind == c.FPDF_ANNOT_WIDGET
             text = _field_value(annotation, forms) if is_field else _string_value(annotation, b"Contents").strip()
-            box = box_of(to_page, *_rect(annotation))
+            box = box_of(to_page, _rect(annotation))
             if text and text not in _TICK_BOXES and (flat := read_flattened()):
                 own = own or {(run.text, run.box) for run in result.runs + result.invisible}
                 shown, covered = (_drawn_in(box, runs, own) for runs in (flat.runs, flat.invisible))
@@ -113,7 +113,7 @@ def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> Iterator[Box]:
     """The boxes of the annotations that may be painted over the text of an open page."""
     for annotation, kind in _visible(page):
         if kind not in _NOT_COVERING:
-            yield box_of(to_page, *_rect(annotation))
+            yield box_of(to_page, _rect(annotation))
 
 
 def _areas_to_redact(structure: pikepdf.Pdf | None, number: int, position: int) -> list[Rect]:

@@ -22,8 +22,14 @@ def address_of(handle: Any) -> int:
     return ctypes.cast(handle, _PTR).value or 0
 
 
+def pointer(address: int) -> object:
+    """An address as an argument that ctypes need not convert."""
+    return _PTR.from_param(address)
+
+
 def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
-    bound: Callable[..., Any] = ctypes.CFUNCTYPE(result, *arguments)(address_of(function))
+    # These calls are too short to be worth releasing the GIL for.
+    bound: Callable[..., Any] = ctypes.PYFUNCTYPE(result, *arguments)(address_of(function))
     return bound
 
 
@@ -68,9 +74,11 @@ path_segment = _bind(c.FPDFPath_GetPathSegment, _PTR, _PTR, c_int)
 segment_kind = _bind(c.FPDFPathSegment_GetType, c_int, _PTR)
 get_point = _bind(c.FPDFPathSegment_GetPoint, c_int, _PTR, _PTR, _PTR)
 
-character_owner = _bind(c.FPDFText_GetTextObject, _PTR, _PTR, c_int)
-character = _bind(c.FPDFText_GetUnicode, c_uint, _PTR, c_int)
-is_generated = _bind(c.FPDFText_IsGenerated, c_int, _PTR, c_int)
-get_char_origin = _bind(c.FPDFText_GetCharOrigin, c_int, _PTR, c_int, _PTR, _PTR)
-get_advance_box = _bind(c.FPDFText_GetLooseCharBox, c_int, _PTR, c_int, _PTR)
-get_char_box = _bind(c.FPDFText_GetCharBox, c_int, _PTR, c_int, _PTR, _PTR, _PTR, _PTR)
+# These are called for single characters, where converting the arguments would take as long as the call. They declare
+# no types, so each handle and output parameter must be a `pointer`.
+character_owner = _bind(c.FPDFText_GetTextObject, _PTR)
+character = _bind(c.FPDFText_GetUnicode, c_uint)
+is_generated = _bind(c.FPDFText_IsGenerated, c_int)
+get_char_origin = _bind(c.FPDFText_GetCharOrigin, c_int)
+get_advance_box = _bind(c.FPDFText_GetLooseCharBox, c_int)
+get_char_box = _bind(c.FPDFText_GetCharBox, c_int)

@@ -76,7 +76,7 @@ def _letter_boxes(parts: Sequence[Part], characters: TextPage, to_page: Matrix) 
     for _, raw, start in parts:
         for offset, letter in enumerate(raw):
             if clean(letter).strip() and (rect := characters.advance_box(start + offset)):
-                yield box_of(to_page, *rect)
+                yield box_of(to_page, rect)
 
 
 def _edges(run: Run, letters: Sequence[Box]) -> dict[int, float]:

@@ -13,6 +13,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Box, Run
+from agendaparse.document.geometry import new_box
 from agendaparse.readers.pdf.geometry import VerticalEdge, has_edge_between, text_middle
 from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
@@ -57,17 +58,15 @@ def trimmed_box(part: Part, characters: TextPage, to_page: Matrix) -> Box:
     last = start + len(inked.rstrip()) - 1
     box = run.box
     if first == last and run.rotation == 0 and (advance := characters.advance_box(first)):
-        around = box_of(to_page, *advance)
-        return Box(around.x0, box.top, around.x1, box.bottom)
+        return new_box((left_of(to_page, advance), box.top, right_of(to_page, advance), box.bottom))
     first_ink, last_ink = characters.box(first), characters.box(last)
     if first_ink is None or last_ink is None:
         return box
-    low, high = box_of(to_page, *first_ink), box_of(to_page, *last_ink)
-    if run.rotation in (180, 270):
-        low, high = high, low
+    low, high = (last_ink, first_ink) if run.rotation in (180, 270) else (first_ink, last_ink)
     if run.rotation in (0, 180):
-        return Box(max(box.x0, low.x0), box.top, min(box.x1, high.x1), box.bottom)
-    return Box(box.x0, max(box.top, low.top), box.x1, min(box.bottom, high.bottom))
+        return new_box((max(box.x0, left_of(to_page, low)), box.top, min(box.x1, right_of(to_page, high)), box.bottom))
+    top, bottom = box_of(to_page, low).top, box_of(to_page, high).bottom
+    return Box(box.x0, max(box.top, top), box.x1, min(box.bottom, bottom))
 
 
 def is_loose(run: Run, widths: dict[str, float], stretch: float) -> bool:
@@ -87,7 +86,7 @@ def split_at_reversals(part: Part, characters: TextPage, to_page: Matrix) -> lis
     run, raw, start = part
     size = run.style.size
     printed = (offset for offset, letter in enumerate(raw) if not letter.isspace() and letter != REMOVED)
-    glyphs = ((offset, box_of(to_page, *ink)) for offset in printed if (ink := characters.box(start + offset)))
+    glyphs = ((offset, box_of(to_page, ink)) for offset in printed if (ink := characters.box(start + offset)))
     first = next(glyphs, None)
     if first is None or first[1].x0 <= run.box.x0 + size:  # nearly always
         return [part]
@@ -140,7 +139,7 @@ def _gaps_in(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[_Gap
         after = characters.box(start + high)
         if before is not None and after is not None:
             written = not all(map(characters.is_generated, range(start + low, start + high)))
-            yield _Gap(high, right_of(to_page, *before), left_of(to_page, *after), written)
+            yield _Gap(high, right_of(to_page, before), left_of(to_page, after), written)
 
 
 def _column_gaps(run: Run, raw: str, gaps: Sequence[_Gap], edges: Sequence[VerticalEdge]) -> list[_Gap]:

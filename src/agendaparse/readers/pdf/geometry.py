@@ -10,6 +10,7 @@ from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Box, Run, Shape
 from agendaparse.document.content import ASCENT, DESCENT
+from agendaparse.document.geometry import new_box
 
 MIDDLE = 0.3  # from the baseline to the middle of the lower-case letters
 MAX_SLOPE = 0.1  # of a baseline or stem that counts as straight; scans are never exactly straight
@@ -27,13 +28,14 @@ VerticalEdge = tuple[float, float, float]
 
 def text_box(ink: Box, x: float, y: float, size: float, rotation: int) -> Box:
     """The box from ascent to descent of text that starts at (x, y) and is as long as `ink`."""
+    above, below = ASCENT * size, DESCENT * size
+    if size < 0:
+        above, below = -below, -above
+    if rotation in (180, 90):  # the tops of the letters point down or to the right
+        above, below = below, above
     if rotation in (0, 180):
-        sign = 1 if rotation == 0 else -1
-        top, bottom = sorted((y - sign * ASCENT * size, y + sign * DESCENT * size))
-        return Box(ink.x0, top, ink.x1, bottom)
-    sign = 1 if rotation == 90 else -1
-    x0, x1 = sorted((x + sign * ASCENT * size, x - sign * DESCENT * size))
-    return Box(x0, ink.top, x1, ink.bottom)
+        return new_box((ink.x0, y - above, ink.x1, y + below))
+    return Box(x - above, ink.top, x + below, ink.bottom)
 
 
 def text_middle(run: Run) -> float:

@@ -57,7 +57,7 @@ def _overlapping(parts: Sequence[Part]) -> Iterator[tuple[int, int]]:
 def _in_printed_order(parts: Sequence[Part], characters: TextPage, to_page: Matrix) -> Sequence[Part]:
     """The pieces of some parts of a line; the parts themselves if none has a hole, or one is printed over another."""
     glyphs = [
-        _Glyph(box_of(to_page, *advance), position, offset)
+        _Glyph(box_of(to_page, advance), position, offset)
         for position, (_, raw, start) in enumerate(parts)
         for offset, letter in enumerate(raw)
         if letter not in BLANK and (advance := characters.advance_box(start + offset))

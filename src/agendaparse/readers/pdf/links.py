@@ -20,7 +20,7 @@ def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> 
     while c.FPDFLink_Enumerate(page, position, link):
         if not c.FPDFLink_GetAnnotRect(link, rect):
             continue
-        box = box_of(matrix, rect.left, rect.bottom, rect.right, rect.top)
+        box = box_of(matrix, (rect.left, rect.bottom, rect.right, rect.top))
         action = c.FPDFLink_GetAction(link)
         if action and c.FPDFAction_GetType(action) == c.PDFACTION_URI:
             size = c.FPDFAction_GetURIPath(document, action, None, 0)

@@ -6,9 +6,16 @@ from collections.abc import Sequence
 
 import pypdfium2.raw as c
 
-from agendaparse.document import Box
+from agendaparse.document.geometry import Box, new_box
 
 Matrix = tuple[float, float, float, float, float, float]
+
+_ROUNDER = 1.5 * 2**52  # floats of this size are whole numbers, so adding it rounds
+
+
+def rounded(value: float) -> float:
+    """Round to 0.01 points, five times as fast as `round(value, 2)`."""
+    return (value * 100 + _ROUNDER - _ROUNDER) / 100
 
 
 def apply(m: Matrix, x: float, y: float) -> tuple[float, float]:
@@ -16,26 +23,29 @@ def apply(m: Matrix, x: float, y: float) -> tuple[float, float]:
     return m[0] * x + m[2] * y + m[4], m[1] * x + m[3] * y + m[5]
 
 
-def box_of(m: Matrix, left: float, bottom: float, right: float, top: float) -> Box:
+def box_of(m: Matrix, rect: Sequence[float]) -> Box:
     """Transform a rectangle by a matrix that rotates by a multiple of 90 degrees, and round it to 0.01 points."""
     a, b, c, d, e, f = m
+    left, bottom, right, top = rect
     x0, y0 = a * left + c * bottom + e, b * left + d * bottom + f
     x1, y1 = a * right + c * top + e, b * right + d * top + f
     if x0 > x1:
         x0, x1 = x1, x0
     if y0 > y1:
         y0, y1 = y1, y0
-    return Box(round(x0, 2), round(y0, 2), round(x1, 2), round(y1, 2))
+    return new_box((rounded(x0), rounded(y0), rounded(x1), rounded(y1)))
 
 
-def left_of(m: Matrix, left: float, bottom: float, right: float, top: float) -> float:
+def left_of(m: Matrix, rect: Sequence[float]) -> float:
     """The left edge of `box_of`, in a third of the time."""
-    return round(min(m[0] * left + m[2] * bottom, m[0] * right + m[2] * top) + m[4], 2)
+    x0, x1 = m[0] * rect[0] + m[2] * rect[1], m[0] * rect[2] + m[2] * rect[3]
+    return rounded((x1 if x1 < x0 else x0) + m[4])
 
 
-def right_of(m: Matrix, left: float, bottom: float, right: float, top: float) -> float:
+def right_of(m: Matrix, rect: Sequence[float]) -> float:
     """The right edge of `box_of`, in a third of the time."""
-    return round(max(m[0] * left + m[2] * bottom, m[0] * right + m[2] * top) + m[4], 2)
+    x0, x1 = m[0] * rect[0] + m[2] * rect[1], m[0] * rect[2] + m[2] * rect[3]
+    return rounded((x1 if x1 > x0 else x0) + m[4])
 
 
 def compose(inner: Sequence[float], outer: Matrix) -> Matrix:

@@ -11,7 +11,7 @@ import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page, Shape
 from agendaparse.readers.pdf import bindings
-from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
+from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose, rounded
 from agendaparse.readers.pdf.suspects import Paint
 
 MAX_SEGMENTS = 4_000  # of one path
@@ -52,6 +52,7 @@ class ObjectReader:
     def __init__(self) -> None:
         """Allocate the buffers that PDFium writes its results to."""
         self._floats, self._float_addresses = bindings.out_buffer("f", 6)
+        self._rect, self._rect_addresses = bindings.out_buffer("f", 4)
         self._colour, self._colour_addresses = bindings.out_buffer("I", 4)
         self._modes, self._mode_addresses = bindings.out_buffer("i", 2)
 
@@ -62,8 +63,8 @@ class ObjectReader:
 
     def bounds(self, handle: int, container: Matrix) -> Box:
         """The bounding box on the page."""
-        bindings.get_bounds(handle, *self._float_addresses[:4])
-        return box_of(container, *self._floats[:4])
+        bindings.get_bounds(handle, *self._rect_addresses)
+        return box_of(container, self._rect)
 
     def font_size(self, handle: int) -> float:
         """The font size of a text object, before its matrix is applied."""
@@ -79,8 +80,7 @@ class ObjectReader:
 
     def is_clipped_away(self, handle: int, box: Box, container: Matrix, page: Page) -> bool:
         """Whether text is off the page or entirely outside its clipping path."""
-        inner = Box(box.x0 + 1, box.top + 1, box.x1 - 1, box.bottom - 1)  # the box of a run is larger than its ink
-        if _is_outside(inner, Box(0, 0, page.width, page.height)):
+        if _is_outside(box, (0, 0, page.width, page.height)):
             return True
         clip = bindings.clip_of(handle)
         for path in range(bindings.count_clip_paths(clip) if clip else 0):
@@ -88,8 +88,9 @@ class ObjectReader:
             if count == 0:  # an empty path clips everything away
                 return True
             if MIN_CORNERS <= count <= MAX_CORNERS:  # only rectangles are used to hide text
-                corner, opposite = (self._point(bindings.clip_segment(clip, path, index)) for index in (0, 2))
-                if _is_outside(inner, box_of(container, *corner, *opposite)):
+                corner = self._point(bindings.clip_segment(clip, path, 0))
+                opposite = self._point(bindings.clip_segment(clip, path, 2))
+                if _is_outside(box, box_of(container, corner + opposite)):
                     return True
         return False
 
@@ -131,8 +132,9 @@ class ObjectReader:
         subpaths: list[_Subpath] = []
         for index in range(count):
             segment = bindings.path_segment(handle, index)
-            x, y = apply(matrix, *self._point(segment))
-            point = (round(x, 2), round(y, 2))
+            x, y = self._point(segment)
+            x, y = apply(matrix, x, y)
+            point = (rounded(x), rounded(y))
             kind = bindings.segment_kind(segment)
             if kind == c.FPDF_SEGMENT_MOVETO or not subpaths:
                 subpaths.append(_Subpath([point]))
@@ -142,7 +144,7 @@ class ObjectReader:
         return [subpath for subpath in subpaths if len(subpath.points) > 1]
 
     def _point(self, segment: int) -> Point:
-        bindings.get_point(segment, *self._float_addresses[:2])
+        bindings.get_point(segment, self._float_addresses[0], self._float_addresses[1])
         return self._floats[0], self._floats[1]
 
 
@@ -152,8 +154,10 @@ def is_thin(shape: Shape) -> bool:
     return shape.kind == "rule" and (shape.stroke is None or (x0 < x1 and top < bottom))
 
 
-def _is_outside(box: Box, area: Box) -> bool:
-    return box.x1 <= area.x0 or box.x0 >= area.x1 or box.bottom <= area.top or box.top >= area.bottom
+def _is_outside(run: Box, area: tuple[float, float, float, float]) -> bool:
+    """Whether the ink of a run, which is a point or so smaller than its box, is outside an area."""
+    x0, top, x1, bottom = area
+    return run.x1 - 1 <= x0 or run.x0 + 1 >= x1 or run.bottom - 1 <= top or run.top + 1 >= bottom
 
 
 def marked_content_id(handle: int, form: int | None) -> int | None:

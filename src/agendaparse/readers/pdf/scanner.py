@@ -11,8 +11,8 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
+from itertools import repeat
 from math import sqrt
-from typing import NamedTuple
 
 import pypdfium2.raw as c
 from pikepdf import Pdf
@@ -50,7 +50,7 @@ from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
 from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links, without_covered
-from agendaparse.readers.pdf.matrix import Matrix, page_matrix
+from agendaparse.readers.pdf.matrix import Matrix, page_matrix, rounded
 from agendaparse.readers.pdf.objects import ObjectReader, is_thin, marked_content_id
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.superscripts import split_superscripts
@@ -69,14 +69,8 @@ COPIES = 4  # text objects that may be drawn before their copies
 DrawnText = tuple[Part, bool]
 """Text as it is drawn, and whether it may have gaps to split at."""
 
-
-class _PageObject(NamedTuple):
-    """An object, its type, the matrix of its container, and the outermost form XObject that contains it."""
-
-    handle: int
-    kind: int
-    container: Matrix
-    form: int | None
+_PageObject = tuple[int, int, Matrix, int | None]
+"""An object, its type, the matrix of its container, and the outermost form XObject that contains it."""
 
 
 @dataclass(eq=False, slots=True)
@@ -88,6 +82,10 @@ class Font:
     italic: bool
 
 
+_TextState = tuple[Font, float, int, int | None, tuple[float, float, float, float]]
+"""The font, size, render mode and colour of a text object, and the first four numbers of its matrix."""
+
+
 @dataclass
 class OpenPage:
     """A page while it is being read.
@@ -97,7 +95,7 @@ class OpenPage:
         characters: Its characters.
         to_page: The transformation from user space to points from the top left of the page as displayed.
         result: What has been read so far.
-        fonts, widths: By the address of the font, which may belong to another font on the next page.
+        fonts: With their widths, by their address, which may belong to another font on the next page.
         paints: What is drawn that can hide text.
         paints_before: For each `DrawnText`, how many of them were drawn before it.
         shadings: The area of each gradient that is painted without a path.
@@ -107,8 +105,7 @@ class OpenPage:
     characters: TextPage
     to_page: Matrix
     result: Page
-    fonts: dict[int, Font] = field(default_factory=dict)
-    widths: dict[int, Widths] = field(default_factory=dict)
+    fonts: dict[int, tuple[Font, Widths]] = field(default_factory=dict)
     paints: list[Paint] = field(default_factory=list)
     paints_before: list[int] = field(default_factory=list)
     shadings: list[Shape] = field(default_factory=list)
@@ -139,6 +136,7 @@ class PageScanner:
         self._font_name = ctypes.create_string_buffer(MAX_FONT_NAME_BYTES)
         self._fonts: dict[str, Font] = {}
         self._styles: dict[Style, Style] = {}
+        self._appearances: dict[_TextState, tuple[Style, int, bool]] = {}
 
     def read(self, index: int, has_patterns: bool = False) -> Page:
         """Read the page at `index` (from 0). `has_patterns` says whether any of its fills may be a gradient.
@@ -178,7 +176,7 @@ class PageScanner:
         texts = _without_invisible(texts, page)
         edges = page.vertical_edges
         parts: list[Part] = []
-        widths = {font.name: Widths(address) for address, font in page.fonts.items()}
+        widths = {font.name: widths for font, widths in page.fonts.values()}
         typed = SpaceCounter(characters, to_page, widths).typed_rows([part for part, _ in texts])
         for part, loose in texts:
             if typed and (spaces := typed.get(part[2])):
@@ -215,15 +213,16 @@ class PageScanner:
                 if after_space:
                     page.characters.after_space.add(start)
                 after_space = False
-                parts = self._read_text(page, handle, raw, start, container, form)
-                recent.append((self._objects.matrix(handle, container), parts))
+                matrix = self._objects.matrix(handle, container)
+                parts = self._read_text(page, handle, raw, start, matrix, container, form)
+                recent.append((matrix, parts))
                 texts += parts
         return texts
 
     def _page_objects(self, page: OpenPage) -> Iterator[_PageObject]:
         """Yield every object of a page, including those in form XObjects."""
         address = bindings.address_of(page.handle)
-        handles = (bindings.page_object(address, i) for i in range(c.FPDFPage_CountObjects(page.handle)))
+        handles = map(bindings.page_object, repeat(address), range(c.FPDFPage_CountObjects(page.handle)))
         return self._flatten(page, handles, page.to_page, None, 0)
 
     def _flatten(
@@ -239,9 +238,10 @@ class PageScanner:
                 within = self._objects.matrix(handle, matrix)
                 yield from self._flatten(page, inner, within, form or handle, depth + 1, is_off)
             elif not is_off:
-                yield _PageObject(handle, kind, matrix, form)
+                yield handle, kind, matrix, form
             elif kind == c.FPDF_PAGEOBJ_TEXT and (text := clean(page.characters.text_of(handle)[0]).strip()):
-                font = self._font(bindings.font_of(handle), page.fonts)
+                address = bindings.font_of(handle)
+                font, _ = page.fonts.get(address) or self._add_font(address, page)
                 own = self._objects.matrix(handle, matrix)
                 page.result.invisible.append(self._run(handle, text, own, matrix, form, font))
 
@@ -263,50 +263,52 @@ class PageScanner:
             page.paints.append(Paint("picture", image.box, handle=handle))
 
     def _read_text(
-        self, page: OpenPage, handle: int, raw: str, start: int, container: Matrix, form: int | None
+        self, page: OpenPage, handle: int, raw: str, start: int, matrix: Matrix, container: Matrix, form: int | None
     ) -> list[DrawnText]:
         """Read a text object as one run, or as several if it has superscripts."""
-        font = bindings.font_of(handle)
-        matrix = self._objects.matrix(handle, container)
-        run = self._run(handle, clean(raw), matrix, container, form, self._font(font, page.fonts))
+        address = bindings.font_of(handle)
+        font, widths = page.fonts.get(address) or self._add_font(address, page)
+        run = self._run(handle, clean(raw), matrix, container, form, font)
         if not run.text.strip():  # an accent that was joined to its letter
             return []
-        raw = without_false_spaces(run, raw, start, page.characters, page.to_page)
-        run.text = clean(raw)
+        if (joined := without_false_spaces(run, raw, start, page.characters, page.to_page)) != raw:
+            raw, run.text = joined, clean(joined)
         if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
             run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
         run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
-        parts = split_superscripts((run, raw, start), page.characters, page.to_page)
-        page.paints_before += [len(page.paints)] * len(parts)
-        widths = page.widths.setdefault(font, Widths(font))
         stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
-        return [(part, is_loose(part[0], widths, stretch)) for part in parts]
+        texts = []
+        for part in split_superscripts((run, raw, start), page.characters, page.to_page):
+            texts.append((part, is_loose(part[0], widths, stretch)))
+            page.paints_before.append(len(page.paints))
+        return texts
 
     def _run(self, handle: int, text: str, matrix: Matrix, container: Matrix, form: int | None, font: Font) -> Run:
-        along_x, along_y, up_x, up_y, x, y = matrix
-        rotation = rotation_of(along_x, along_y)
-        askew = is_askew(along_x, along_y)
+        objects = self._objects
+        x, y = matrix[4], matrix[5]
         mode = bindings.render_mode(handle)
-        colour = self._objects.colour(bindings.get_fill, handle)
+        state = font, objects.font_size(handle), mode, objects.colour(bindings.get_fill, handle), matrix[:4]
+        style, rotation, askew = self._appearances.get(state) or self._add_appearance(state)
+        bounds = objects.bounds(handle, container)
+        box = bounds if askew else text_box(bounds, x, y, style.size, rotation)
+        baseline = rounded(y if rotation in (0, 180) else x)
+        run = Run(text, box, baseline, style, rotation, marked_content_id(handle, form), form is not None)
+        run.askew, run.hidden = askew, mode == c.FPDF_TEXTRENDERMODE_INVISIBLE  # keywords would double the cost
+        return run
+
+    def _add_appearance(self, state: _TextState) -> tuple[Style, int, bool]:
+        """Work out the style and rotation of text, and whether it is askew."""
+        font, size, mode, colour, (along_x, along_y, up_x, up_y) = state
+        rotation = rotation_of(along_x, along_y)
         style = Style(
             font.name,
-            round(self._objects.font_size(handle) * sqrt(up_x * up_x + up_y * up_y), 2),
+            round(size * sqrt(up_x * up_x + up_y * up_y), 2),
             font.bold or mode == c.FPDF_TEXTRENDERMODE_FILL_STROKE,
             font.italic or (rotation == 0 and is_slanted(up_x, up_y)),
             WHITE if colour is None else colour,  # transparent text counts as white
         )
-        bounds = self._objects.bounds(handle, container)
-        return Run(
-            text,
-            bounds if askew else text_box(bounds, x, y, style.size, rotation),
-            round(y if rotation in (0, 180) else x, 2),
-            self._intern(style),
-            rotation,
-            marked_content_id(handle, form),
-            form is not None,
-            askew=askew,
-            hidden=mode == c.FPDF_TEXTRENDERMODE_INVISIBLE,
-        )
+        self._appearances[state] = self._intern(style), rotation, is_askew(along_x, along_y)
+        return self._appearances[state]
 
     def _embolden_originals(self, copy: Matrix, recent: Iterable[tuple[Matrix, list[DrawnText]]]) -> None:
         """Make the recent text bold over which a copy is drawn."""
@@ -323,15 +325,14 @@ class PageScanner:
         """Return the one object for equal styles, so that they can be compared with `is`."""
         return self._styles.setdefault(style, style)
 
-    def _font(self, address: int, page_fonts: dict[int, Font]) -> Font:
-        font = page_fonts.get(address)
-        if font is None:
-            size = bindings.get_font_name(address, ctypes.addressof(self._font_name), MAX_FONT_NAME_BYTES)
-            raw = self._font_name.raw[: max(0, min(size, MAX_FONT_NAME_BYTES) - 1)]
-            name = descriptive_name(plain_name(raw.decode("utf-8", "replace")), address)
-            font = page_fonts[address] = self._fonts.get(name) or Font(name, is_bold(name), is_italic(name))
-            self._fonts[name] = font
-        return font
+    def _add_font(self, address: int, page: OpenPage) -> tuple[Font, Widths]:
+        size = bindings.get_font_name(address, ctypes.addressof(self._font_name), MAX_FONT_NAME_BYTES)
+        raw = self._font_name.raw[: max(0, min(size, MAX_FONT_NAME_BYTES) - 1)]
+        name = descriptive_name(plain_name(raw.decode("utf-8", "replace")), address)
+        if name not in self._fonts:
+            self._fonts[name] = Font(name, is_bold(name), is_italic(name))
+        page.fonts[address] = self._fonts[name], Widths(address)
+        return page.fonts[address]
 
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:

@@ -10,6 +10,7 @@ All tolerances are in ems (multiples of the font size) unless they say otherwise
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 from statistics import median_low
@@ -37,6 +38,8 @@ SAME_BASELINE_PT = 0.5
 SAME_INK_EDGE_PT = 2.0
 SAME_ORIGIN_PT = 0.1
 
+_INNER_BLANKS = re.compile(rf"[{BLANK}](?<=[^{BLANK}].)[{BLANK}]*+(?!\Z)")  # between two other characters
+
 
 class _Joint(NamedTuple):
     """A gap without a written space between part `position` and the one before it."""
@@ -56,22 +59,24 @@ def without_false_spaces(run: Run, raw: str, start: int, characters: TextPage, u
         characters: All characters of the page.
         upright: Transformation from user space to the page as it is read.
     """
-    if run.rotation or run.style.size <= 0 or " " not in raw.strip():
+    is_spaced = " " in raw[1:-1] and characters.has_generated_space(start + 1, start + len(raw) - 1)
+    if not is_spaced or run.rotation or run.style.size <= 0:
+        return raw
+    generated = [
+        (match.start() - 1, match.end())
+        for match in _INNER_BLANKS.finditer(raw)
+        if not characters.has_written_space(start + match.start(), start + match.end()) and " " in match[0]
+    ]
+    if not generated:
         return raw
     glyphs = [offset for offset, letter in enumerate(raw) if letter not in BLANK]
-    pairs = list(pairwise(glyphs))
-    generated = [
-        (left, right)
-        for left, right in pairs
-        if " " in raw[left:right] and not characters.has_written_space(start + left + 1, start + right)
-    ]
 
     def gap(pair: tuple[int, int]) -> float:
         return _advance_gap(run, start + pair[0], start + pair[1], characters, upright)
 
     tracking = 0.0
     if MAX_LETTERS_PER_SPACE * len(generated) >= len(glyphs) and _is_wording(raw):
-        usual = median_low(map(gap, pairs))
+        usual = median_low(map(gap, pairwise(glyphs)))
         tracking = usual if 0 < usual < MAX_TRACKING else 0.0
     substituted = _has_narrow_capitals([raw[left] for left, _ in generated], characters)
     chars = list(raw)
@@ -169,7 +174,7 @@ def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright:
     origin = characters.origin(right)
     if extent is None or origin is None:
         return MAX_TRACKING
-    gap = (apply(upright, *origin)[0] - right_of(upright, *extent)) / run.style.size
+    gap = (apply(upright, *origin)[0] - right_of(upright, extent)) / run.style.size
     # PDFium widens the advance box to include the ink.
     return gap + OVERHANG if run.style.italic or characters.chars[left] == "f" else gap
 

@@ -32,7 +32,9 @@ _POSSIBLE_MARK = re.compile(
 def split_superscripts(part: Part, characters: TextPage, to_page: Matrix) -> list[Part]:
     """Split the superscript digits of a run from its other text."""
     run, raw, start = part
-    marks = () if run.rotation else _POSSIBLE_MARK.finditer(raw)
+    if run.rotation or not _POSSIBLE_MARK.search(raw):  # nearly always
+        return [part]
+    marks = _POSSIBLE_MARK.finditer(raw)
     spans = [mark.span() for mark in marks if _is_raised(part, range(*mark.span()), characters, to_page)]
     if not spans:
         return [part]
@@ -55,7 +57,7 @@ def _is_raised(part: Part, offsets: range, characters: TextPage, to_page: Matrix
         rect = characters.box(start + offset)
         if rect is None:
             return False
-        ink = box_of(to_page, *rect)
+        ink = box_of(to_page, rect)
         if run.baseline - ink.bottom < MIN_RISE * size or not 0 < ink.height < MAX_HEIGHT * size:
             return False
     return True
@@ -68,4 +70,4 @@ def _box_of_offsets(part: Part, offsets: range, characters: TextPage, to_page: M
     first, last = (characters.box(printed[0]), characters.box(printed[-1])) if printed else (None, None)
     if first is None or last is None:
         return None
-    return Box(left_of(to_page, *first), run.box.top, right_of(to_page, *last), run.box.bottom)
+    return Box(left_of(to_page, first), run.box.top, right_of(to_page, last), run.box.bottom)

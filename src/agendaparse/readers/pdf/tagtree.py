@@ -63,6 +63,7 @@ class _TreeReader:
         role_map = self._resolve(role_map)
         entries = role_map.items() if isinstance(role_map, dict) else ()
         self._role_map = {name: role for name, role in entries if isinstance(role, str)}
+        self._roles: dict[str, str] = {}  # the standard role of each name
         self._page_numbers: dict[str, int] = {}
         self._elements_left = MAX_ELEMENTS
 
@@ -75,20 +76,20 @@ class _TreeReader:
 
     def _add_kids(self, children: Children, kids: Any, page: int | None, depth: int) -> None:
         """Add what a /K entry holds: a marked-content id, a dictionary, or an array of these."""
-        kids = self._resolve(kids)
-        if isinstance(kids, list):
-            for kid in kids:
+        for entry in kids if isinstance(kids, list) else (kids,):
+            kid = self._resolve(entry) if isinstance(entry, str) else entry
+            if isinstance(kid, dict) and depth <= MAX_DEPTH and self._elements_left > 0:
+                self._elements_left -= 1
+                self._add_dictionary(children, kid, self._page_numbers.get(str(kid.get("/Pg")), page), depth)
+            elif isinstance(kid, int) and page is not None:
+                children.append((page, kid))
+            elif isinstance(kid, list):
                 self._add_kids(children, kid, page, depth)
-        elif isinstance(kids, int) and page is not None:
-            children.append((page, kids))
-        elif isinstance(kids, dict) and depth <= MAX_DEPTH and self._elements_left > 0:
-            self._elements_left -= 1
-            self._add_dictionary(children, kids, self._page_numbers.get(str(kids.get("/Pg")), page), depth)
 
     def _add_dictionary(self, children: Children, entries: Dictionary, page: int | None, depth: int) -> None:
         """Add a structure element or a marked-content reference."""
         if "/S" in entries:
-            role = self._standard_role(entries["/S"])
+            role = self._roles.get(entries["/S"]) or self._standard_role(entries["/S"])
             if role not in _TRANSPARENT:
                 spans = self._spans(entries.get("/A")) if role in _CELLS else (1, 1)
                 tag = Tag(role, [], *spans, self._alt(entries))
@@ -111,7 +112,7 @@ class _TreeReader:
             if role not in self._role_map:
                 break
             role = self._role_map[role]
-        return role[1:]
+        return self._roles.setdefault(name, role[1:])
 
     def _spans(self, attributes: Any) -> tuple[int, int]:
         """The row span and column span in a cell's /A entry."""

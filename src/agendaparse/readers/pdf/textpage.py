@@ -6,9 +6,10 @@ PDFium's own function for the text of an object walks all characters of the page
 from __future__ import annotations
 
 import ctypes
-from functools import cached_property, partial
-from itertools import groupby
-from operator import itemgetter
+import re
+from bisect import bisect_left
+from functools import cached_property
+from itertools import compress, groupby, repeat
 from typing import Self
 
 import pypdfium2.raw as c
@@ -24,19 +25,22 @@ BLANK = f" {REMOVED}"
 Rect = tuple[float, float, float, float]
 """Left, bottom, right and top in user space."""
 
+_SPACE = re.compile(" ")
 _SAMPLE = 2000  # characters that show how a page is written
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
 # PDFium writes its results here. The lock around it protects them.
-_DOUBLES, (_LEFT, _BOTTOM, _RIGHT, _TOP) = bindings.out_buffer("d", 4)
-_FLOATS, (_FIRST_FLOAT, *_) = bindings.out_buffer("f", 4)
+_DOUBLES, _DOUBLE_ADDRESSES = bindings.out_buffer("d", 4)
+_FLOATS, _FLOAT_ADDRESSES = bindings.out_buffer("f", 4)
+_LEFT, _BOTTOM, _RIGHT, _TOP = map(bindings.pointer, _DOUBLE_ADDRESSES)
+_FIRST_FLOAT = bindings.pointer(_FLOAT_ADDRESSES[0])
 
 
 class TextPage:
     """The characters of one open page; a context manager that closes what it opened.
 
     Attributes:
-        address: PDFium's handle of the text page, or 0 if it could not be loaded.
+        address: PDFium's handle of the text page, as a `bindings.pointer`.
         chars: All characters, each at its PDFium index.
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
@@ -45,10 +49,9 @@ class TextPage:
     def __init__(self, page: c.FPDF_PAGE) -> None:
         """Load the characters of `page`."""
         self._handle = c.FPDFText_LoadPage(page)
-        self.address = bindings.address_of(self._handle)
-        self._texts: dict[int, tuple[str, int]] | None = None
+        self.address = bindings.pointer(bindings.address_of(self._handle))
         self.after_space: set[int] = set()
-        count = c.FPDFText_CountChars(self._handle) if self.address else 0
+        count = c.FPDFText_CountChars(self._handle) if self._handle else 0
         self.chars = self._characters(count) if count > 0 else ""
 
     def __enter__(self) -> Self:
@@ -61,23 +64,19 @@ class TextPage:
 
     def text_of(self, address: int) -> tuple[str, int]:
         """The characters of the text object at `address`, with any space after it, and the index of the first."""
-        if self._texts is None:
-            self._texts = self._collect()
         return self._texts.get(address, ("", 0))
 
     def box(self, index: int) -> Rect | None:
         """The box around the ink of a character."""
         if not bindings.get_char_box(self.address, index, _LEFT, _RIGHT, _BOTTOM, _TOP):
             return None
-        left, bottom, right, top = _DOUBLES
-        return left, bottom, right, top
+        return _DOUBLES[0], _DOUBLES[1], _DOUBLES[2], _DOUBLES[3]
 
     def advance_box(self, index: int) -> Rect | None:
         """The box that its font gives a character: that of "1" is far wider than its ink."""
         if not bindings.get_advance_box(self.address, index, _FIRST_FLOAT):
             return None
-        left, top, right, bottom = _FLOATS
-        return left, bottom, right, top
+        return _FLOATS[0], _FLOATS[3], _FLOATS[2], _FLOATS[1]  # PDFium gives the top before the bottom
 
     def origin(self, index: int) -> tuple[float, float] | None:
         """The point on the baseline at which a character starts."""
@@ -92,25 +91,33 @@ class TextPage:
     @cached_property
     def spaces_are_written(self) -> bool:
         """Whether the producer wrote most of the page's spaces as characters, as word processors do."""
-        spaces = [index for index, letter in enumerate(self.chars[:_SAMPLE]) if letter == " "]
-        return 2 * sum(map(self.is_generated, spaces)) < len(spaces)
+        return 2 * bisect_left(self._generated_spaces, _SAMPLE) < self.chars.count(" ", 0, _SAMPLE)
+
+    def has_generated_space(self, start: int, end: int) -> bool:
+        """Whether PDFium inserted a space at these indices."""
+        return bisect_left(self._generated_spaces, start) < bisect_left(self._generated_spaces, end)
+
+    @cached_property
+    def _generated_spaces(self) -> list[int]:
+        spaces = list(map(re.Match.start, _SPACE.finditer(self.chars)))
+        return list(compress(spaces, map(bindings.is_generated, repeat(self.address), spaces)))
 
     def has_written_space(self, start: int, end: int) -> bool:
         """Whether the producer wrote a space at these indices, which lie between two characters of a line."""
         if not 0 <= end - start <= _MAX_SPACES or end in self.after_space:
             return True
-        for index in range(start, end):  # this runs for most words, and `any` takes twice as long
+        for index in range(start, end):  # `any` takes twice as long
             if self.chars[index] != REMOVED and not bindings.is_generated(self.address, index):
                 return True
         return False
 
-    def _collect(self) -> dict[int, tuple[str, int]]:
+    @cached_property
+    def _texts(self) -> dict[int, tuple[str, int]]:
         texts: dict[int, tuple[str, int]] = {}
-        last = 0
-        owners = map(partial(bindings.character_owner, self.address), range(len(self.chars)))
-        for owner, offsets in groupby(enumerate(owners), key=itemgetter(1)):
-            start, *rest = (offset for offset, _ in offsets)
-            part_text = self.chars[start : start + 1 + len(rest)]
+        last = end = 0
+        for owner, group in groupby(map(bindings.character_owner, repeat(self.address), range(len(self.chars)))):
+            start, end = end, end + len(list(group))
+            part_text = self.chars[start:end]
             if last and part_text[0] == " ":  # a space also ends the object before it, whichever object owns it
                 text, begins = texts[last]
                 texts[last] = text + " ", begins

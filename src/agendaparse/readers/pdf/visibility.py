@@ -80,7 +80,7 @@ def _character_boxes(part: Part, characters: TextPage, to_page: Matrix) -> Itera
     run, raw, start = part
     for offset, letter in enumerate(raw):
         if letter not in BLANK and (rect := characters.advance_box(start + offset)):
-            yield offset, run.box if run.askew else along(run, box_of(to_page, *rect))
+            yield offset, run.box if run.askew else along(run, box_of(to_page, rect))
 
 
 def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen: Mask) -> set[int]:
