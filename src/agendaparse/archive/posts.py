@@ -59,6 +59,6 @@ def is_visitor(entry: Mapping[str, Any]) -> bool:
     """Whether somebody at a parish council is listed only as a county councillor, a police officer or the like."""
     if entry["office"]:
         return _PRINCIPAL_COUNCILLOR.search(entry["office"]) is not None
-    is_police = entry["name"].partition(" ")[0].lower().rstrip(".") in POLICE
+    is_police = entry["name"].partition(" ")[0].lower().replace(".", "") in POLICE
     is_in_parliament = not _PARLIAMENTARY.isdisjoint(entry["post_nominals"] or ())
     return is_police or is_in_parliament or is_principal_councillor(entry)

@@ -316,10 +316,12 @@ class Archive(ArchiveResult):
 
     def check(self) -> CheckReport:
         """List the papers that need review and the records that appear to be lost, as `agendaparse.check` does."""
+        from agendaparse.archive.councillors.unmatched import unmatched_councillors
         from agendaparse.inspection.check_report import CheckReport
         from agendaparse.inspection.checks.papers import check_papers  # the checks are slow to import
 
-        return CheckReport(tuple(check_papers(self)))
+        unmatched = unmatched_councillors(self.tables.catalogue)
+        return CheckReport(tuple(check_papers(self)), unmatched_councillors=unmatched)
 
     @checks_types()
     def pack(self, sha256: str) -> AgendaPack:

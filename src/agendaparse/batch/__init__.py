@@ -18,6 +18,8 @@ from agendaparse.utils.paths import expand_home
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
+    import pandas as pd
+
     from agendaparse.archive.inputs.sources import FoundFile
     from agendaparse.archive.storage.folder import Store
     from agendaparse.batch.engines import Engine
@@ -35,7 +37,7 @@ __all__ = ["remove_papers", "run_batch"]
 PARSER = "agendaparse.api:parse"
 
 
-@checks_types()
+@checks_types("councillors")
 def run_batch(
     sources: str | os.PathLike[str] | Sequence[str | os.PathLike[str]],
     out: str | os.PathLike[str],
@@ -59,6 +61,7 @@ def run_batch(
     restore_removed: bool = False,
     council: str | None = None,
     profile: ProfileLike | None = None,
+    councillors: str | os.PathLike[str] | pd.DataFrame | None = None,
     **model_options: Unpack[ModelOptions],
 ) -> Summary:
     """Parse many files into an archive.
@@ -89,6 +92,8 @@ def run_batch(
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
             with none, are parsed again. Without one, each paper keeps the profile that it had. Its `council` is the
             default for the argument `council`.
+        councillors: A CSV file or a data frame of the council's members, with their parties and wards. The archive
+            keeps it, and nothing is parsed again.
         **model_options: `model` and the other options of the model reader, as in `parse`. The archive keeps the
             answers, and later runs use them whether they name a model or not.
 
@@ -102,6 +107,7 @@ def run_batch(
     """
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
+        from agendaparse.archive.councillors.reading import read_councillors
         from agendaparse.archive.inputs.files import without_login
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
@@ -113,6 +119,7 @@ def run_batch(
     _check_helpers(engine, progress)
     names = _as_names(sources)
     loaded = _load_profile(profile)
+    members = None if councillors is None else read_councillors(councillors)
     settings = settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise MissingExtraError(f"OCR needs {missing}, which is not installed.", remedy=how_to_install_ocr())
@@ -138,7 +145,7 @@ def run_batch(
             empty: list[str] = []
             run = BatchRun(
                 replace(setup, model=model), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK, waiting=waiting,
-                sources=[*names, *listed],
+                sources=[*names, *listed], councillors=members,
             )  # fmt: skip
             summary = run.execute(
                 reporter.passing(_find_tracking_empty(names, listed, limits.seconds, empty)), redo=redo, retry=retry,

@@ -50,7 +50,7 @@ def summary_view(summary: Summary) -> DisplayPart:
         f"{summary.pages:,} {plural('page', summary.pages)}"
     )
     others = ((label, shortened(one_line(getattr(summary, name) or None))) for name, label in _LABELS.items())
-    return DisplayPart("", [Line(counts, "strong"), labelled(others)])
+    return DisplayPart("", [Line(counts, "strong"), labelled(others), *map(Line, summary.unmatched_councillors)])
 
 
 def removal_view(removal: Removal) -> DisplayPart:

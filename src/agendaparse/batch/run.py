@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.archive.councillors.matching import Term
+from agendaparse.archive.councillors.unmatched import unmatched_councillors
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import (
     count_councils,
@@ -38,6 +40,7 @@ from agendaparse.archive.storage.manifest import (
 from agendaparse.archive.storage.profiles import store_profile, stored_profiles
 from agendaparse.archive.storage.recovery import complete_records
 from agendaparse.archive.syncing import delete_repeats
+from agendaparse.batch.councillors import store_list
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
@@ -107,6 +110,7 @@ class Summary(Displayed):
         corrections_hidden: Names of the archive's files that lack a correction of the edition that they replaced.
         repaired: The missing or damaged table files and manifests that were rebuilt, as paths in the archive.
         model_rejected: How many of the parsed papers have only the rules' items, because a model's were rejected.
+        unmatched_councillors: Sentences on who is only in the papers, or only on the archive's list of councillors.
     """
 
     parsed: int = 0
@@ -141,6 +145,7 @@ class Summary(Displayed):
     corrections_hidden: tuple[str, ...] = ()
     repaired: tuple[str, ...] = ()
     model_rejected: int = 0
+    unmatched_councillors: tuple[str, ...] = ()
 
     def _view(self) -> DisplayPart:
         return summary_view(self)
@@ -192,12 +197,14 @@ class BatchRun:
         chunk: int = FILES_PER_CHUNK,
         waiting: WaitingFiles[Any] | None = None,
         sources: Sequence[str] = (),
+        councillors: dict[str, list[Term]] | None = None,
     ) -> None:
         """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need.
 
         The summary names the papers that have gone from the folders among the `sources`.
         """
         self._missing = MissingPapers(sources)
+        self._councillors = councillors
         self._waiting = waiting
         self._setup = setup
         self._engine = engine
@@ -241,6 +248,7 @@ class BatchRun:
         store = self._setup.store
         with locked(store) as token, _handle_interrupts(self):
             self._setup = replace(self._setup, run=token)
+            found = list(found) if self._councillors else found  # a list may be only for these papers
             found = self._repair(found, may_drop=redo)
             catalogue = remove_passwords(delete_repeats(store, token), token)
             begin_run(store)
@@ -274,7 +282,9 @@ class BatchRun:
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
-                self._summary.links = self._engine.submit(link, self._setup).result()
+                if self._councillors:
+                    store_list(self._councillors, self._setup, {file.source for file in found}, self._link)
+                self._summary.links = self._link()
                 self._summarise_archive(load_catalogue(store))
                 self._summary.unmatched_entries = (
                     self._unmatched.entries if self._setup.profile and not plan.skipped else ()
@@ -286,6 +296,9 @@ class BatchRun:
         if still_lost and not self._summary.interrupted:
             self._lost.report(still_lost, self._progress.note)
         return self._summary
+
+    def _link(self) -> int:
+        return self._engine.submit(link, self._setup).result()
 
     def _repair(self, found: Iterable[FoundFile], *, may_drop: bool) -> Iterable[FoundFile]:
         """Restore what is missing or damaged. Return the input files, since a repair uses up their iterator."""
@@ -326,6 +339,7 @@ class BatchRun:
         summary.councils = count_councils(catalogue)
         summary.conflicts, summary.corrections_hidden = files_in_conflict(catalogue)
         summary.replaced = count_replaced(catalogue)
+        summary.unmatched_councillors = unmatched_councillors(catalogue)
         summary.not_held = meetings_not_held(catalogue)
         summary.gone = self._missing.of(catalogue)
         summary.partly_removed = tuple(sorted({file.source for file in unfinished_removals(catalogue.store)}))

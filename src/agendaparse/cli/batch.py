@@ -67,6 +67,9 @@ def batch(
     council: Annotated[
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
     ] = None,
+    councillors: Annotated[
+        str | None, typer.Option("--councillors", metavar="FILE", help="A CSV list of members, parties and wards.")
+    ] = None,
     engine: Annotated[
         Literal["local", "dask", "ray"],
         typer.Option("--engine", help="Parse locally, with Dask, or on a running Ray cluster."),
@@ -103,7 +106,8 @@ def batch(
         summary = run_batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
-            reset_corrections=reset_corrections, restore_removed=restore_removed, **model_options,
+            reset_corrections=reset_corrections, restore_removed=restore_removed, councillors=councillors,
+            **model_options,
         )  # fmt: skip
         for line in _closing_lines(summary, out, council):
             typer.echo(escape_controls(line))
@@ -138,6 +142,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield f"Skipped because they are not papers: {kinds}."
     if summary.unmatched_entries:
         yield describe_unmatched(summary.unmatched_entries)
+    yield from summary.unmatched_councillors
     if summary.pictured:
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
 

@@ -16,6 +16,12 @@ ENTRIES = (
         "Compare `attendance` with the list on the page, and save a correction. A letterhead may name an absent chair.",
     ),
     CatalogueEntry(
+        "voter-not-present",
+        "warning",
+        "Someone is named in a vote but is not listed as present.",
+        "Compare both lists with the page. The minutes may have left them out, or misspelt the name.",
+    ),
+    CatalogueEntry(
         "nothing-decided",
         "warning",
         "No decision was read in the minutes of a meeting, so `decisions` and timelines have none for it.",

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.display.status import status_word
 from agendaparse.models.rag import RagStatus
+from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
 
 MAX_ROWS = 100  # of a table or a list, in a notebook or under `print`
@@ -156,6 +157,7 @@ class Tally(NamedTuple):
     abstentions: int | None = None
     is_unanimous: bool = False
     names: Sequence[Sequence[str]] = ((), (), ())
+    parties: Mapping[str, str] | None = None  # of the voters, by name
 
     @property
     def counts(self) -> tuple[int | None, int | None, int | None]:
@@ -190,9 +192,16 @@ class Tally(NamedTuple):
                 label = f"{side} ({count})"
             else:
                 label = f"{side} ({count}; {len(names):,} {plural('name', len(names))} read)"
-            separator = "; " if any("," in name for name in names) else ", "
-            rows.append((label, separator.join(names)))
+            rows.append((label, self._by_party(names)))
         return labelled(rows)
+
+    def _by_party(self, names: Sequence[str]) -> Cell:
+        """A line for each party, the largest first; or only the names, if no party is known."""
+        separator = "; " if any("," in name for name in names) else ", "
+        if not self.parties:
+            return separator.join(names)
+        groups = sorted(group_by(names, self.parties.get).items(), key=lambda group: (not group[0], -len(group[1])))
+        return [Line(f"{party or 'Party not known'} ({len(own)}): {separator.join(own)}") for party, own in groups]
 
 
 class Entry(NamedTuple):

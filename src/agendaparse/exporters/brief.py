@@ -61,6 +61,8 @@ _COMPUTED: Final[dict[tuple[type, str], Callable[[Any], str | None]]] = {
     (models.MinuteItem, "text"): lambda item: "\n".join(paragraph.text for paragraph in item.paragraphs) or None,
     (models.Application, "outcome"): lambda record: None if _is_in(record, "Report") else record.outcome,
     (models.Application, "recommendation"): lambda record: record.outcome if _is_in(record, "Report") else None,
+    (models.Attendance, "party"): lambda _: None,  # only an archive has a list of councillors
+    (models.Attendance, "ward"): lambda _: None,
     (models.Vote, "motion_text"): lambda vote: _motion_of(vote).text,
     (models.Vote, "motion_kind"): lambda vote: _motion_of(vote).kind,
     (models.Vote, "outcome"): lambda vote: _motion_of(vote).outcome,

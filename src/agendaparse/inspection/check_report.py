@@ -31,7 +31,7 @@ _LOST_RECORDS = (
     "minute-series-gap", "part-unclaimed", "unclaimed-text", "minute-number-gap", "heading-unclaimed",  # whole items
     "nobody-present", "nothing-decided", "action-unclaimed", "application-unclaimed", "payments-unclaimed",  # a list
     "member-unlisted", "attendance-unaccounted", "decision-unclaimed", "declaration-unclaimed", "motion-unclaimed",
-    "vote-unclaimed",
+    "vote-unclaimed", "voter-not-present",
 )  # fmt: skip
 
 
@@ -128,12 +128,14 @@ class CheckReport(Result):
         skipped: The files in folders and zip files that are neither papers nor results.
         unmatched_entries: The entries of the profile that match nothing in the papers that were parsed.
         comparison: What the profile changed, with `compare=True`; otherwise None.
+        unmatched_councillors: Sentences on who is only in an archive's papers, or only on its list of councillors.
     """
 
     papers: tuple[CheckedPaper, ...]
     skipped: tuple[str, ...] = ()
     unmatched_entries: tuple[str, ...] = ()
     comparison: ProfileComparison | None = None
+    unmatched_councillors: tuple[str, ...] = ()
 
     @cached_property
     def needing_review(self) -> RecordTuple[CheckedPaper]:
@@ -182,7 +184,7 @@ class CheckReport(Result):
                 notes.append(f"Not compared, because they are stored results or could not be parsed: {count:,}.")
         if self.unmatched_entries:
             notes.append(describe_unmatched(self.unmatched_entries))
-        return notes
+        return [*notes, *self.unmatched_councillors]
 
     def __str__(self) -> str:
         """The headline, each group with its examples, and the notes."""

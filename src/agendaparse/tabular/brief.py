@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
 MAX_CONTENT_COLUMNS: Final = 9
 
+_MEMBER: Final = ("name", "party", "ward")
 _MINUTE: Final = ("minute_number", "minute_title")
 _DECISION: Final = ("number", "title", "text", "kind", "basis", WARNING_CODES)
 _APPLICATION: Final = ("reference", "site", "proposal", "applicant")
@@ -23,7 +24,7 @@ TABLE_CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
     "agenda_items": ("number", "title", "description", "exempt", "withdrawn"),
     "agenda_applications": (*_APPLICATION, "item_title", "outcome_raw"),
     "minutes": ("number", "title", "text", "exempt", "deferred", WARNING_CODES),
-    "attendance": ("name", "status", "role", "position", "substituting_for"),
+    "attendance": ("name", "status", "role", "position", "substituting_for", "party", "ward"),
     "declarations": ("name", "who", "interest", "kind", "withdrew", *_MINUTE),
     "decisions": _DECISION,
     "resolutions": _DECISION,
@@ -54,11 +55,11 @@ TABLE_CONTENT: Final[Mapping[str, tuple[str, ...]]] = {
     "paragraphs": ("number", "title", "text", "kind", "agenda_item"),
     "items": ("number", "title", "reference", "decided", "deferred", WARNING_CODES),
     "interests": ("name", "interest", "kind", "withdrew", "number", "title", "decision", "vote"),
-    "member_votes": ("name", "vote", "title", "motion_text", "motion_kind", "outcome", "motion", WARNING_CODES),
+    "member_votes": (*_MEMBER, "vote", "title", "motion_text", "motion_kind", "outcome", "motion", WARNING_CODES),
     "recommendation_outcomes": ("title", "recommendation", "decision", "state"),
     "plan_outcomes": ("title", "planned_date", "taken_on", "decision", "state"),
-    "attendance_rates": ("name", "year", "attended", "expected", "not_read", "to_review", "council"),
-    "persons": ("name", "spellings", "first_date", "last_date", "council"),
+    "attendance_rates": (*_MEMBER, "year", "attended", "expected", "not_listed", "not_read", "to_review", "council"),
+    "persons": (*_MEMBER, "spellings", "first_date", "last_date", "council"),
     "files": ("name", "status", "reason", "pages", "needs_review", "council"),
     "links": ("kind", "evidence"),
     "copies": ("differs", "whole_file"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from agendaparse.archive.displays.parties import parties_of, with_parties
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.display import minutes_views
 from agendaparse.display.citations import citation_line
@@ -31,6 +32,8 @@ def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
             )._replace(title="")
             for minutes, source in meeting._sets_of_minutes
         ] or _agenda(meeting, Line("No minutes of this meeting were read.", "faint"))  # fmt: skip
+        parties = parties_of(meeting.tables["people"])
+        body = [with_parties(part, parties) for part in body]
     except SourceError as error:
         body = _agenda(meeting, Line(f"Its minutes cannot be shown. {error}", "flagged"))
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))

@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
+from agendaparse.archive.displays.parties import parties_of
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
@@ -54,8 +55,11 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
     summaries = {}
     for minute, rows in grouped(motions, "minute").items():
         item = _item(rows, votes, decisions[minute])
+        records = [f"{row['id']}/vote" for row in rows]
+        parties = parties_of(tables["all_people"].filter(is_in("record", records))) if with_names else {}
         for index, row in enumerate(rows):
-            summaries[row["id"]] = _summary(item.motions, index, with_names=with_names)
+            summary = _summary(item.motions, index, with_names=with_names)
+            summaries[row["id"]] = summary._replace(tally=summary.tally and summary.tally._replace(parties=parties))
     return summaries
 
 

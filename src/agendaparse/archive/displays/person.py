@@ -107,14 +107,14 @@ def person_view(person: ArchivedPerson) -> DisplayPart:
 
 
 def _heading(person: ArchivedPerson) -> Heading:
-    """Their name, with the party and the post that were printed last."""
+    """Their name, with their latest party, ward and post."""
     latest_first = person.mentions[::-1]
-    party = next((mention.party for mention in latest_first if mention.party), None)
+    party = person.party or next((mention.party for mention in latest_first if mention.party), None)
     post = next((mention for mention in latest_first if mention.position), None)
     held = post and (f"{post.position} ({short_date(post.date)})" if post.date else post.position)
     dates = date_range(person.first, person.last)
     summary = joined((dates and f"In papers from {dates}", person.attendance))
-    return Heading(person.council or "", person.name, [joined((party, held)), Line(summary, "faint")])
+    return Heading(person.council or "", person.name, [joined((party, person.ward, held)), Line(summary, "faint")])
 
 
 def _not_found(person: ArchivedPerson) -> DisplayPart | None:

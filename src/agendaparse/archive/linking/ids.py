@@ -9,6 +9,8 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.councillors.listing import Councillors
+from agendaparse.archive.councillors.matching import seat_of
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
 from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.rows import with_column
@@ -34,12 +36,14 @@ class Ids:
         matters: `item_id` → `matter_id`.
         persons: `people.id` → `person_id`.
         indicators: `rag_rows.id` → `indicator_id`.
+        councillors: The list that gives `attendance` its parties and wards.
     """
 
     items: LinkedItems
     matters: Mapping[str, str | None]
     persons: Mapping[str, str | None]
     indicators: Mapping[str, str]
+    councillors: Councillors
 
     def fill(self, tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
         """Return the tables of a chunk with the ids filled in."""
@@ -53,9 +57,18 @@ class Ids:
         if "people" in filled:
             filled["people"] = _updated(filled["people"], "person_id", filled["people"]["id"], self.persons)
             filled |= {name: _with_persons(name, filled) for name in _PERSON_COLUMNS if name in filled}
+        if "attendance" in filled:
+            filled["attendance"] = self._with_seats(filled["attendance"])
         if "rag_rows" in filled:
             filled["rag_rows"] = _updated(filled["rag_rows"], "indicator_id", filled["rag_rows"]["id"], self.indicators)
         return filled
+
+    def _with_seats(self, table: pa.Table) -> pa.Table:
+        rows = table.select(["council", "pack", "person_id", "meeting_date"]).to_pylist()
+        seats = [seat_of(self.councillors.of_person(row), row["meeting_date"]) for row in rows]
+        for column in ("party", "ward"):
+            table = with_column(table, column, pa.array([seat[column] for seat in seats], pa.string()))
+        return table
 
     def _with_items(self, table: pa.Table, packs: Mapping[str, str]) -> pa.Table:
         if "item_id" not in table.column_names:

@@ -1,20 +1,27 @@
-"""Tell the members of a body from the officers and visitors whom its minutes also list."""
+"""Tell the members of a body from the officers and visitors whom its minutes also list, and find whom they omit."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+import datetime as dt
+from collections.abc import Container, Iterable, Sequence
 from functools import cached_property
 from typing import Final
 
+from agendaparse.archive.councillors.listing import councillors_of
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.people import surname_of
 from agendaparse.archive.posts import has_outside_post, is_visitor, may_be_member
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar.meetings.names import is_local_council
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING, IN_ATTENDANCE
+from agendaparse.grammar.names.parse import parse_person
+from agendaparse.tabular.definitions.minutes_tables import ATTENDING, IN_ATTENDANCE, MEMBER_STATUSES
 from agendaparse.tabular.names import normalise_name
 
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings
+MAX_UNDATED: Final = dt.timedelta(days=366)  # of a term beyond somebody's mentions, where the list gives no date
+
+_ENTRY_COLUMNS: Final = ("meeting", "council", "committee", "person_id", "name", "office", "status")
 
 
 class Membership:
@@ -24,9 +31,17 @@ class Membership:
         """Find whom agendas list. `unread` has the ids of the meetings whose list of those present was not read."""
         self._tables = tables
         self._unread = unread
-        members = tables["members"].rows("person_id", "council", "committee")
-        self._summoned = {(row["person_id"], body_of(row)) for row in members if row["person_id"]}
+        members = tables["members"].rows("person_id", "council", "committee", "meeting", "role")
+        self._summons = grouped((row for row in members if row["person_id"]), "person_id")
+        read = tables["meetings"].where(attendance_read=True).rows("id", "pack", "council", "committee", "meeting_date")
+        self._read = {row["id"]: row | {"meeting": row["id"]} for row in read if row["meeting_date"]}
+        self._by_body = grouped(self._read.values(), body_of)
+        listed = tables["attendance"].as_printed().filter(is_in("status", MEMBER_STATUSES)).rows(*_ENTRY_COLUMNS)
+        self._namesakes = grouped(listed, lambda row: (row["meeting"], surname_of(row["name"])))
+        known = {row["person_id"] for row in listed if row["office"] or row["status"] in ATTENDING}
+        self._known = grouped((row for row in listed if row["person_id"] in known), body_of)
         self._guests: dict[str, set[str]] = {}
+        self._councillors = councillors_of(tables["members"].catalogue)
 
     def was_member(self, in_year: Sequence[Row], at_body: Sequence[Row], anywhere: Sequence[Row]) -> bool:
         """Whether somebody was a member of a body in one year.
@@ -34,10 +49,14 @@ class Membership:
         Anybody may send apologies, so what counts is where they are listed when they attend. An outside post
         is not enough: a county councillor may sit on a parish council too, and a member may become its clerk.
         """
-        if (at_body[0]["person_id"], body_of(at_body[0])) in self._summoned:
+        if body_of(at_body[0]) in map(body_of, self._summons[at_body[0]["person_id"]]):
+            return True
+        listed = self._councillors.of_person(at_body[0])
+        at_council = (row for row in in_year if row["committee"] == row["council"])
+        if listed and any(listed.may_serve(row["meeting_date"]) for row in at_council):
             return True
         seats, visits = self._seats_and_visits(at_body)
-        if seats and self._is_guest(seats):
+        if self._is_guest(seats) if seats else (not listed and self._is_absent_guest(anywhere)):
             return False
         has_post = any(map(has_outside_post, anywhere))
         if len(visits) > len(seats):
@@ -51,6 +70,36 @@ class Membership:
             if seats or visits:
                 return len(seats) >= len(visits)
         return False
+
+    def missed(
+        self, person: Row, entries: Sequence[Row], as_member: Sequence[Row], as_visitor: Sequence[Row]
+    ) -> list[Row]:
+        """The meetings that a person belonged to, and that list neither them nor a namesake who may be them."""
+
+        def namesakes(meetings: Iterable[str]) -> set[str | None]:
+            surname = surname_of(person["name"])
+            return {row["person_id"] for meeting in meetings for row in self._namesakes[meeting, surname]}
+
+        summoned = {row["meeting"] for row in self._summons[person["person_id"]] if row["role"] != "substitute"}
+        listing = {row["meeting"] for row in entries}
+        missed = sorted(summoned.union(self._in_term(person, as_member, as_visitor)) - listing)
+        others = (namesakes(listing) - {None}).union(self._councillors.of_council(person))
+        return [self._read[meeting] for meeting in missed if meeting in self._read and namesakes([meeting]) <= others]
+
+    def _in_term(self, person: Row, as_member: Sequence[Row], as_visitor: Sequence[Row]) -> list[str]:
+        """The meetings of the whole council in a person's term."""
+        first, last = person["first_date"], person["last_date"]
+        if not (person["person_id"] and person["council"] and first):
+            return []
+        whole = body_of(person | {"committee": person["council"]})
+        meetings = self._by_body[whole]
+        terms = [(first, last)] if whole in map(body_of, as_member) else []
+        if listed := self._councillors.of_person(person):
+            terms = [(term.start or first - MAX_UNDATED, term.end or last + MAX_UNDATED) for term in listed.terms]
+        elif whole in map(body_of, as_visitor):  # then a mention may be outside their term
+            years = set(map(body_and_year, as_member))
+            meetings = [row for row in meetings if body_and_year(row) in years]
+        return [row["id"] for start, end in terms for row in meetings if start <= row["meeting_date"] <= end]
 
     def _seats_and_visits(self, entries: Sequence[Row]) -> tuple[list[Row], list[Row]]:
         """The entries in which somebody attended among the members, and those as an officer or a visitor."""
@@ -70,6 +119,19 @@ class Membership:
         if council not in self._guests:
             self._guests[council] = self._untitled_guests(council)
         return (all(map(is_visitor, seats)) or person in self._guests[council]) and person not in self._voters
+
+    def _is_absent_guest(self, entries: Sequence[Row]) -> bool:
+        """Whether somebody who never sat among the members is named unlike them. It takes two of three signs.
+
+        Those present are called councillors; so are absent members; and the person has an honorific that none has.
+        """
+        if any(row["office"] or row["role"] or row["status"] in ATTENDING for row in entries):
+            return False
+        members = self._known[body_of(entries[0])]
+        by_presence = grouped(members, lambda row: row["status"] in ATTENDING).values()
+        titled = sum(sum(bool(row["office"]) for row in rows) >= MIN_SHARE_TITLED * len(rows) for rows in by_presence)
+        has_own_honorific = bool(titled and _honorifics(entries) - _honorifics(members))
+        return titled + has_own_honorific > 1 and entries[0]["person_id"] not in self._voters
 
     def _untitled_guests(self, council: str) -> set[str]:
         """The ids of those whom no paper calls a councillor, and who are always listed after the councillors."""
@@ -99,6 +161,16 @@ class Membership:
 def body_of(row: Row) -> tuple[str, str]:
     """Return the normalised council and committee of a row."""
     return normalise_name(row["council"] or ""), normalise_name(row["committee"] or "")
+
+
+def body_and_year(row: Row) -> tuple[tuple[str, str], int | None]:
+    """Return the body of a row, and the year of its meeting."""
+    return body_of(row), row["meeting_date"] and row["meeting_date"].year
+
+
+def _honorifics(entries: Sequence[Row]) -> set[str]:
+    people = filter(None, map(parse_person, {row["name"] for row in entries}))
+    return {person.honorific for person in people if person.honorific}
 
 
 def _position(entry: Row) -> int:

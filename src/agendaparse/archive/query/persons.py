@@ -55,7 +55,7 @@ class MergeEvidence(Result):
 
     Attributes:
         names: The two spellings.
-        kind: What the names agree in: "name", "initials" or "surname"; "profile" if a profile says so.
+        kind: What the names agree in: "name", "initials" or "surname"; "profile" or "list" if the user's says so.
         committees: Committees at which both are mentioned.
         meetings: Number of meetings at which both are mentioned.
         text: All of this in a sentence.
@@ -118,15 +118,18 @@ class AttendanceRate(Result):
         expected: Number of meetings that list them as there or as absent.
         not_read: Number of meetings left out because nobody was read as present. These are the meetings of their
             committees, from their first mention to their last.
+        not_listed: Number of other meetings that they belonged to, but whose minutes do not list them.
     """
 
     attended: int
     expected: int
     not_read: int
+    not_listed: int = 0
 
     def __str__(self) -> str:
         """Format as "attended 5 of 7 meetings; 2 left out because their attendance was not read"."""
         text = f"attended {self.attended} of {self.expected} {plural('meeting', self.expected)}"
+        text = f"{text}; not listed at {self.not_listed} more" if self.not_listed else text
         return f"{text}; {self.not_read} left out because their attendance was not read" if self.not_read else text
 
 
@@ -149,7 +152,7 @@ class ArchivedPerson(SourcedResult):
     """A person of one council, as far as the documents show.
 
     Attributes:
-        name: The fullest spelling.
+        name: Their name on the list of councillors, or else the fullest spelling.
         council: The council.
         spellings: All spellings, the fullest first.
         evidence: Why these are one person; empty when there is one spelling.
@@ -158,6 +161,8 @@ class ArchivedPerson(SourcedResult):
         id: Their `person_id`; None for a spelling that may be any of several people.
         attendance: Their attendance; None if no minutes list them as a member, or as absent.
         interests: The interests that they declared, by date.
+        party: Their party on the list of councillors, at their last mention as a councillor.
+        ward: Their ward then.
     """
 
     name: str
@@ -169,6 +174,8 @@ class ArchivedPerson(SourcedResult):
     id: str | None = None
     attendance: AttendanceRate | None = None
     interests: tuple[DeclaredInterest, ...] = field(default=(), repr=False)
+    party: str | None = None
+    ward: str | None = None
 
     @property
     def committees(self) -> tuple[str, ...]:

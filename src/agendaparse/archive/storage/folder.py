@@ -9,6 +9,7 @@ recovery/names.json                   a second copy of the councils and people t
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
 packs/AB/HASH-VERSION.json.zst.lost   marks that a run found it missing or damaged
 corrections/HASH.json                 the corrections that every run applies to a paper
+councillors/list.json                 the user's list of councillors
 profiles/DIGEST.json                  the profiles that papers were parsed with
 removed/HASH                          marks a paper that was removed, and that no run adds again
 enclosed/HASH-HASH                    marks that a model was asked about a file inside an e-mail

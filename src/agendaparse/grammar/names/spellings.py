@@ -23,5 +23,16 @@ def spellings_agree(a: str, b: str) -> str | None:
     return "initials" if same_person(shorter, _LATER_INITIALS.sub("", longer)) else None
 
 
+def names_agree(a: str, b: str) -> bool:
+    """Whether two spellings agree, if a double surname may also have its hyphen in only one."""
+    if _has_hyphen(a) != _has_hyphen(b):
+        a, b = (name if _has_hyphen(name) else "-".join(name.rsplit(" ", 1)) for name in (a, b))
+    return spellings_agree(a, b) is not None
+
+
+def _has_hyphen(name: str) -> bool:
+    return "-" in name.rpartition(" ")[2]
+
+
 def _length_without_honorifics(name: str) -> int:
     return len(" ".join(word for word in folded_words(name) if word not in HONORIFICS))

@@ -6,6 +6,7 @@ import datetime as dt
 from bisect import bisect, bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import pairwise
@@ -25,6 +26,7 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.inspection.checks.approvals import YEAR, Approval, find_approvals
+from agendaparse.inspection.checks.voters import absent_voters
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.pipeline.checks.minutes import stems_and_counts
@@ -81,6 +83,9 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
         by_pack[row["pack"]].append(Diagnostic(code=row["code"], message=row["message"]))
     for meeting, diagnostic in findings:
         by_pack[meeting.row["pack"]].append(diagnostic)
+    for pack in set(archive.tables["people"].where(record_table="votes").to_arrow("pack")["pack"].to_pylist()):
+        with suppress(OSError, ValueError, KeyError):  # a damaged result must not stop the check
+            by_pack[pack] += absent_voters(archive.pack(pack))
     return by_pack
 
 

@@ -28,6 +28,7 @@ from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.archive.open import archive_needed
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.inspection.check_report import CheckedPaper, CheckReport, with_findings
+from agendaparse.inspection.checks.voters import absent_voters
 from agendaparse.inspection.triage.compare import Comparer
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.older_results import json_lacks
@@ -108,14 +109,14 @@ def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], fil
             papers.append(_from_stored(source))
         elif isinstance(source, str | os.PathLike):
             is_url = "://" in os.fspath(source)
-            papers += _from_archive(source) if is_url else files.in_path(Path(expand_home(source)))
+            papers += files.in_archive(source) if is_url else files.in_path(Path(expand_home(source)))
         elif hasattr(source, "tables"):
-            papers += source.check().papers
+            papers += files.in_archive(source)
         else:
             raise wrong_type(
                 check, "sources", source, "paths, packs or archives. For a list of them, call check(*papers)"
             )
-    return CheckReport(tuple(papers), tuple(files.skipped), files.unmatched.entries)
+    return CheckReport(tuple(papers), tuple(files.skipped), files.unmatched.entries, None, tuple(files.councillors))
 
 
 @dataclass
@@ -128,6 +129,16 @@ class _FileChecker:
     comparer: Comparer | None = None
     skipped: list[str] = field(default_factory=list)
     unmatched: UnmatchedEntries = field(default_factory=UnmatchedEntries)
+    councillors: list[str] = field(default_factory=list)
+
+    def in_archive(self, source: str | os.PathLike[str] | Archive) -> tuple[CheckedPaper, ...]:
+        """Check an archive, and keep what it says of its list of councillors."""
+        with archive_needed():
+            from agendaparse.archive.reader import Archive
+        # `open_archive` would say what the report says too.
+        report = (Archive(source) if isinstance(source, str | os.PathLike) else source).check()
+        self.councillors += report.unmatched_councillors
+        return report.papers
 
     def in_path(self, path: Path, visits: FolderVisits | None = None) -> Iterator[CheckedPaper]:
         """Check an archive, a folder, a zip file or a file. Only a path that was found in a folder has `visits`."""
@@ -135,7 +146,7 @@ class _FileChecker:
         visits = visits or FolderVisits(path)
         try:
             if _is_archive(path):
-                yield from _from_archive(path)
+                yield from self.in_archive(path)
             elif path.is_dir():
                 for child in sorted(path.iterdir()):
                     if not is_hidden(child.name) and (not child.is_dir() or visits.enter(child)):
@@ -250,12 +261,6 @@ def _from_stored(pack: AgendaPack) -> CheckedPaper:
     return replace(paper, _lacks=json_lacks(pack.schema_version))
 
 
-def _from_archive(path: str | os.PathLike[str]) -> tuple[CheckedPaper, ...]:
-    with archive_needed():
-        from agendaparse.archive.reader import Archive
-    return Archive(path).check().papers  # `open_archive` would say what the report says too
-
-
 def _from_pack(
     pack: AgendaPack, source: str, load: Callable[[], AgendaPack], review: Callable[[], str]
 ) -> CheckedPaper:
@@ -276,7 +281,7 @@ def _from_pack(
         Diagnostic(code="nobody-present", message="Nobody was read as present.", where=minutes.where)
         for minutes in unread
     ]
-    return with_findings(paper, findings if "field-missing" in quality.reasons else ())
+    return with_findings(paper, [*(findings if "field-missing" in quality.reasons else ()), *absent_voters(pack)])
 
 
 def _failed(source: str, error: Exception) -> CheckedPaper:

@@ -13,6 +13,7 @@ from agendaparse.tabular.definitions.columns import (
     NAME,
     NAME_RAW,
     PAPER_NEEDS_REVIEW,
+    PARTY,
     PERSON_ID,
     TEXT,
     URL,
@@ -22,7 +23,11 @@ from agendaparse.tabular.definitions.columns import (
 )
 
 _SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if parsing the row's files gave a warning."))
-_WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
+_WARD: Final = (
+    "ward",
+    TEXT,
+    "Their ward or division then, from that list or else as a membership list last printed it.",
+)
 _PERSON: Final = (NAME, PERSON_ID)
 _OUTCOME: Final = (
     ("decision", TEXT, "The item's decisions, one per line."),
@@ -46,8 +51,9 @@ MEMBER_VOTES: Final = define_record_table(
         ("motion_kind", TEXT, "`original`, `amendment`, `substantive` or `procedural`."),
         ("outcome", TEXT, "Its outcome."),
         WARNING_CODES,
-        NAME_RAW,
+        PARTY,
         _WARD,
+        NAME_RAW,
         *_SOURCE,
         PAPER_NEEDS_REVIEW,
         ("motion", TEXT, "The motion voted on.", "motions.id"),
@@ -65,10 +71,12 @@ ATTENDANCE_RATES: Final = define_table(
         ("year", INTEGER, "The year."),
         ("attended", INTEGER, "Meetings that they attended, in person or not."),
         ("expected", INTEGER, "Meetings that list them as there or as absent."),
+        ("not_listed", INTEGER, "Other meetings that they belonged to, but whose minutes do not list them."),
         ("not_read", INTEGER, "Meetings left out because nobody was read as present."),
         ("to_review", INTEGER, "Meetings in `expected` whose minutes need review."),
         ("council", TEXT, "The council."),
         ("committee", TEXT, "The committee."),
+        ("party", TEXT, "Their party at the last of those meetings, from the archive's list of councillors."),
         _WARD,
         ("id", TEXT, "Primary key: the person, committee and year."),
         ("pack", TEXT, "SHA-256 of the latest minutes."),

@@ -133,8 +133,10 @@ WARNING_CODES: Final = ("warning_codes", TEXT, "Codes of its minute's warnings, 
 NAME: Final = (
     "name",
     TEXT,
-    "The person's one name, which is their fullest spelling; as printed if they are uncertain.",
+    "The person's one name: that on the list of councillors, or their fullest spelling; as printed if uncertain.",
 )
+PARTY: Final = ("party", TEXT, "Their party on that date, from the archive's list of councillors.")
+WARD: Final = ("ward", TEXT, "Their ward or division then, from the same list.")
 NAME_RAW: Final = ("name_raw", TEXT, "The name as printed there, without office and post-nominals.")
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")

@@ -19,6 +19,7 @@ from agendaparse.tabular.definitions.columns import (
     TEXT,
     TEXTS,
     URL,
+    WARD,
     WARNING_CODES,
     WITHDREW,
     define_record_table,
@@ -118,7 +119,9 @@ PERSONS: Final = define_table(
     "persons",
     "A person of one council, under all their spellings. `people` has each mention.",
     (
-        ("name", TEXT, "The fullest spelling."),
+        ("name", TEXT, "The name on the list of councillors, or else the fullest spelling."),
+        ("party", TEXT, "Their party on that list, at their last mention as a councillor."),
+        WARD,
         ("spellings", TEXTS, "All spellings, the fullest first."),
         ("first_date", DATE, "Date of the first meeting that names them."),
         ("last_date", DATE, "Date of the last."),

@@ -1,0 +1,108 @@
+"""Each mention is matched with whoever served on that day, or with nobody."""
+
+import pytest
+
+from tests.archive.councillors.samples import held, vote, with_list
+
+OTHERS = "Bo Elm, Cy Oak and "
+ANN = ("Ann Ash", "Tide")
+UNTIL_APRIL = (*ANN, "", "", "2030-04-01")
+CASES = {  # the names at successive meetings, the list, and the party that each name gets
+    "initials": (["Mrs A M Ash", "Ann Ash", "Ash"], [("Ann Mary Ash", "Tide")], ["Tide"] * 3),
+    "a hyphen in the minutes": (["D Fir-Ash"], [("Di Fir Ash", "Tide")], ["Tide"]),
+    "a hyphen in the list": (["Di Fir Ash", "Ash"], [("Di Fir-Ash", "Tide")], ["Tide", None]),
+    "a second name": (["Mr P M Ash", "Ash"], [("Mike Ash", "Tide")], [None, None]),
+    "its spelling": (["Mr P M Ash", "Mike Ash", "Ash"], [("Mike Ash", "Tide", "", "", "", "Mr P M Ash")], ["Tide"] * 3),
+    "another surname": (["Ann Yew", "A Ash"], [(*ANN, "", "", "", "Ann Yew")], ["Tide"] * 2),
+    "namesakes": (["A Ash", "Ash", "Alf Ash"], [ANN, ("Alf Ash", "Quay")], [None, None, "Quay"]),
+    "all initials": (["A M Ash"], [("Ann Mary Ash", "Tide"), ("Alf Ash", "Quay")], ["Tide"]),
+    "a namesake whom the list lacks": (["Tom Ash", "Ash", "A Ash"], [ANN], [None, None, "Tide"]),
+    "a predecessor whom it lacks": (["Tom Ash", "Ash"], [(*ANN, "", "2030-04-01")], [None, "Tide"]),
+    "two who fit one": (["Mr P Ash", "Mrs P Ash"], [("Pat Ash", "Tide")], [None, None]),
+    "one fits better": (["Mr P Ash", "Mrs Pat Ash"], [("Pat Ash", "Tide")], [None, "Tide"]),
+    "a successor": (["Ann Ash", "Ash"], [UNTIL_APRIL, ("Ed Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
+    "a predecessor's spelling": (
+        ["Ash", "Ash"], [(*UNTIL_APRIL, "Ash"), ("Ed Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"],
+    ),
+    "a new party": (["Ash", "Ash"], [UNTIL_APRIL, ("Ann Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
+    "after the term": (["Ash", "Ash", "Ann Ash"], [UNTIL_APRIL], ["Tide", None, None]),
+    "rows that contradict": (["Ann Ash"], [ANN, ("Ann Ash", "Quay")], [None]),
+}  # fmt: skip
+
+
+def parties(archive, surnames="Ash|Yew"):
+    query = f"select party from attendance where name_raw similar to '.*({surnames})' order by meeting_date, name_raw"
+    return [party for (party,) in archive.sql(query).fetchall()]
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_a_name_gets_the_party_of_its_day_or_none(tmp_path, case):
+    names, rows, expected = CASES[case]
+    papers = [held(month, OTHERS + name) for month, name in zip(("March", "June", "July"), names, strict=False)]
+    assert parties(with_list(tmp_path, papers, *rows)) == expected
+
+
+@pytest.mark.parametrize(
+    "entry", ["Officers: Ann Ash (Solicitor)", "Also present: Mr A Ash", "Apologies: County Councillor A Ash"]
+)
+def test_an_officer_or_a_visitor_is_not_their_namesake(tmp_path, entry):
+    council = "Quillby Parish Council"
+    paper = held("March", f"{OTHERS}Di Fir\n\n{entry}", council=council)
+    assert parties(with_list(tmp_path, [paper], ANN, council=council)) == [None]
+
+
+@pytest.mark.parametrize(
+    ("council", "listed", "party"),
+    [
+        ("Quillby District Council", "Quillby", "Tide"),
+        ("Quillby Town Council", "Quillby", None),
+        ("Quillby District Council", "Quillby Town Council", None),
+    ],
+)
+def test_a_row_is_only_for_its_council(tmp_path, council, listed, party):
+    assert parties(with_list(tmp_path, [held("March", f"{OTHERS}Ann Ash", council=council)], ANN, council=listed)) == [
+        party
+    ]
+
+
+@pytest.fixture(scope="module")
+def archive(tmp_path_factory):
+    papers = [
+        held(month, "A Ash, B Elm, Mr P M Oak and Yew", vote("Ash, Elm and Oak", "Yew")) for month in ("March", "June")
+    ]
+    rows = [
+        ("Ann Ash", "Tide", "Quay"), ("Bo Elm", "Tide", "Mill", "", "30/04/2030"),
+        ("Bo Elm", "Green", "Mill", "01/05/2030"),
+        ("Mike Oak", "Tide"), ("Di Yew", "Green"), ("Flo Fir", "Tide"), ("Gil Box", "Tide", "", "", "2020-01-01"),
+    ]  # fmt: skip
+    return with_list(tmp_path_factory.mktemp("listed"), papers, *rows)
+
+
+@pytest.mark.parametrize(
+    ("table", "expected"),
+    [("attendance", "Green Tide"), ("member_votes", "Green Tide"), ("attendance_rates", "Green"), ("persons", "Green")],
+)
+def test_each_table_has_the_lists_name_with_the_party_and_ward_of_the_date(archive, table, expected):
+    rows = archive.sql(f"select party, ward from {table} where name = 'Bo Elm' order by party").fetchall()
+    assert rows == [(party, "Mill") for party in expected.split()]
+
+
+def test_the_unmatched_are_reported_on_both_sides_and_keep_their_rows(archive):
+    lines = archive.check().unmatched_councillors
+    assert [line.partition(": ")[2] for line in lines] == ["Mr P M Oak", "Flo Fir; Mike Oak", "Mr P M Oak = Mike Oak?"]
+    assert lines[-1] in str(archive.check())
+    assert archive.tables.attendance_rates.where(name="Mr P M Oak").rows("party", "attended") == [
+        {"party": None, "attended": 2}
+    ]
+
+
+def test_a_persons_page_has_their_party_and_ward(archive):
+    (person,) = archive.person("Bo Elm")
+    assert person.id == archive.tables.persons.where(name="Bo Elm").rows()[0]["id"]
+    assert "Green · Mill" in person._repr_html_()
+
+
+def test_a_vote_unfolds_by_party_in_a_meeting_and_in_a_timeline(archive):
+    for page in (archive.meeting(date="2030-03-04")._repr_html_(), archive.timeline("pier")._repr_html_()):
+        for line in ("Tide (2): Ash, Elm", "Party not known (1): Oak", "Green (1): Yew"):
+            assert line in page
