@@ -15,10 +15,12 @@ CASES = {  # the names at successive meetings, the list, and the party that each
     "its spelling": (["Mr P M Ash", "Mike Ash", "Ash"], [("Mike Ash", "Tide", "", "", "", "Mr P M Ash")], ["Tide"] * 3),
     "another surname": (["Ann Yew", "A Ash"], [(*ANN, "", "", "", "Ann Yew")], ["Tide"] * 2),
     "namesakes": (["A Ash", "Ash", "Alf Ash"], [ANN, ("Alf Ash", "Quay")], [None, None, "Quay"]),
+    "a namesake who is never printed": (["Ann Ash", "A Ash"], [ANN, ("Alf Ash", "Quay")], ["Tide", None]),
     "all initials": (["A M Ash"], [("Ann Mary Ash", "Tide"), ("Alf Ash", "Quay")], ["Tide"]),
     "a namesake whom the list lacks": (["Tom Ash", "Ash", "A Ash"], [ANN], [None, None, "Tide"]),
     "a predecessor whom it lacks": (["Tom Ash", "Ash"], [(*ANN, "", "2030-04-01")], [None, "Tide"]),
     "two who fit one": (["Mr P Ash", "Mrs P Ash"], [("Pat Ash", "Tide")], [None, None]),
+    "a spelling decides": (["Mr P Ash", "Mrs P Ash"], [("Pat Ash", "Tide", "", "", "", "Mrs P Ash")], [None, "Tide"]),
     "one fits better": (["Mr P Ash", "Mrs Pat Ash"], [("Pat Ash", "Tide")], [None, "Tide"]),
     "a successor": (["Ann Ash", "Ash"], [UNTIL_APRIL, ("Ed Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
     "a predecessor's spelling": (
@@ -40,6 +42,26 @@ def test_a_name_gets_the_party_of_its_day_or_none(tmp_path, case):
     names, rows, expected = CASES[case]
     papers = [held(month, OTHERS + name) for month, name in zip(("March", "June", "July"), names, strict=False)]
     assert parties(with_list(tmp_path, papers, *rows)) == expected
+
+
+def test_spellings_that_the_list_cannot_settle_stay_one_person(tmp_path):
+    papers = [held(month, OTHERS + name) for month, name in (("March", "Mr P Ash"), ("June", "Mr Ash"))]
+    rates = with_list(tmp_path, papers, ("Pat Ash", "Tide"), ("Peter Ash", "Quay")).tables.attendance_rates
+    assert rates.with_words("name", "Ash").rows("name", "party", "attended") == [
+        {"name": "Mr P Ash", "party": None, "attended": 2}
+    ]
+
+
+def test_a_namesake_whom_the_list_lacks_counts_without_a_date_too(tmp_path):
+    papers = [held("March", f"{OTHERS}Tom Ash").replace(" held on 4 March 2030", ""), held("June", f"{OTHERS}Ash")]
+    assert parties(with_list(tmp_path, papers, ANN)) == [None, None]
+
+
+def test_a_list_for_other_councils_is_reported(tmp_path):
+    archive = with_list(tmp_path, [held("March", f"{OTHERS}Ann Ash")], ANN, council="Quillby")
+    assert archive.check().unmatched_councillors == (
+        "The list of councillors is for none of the councils in the archive.",
+    )
 
 
 @pytest.mark.parametrize(

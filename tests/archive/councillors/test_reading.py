@@ -16,7 +16,7 @@ SAVED = {
         "cp1252"
     ),
     "tabs": "Ward Name\tCouncillor Name\tParty Name\tFrom\nQuay\tCllr Zoë Ash OBE\tTide\t2 May 2030\n".encode("utf-16"),
-    "two columns": "First name,Surname,Party,Ward,From,To\nZoë,Ash,Tide,Quay,2.5.2030,present\n".encode("utf-8-sig"),
+    "two columns": "First name,Surname,Party,Ward,From,To\nZoë,Ash,Tide,Quay,2030/05/02,present\n".encode("utf-8-sig"),
     "reversed": 'Name,Party,Ward,From (d/m/y)\n"Ash, Zoë (Mayor)", Tide ,Quay,02/05/2030\nVacant,,Mill,\n'.encode(),
     "header twice": "name|party|ward|from\nZoë Ash|Tide|Quay|2030-05-02 00:00:00\nname|party|ward|from\n".encode(),
 }
@@ -57,7 +57,7 @@ def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
         (b"name,council\nAnn Ash,Elmbury\nBo Elm,\n", "no council in row 3"),
         (b"name,from\nAnn Ash,05/31/2030\n", "'05/31/2030' in row 2"),
         (b"name,from\nAnn Ash,2030\n", "'2030' in row 2"),
-        (b"name,from,to\nAnn Ash,2030-05-02,2029-05-02\n", "in row 2, which is no term"),
+        (b"name,from,to\nAnn Ash,2030-05-02,2029-05-02\n", "in row 2, which is no day or period"),
         (b'name,party\n"Ann Ash,Tide\nBo Elm,Quay\n', "not valid CSV"),
         (bytes(range(32)) * 9, "neither a text file"),
     ],

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from agendaparse.archive.posts import has_outside_post, is_staff
 from agendaparse.archive.query.persons import Mention
 from agendaparse.grammar.names.spellings import names_agree
+from agendaparse.grammar.names.words import GENDERED
 from agendaparse.grammar.text import folded_words
 
 
@@ -59,6 +60,12 @@ def candidates_for(mention: Mention, name: str, listed: Sequence[Councillor], is
     entry = {column: getattr(mention, column) for column in ("name", "office", "position", "council", "committee")}
     if (is_staff if is_full else has_outside_post)(entry | {"status": mention.part, "post_nominals": ()}):
         return ()
-    fitting = [one for one in listed if any(names_agree(name, form) for form in (one.name, *one.spellings))]
+    fitting = [one for one in listed if _fits(name, (one.name, *one.spellings))]
     serving = [one for one in fitting if one.may_serve(mention.date)]
     return tuple([one for one in serving if is_full and one.name == name] or serving or (fitting if is_full else ()))
+
+
+def _fits(name: str, forms: Sequence[str]) -> bool:
+    """Whether a name agrees with one of a councillor's. "Mr J Ash" is not the Jo Ash who is also "Ms J Ash"."""
+    genders = {GENDERED[word] for form in (name, *forms) for word in folded_words(form)[:1] if word in GENDERED}
+    return name in forms or (any(names_agree(name, form) for form in forms) and len(genders) < 2)

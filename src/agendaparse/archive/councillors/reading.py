@@ -40,6 +40,7 @@ _FIELD_OF: Final = {header: name for name, headers in _HEADERS.items() for heade
 _NOT_IN_HEADER: Final = regex.compile(r"names?|date|\(.*\)|[^a-z]")
 _NOT_IN_NAME: Final = regex.compile(rf"(?i:^{ANY_CLLR}\.?\s)|\([^()]*\)|(?:,?\s(?:{regex.any_of(POST_NOMINALS)}))+$")
 _BETWEEN_SPELLINGS: Final = regex.compile(r"[;|]|,(?=\s*\S+\s+\S)")  # not the comma of "Ash, A"
+_YEAR_FIRST: Final = regex.compile(r"^(\d{4})/(\d\d)/")
 _NO_VALUE: Final = frozenset({"", "-", "–", "n/a", "present", "current", "ongoing", "vacant", "vacancy"})
 _REMEDY: Final = "Give a CSV file whose header has `name`, and any of council, party, ward, from, to and spellings."
 
@@ -104,11 +105,11 @@ def _likeness_to_header(row: list[str]) -> tuple[int, int]:
 
 
 def _term(cells: dict[str | None, str], number: int) -> Term:
-    dates = {field: parse_date(cells[field]) for field in ("from", "to") if field in cells}
+    dates = {field: parse_date(_YEAR_FIRST.sub(r"\1-\2-", cells[field])) for field in ("from", "to") if field in cells}
     start, end = dates.get("from"), dates.get("to")
     if None in dates.values() or (start and end and end < start):
         printed = " to ".join(repr(cells[field]) for field in dates)
-        raise _error(f"has {printed} in row {number}, which is no term", "Write days as 31/05/2030 or 2030-05-31.")
+        raise _error(f"has {printed} in row {number}, which is no day or period", "Write days as 31/05/2030.")
     name, surname = cells.get("name") or cells.get("given", ""), cells.get("surname", "")
     name = name if "name" in cells and surname.lower() in name.lower() else f"{name} {surname}"
     others = (_name(other.strip(" []'\"")) for other in _BETWEEN_SPELLINGS.split(cells.get("spellings", "")))

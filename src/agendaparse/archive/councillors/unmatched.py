@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
-from agendaparse.archive.councillors.listing import councillors_of
-from agendaparse.archive.councillors.matching import Councillor
+from agendaparse.archive.councillors.listing import Councillors, councillors_of
 from agendaparse.archive.people import COUNCILLOR_ROLES, surname_of
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.manifest import Catalogue
@@ -20,22 +19,24 @@ def unmatched_councillors(catalogue: Catalogue) -> tuple[str, ...]:
         return ()
     columns = ["council", "pack", "person_id", "name", "part", "meeting_date"]
     mentions = open_table(catalogue, "people").to_table(columns).group_by(columns).aggregate([]).to_pylist()
-    councils = grouped(filter(councillors.of_council, mentions), councillors.scope)
-    if not councils:
+    by_list: dict[tuple[str, ...], list[Row]] = {}  # papers that name no council may share the list of one
+    for _, rows in sorted(grouped(mentions, councillors.scope).items()):
+        if names := tuple(one.name for one in councillors.of_council(rows[0]).values()):
+            by_list.setdefault(names, []).extend(rows)
+    if not by_list:
         return ("The list of councillors is for none of the councils in the archive.",)
-    return tuple(
-        line for _, rows in sorted(councils.items()) for line in _report(rows, councillors.of_council(rows[0]))
-    )
+    return tuple(line for rows in by_list.values() for line in _report(rows, councillors))
 
 
-def _report(rows: Sequence[Row], listed: Mapping[str, Councillor]) -> Iterator[str]:
-    others = (row for row in rows if row["person_id"] not in listed and row["part"] in COUNCILLOR_ROLES)
+def _report(rows: Sequence[Row], councillors: Councillors) -> Iterator[str]:
+    others = (row for row in rows if row["part"] in COUNCILLOR_ROLES and not councillors.of_person(row))
     people = grouped(others, lambda row: row["person_id"] or row["name"]).values()
     printed = {max(sorted(row["name"] for row in own), key=len) for own in people}
-    seen, dates = ({row[column] for row in rows} for column in ("person_id", "meeting_date"))
-    unseen = {one.name for one in listed.values() if one.id not in seen and any(map(one.may_serve, dates))}
+    dates = {row["meeting_date"] for row in rows}
+    serving = {one.name for one in councillors.of_council(rows[0]).values() if any(map(one.may_serve, dates))}
+    unseen = serving - {one.name for one in map(councillors.of_person, rows) if one}
     pairs = {f"{name} = {other}?" for name in printed for other in unseen if _have_like_surnames(name, other)}
-    of = f" of {rows[0]['council']}" if rows[0]["council"] else ""
+    of = next((f" of {row['council']}" for row in rows if row["council"]), "")
     for start, names in (
         (f"In the papers{of}, but not matched with the list of councillors", printed),
         (f"On the list, but not matched in the papers{of}", unseen),
