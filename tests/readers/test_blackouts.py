@@ -172,7 +172,7 @@ def test_blacked_out_on_a_web_page(data):
         page("<span style='background:black'>Quigley</span>", "class=light style='background:navy'"),
         page("<span style='background:rgba(0, 0, 0, 0.05)'>Quigley</span>"),
         page("<span style='background:#0000'>Quigley</span>"),
-        page("Quigley", "style='background:black'"),  # a rule that is not known may make it white
+        page("<link rel=stylesheet href=a.css>Quigley", "style='background:black'"),  # whose rules may make it white
     ],
 )
 def test_readable_on_a_web_page(data):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
+from agendaparse.readers import read
 from tests.readers.word.build import docx, p, row, table
 from tests.readers.word.fragments import text_run
 
@@ -92,6 +93,12 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "font-size:0px", False),
         ("", "opacity:0", False),
         ("", "color:gray;background:#808080", False),
+        ("", "font-size:1px", False),
+        ("", "background:currentColor", False),
+        ("", "position:absolute;left:-9999px", False),
+        ("", "display:block;height:0;overflow:hidden", False),
+        ("@media screen { span { display: none } }", "", False),
+        ("span { display: none } @media print { span { display: inline } }", "", False),
         ("#name { visibility: hidden }", "", False),
         ("p > span.private { display: none }", "", False),
         (EXTERNAL, "color:red;background:red", False),
@@ -99,6 +106,11 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "font-size:0.9em;opacity:0.5", True),
         ("", "color:white;text-shadow:0 0 2px black", True),
         ("p { background: url(sea.png) }", "color:white", True),
+        ("", "position:relative;left:-20px;height:0", True),
+        ("", "opacity:0;animation:appear 1s forwards", True),
+        ("</style><noscript><style>span { display: none }</style></noscript><style>", "", True),
+        ("p::before { content: ''; background: teal }", "color:white", True),
+        (":root { color-scheme: dark }", "color:white", True),
         ("p { background: teal }", "color:white", True),
         ("span { display: none } p .private { display: inline }", "", True),
         ("span { display: none } @media (min-width: 40em) { span { display: inline } }", "", True),
@@ -111,3 +123,24 @@ def test_web_page(rules, style, is_seen):
     head = f"<title>Rent of Quigley</title><style>{rules}</style>"
     body = f'<p>Tenant <span id="name" class="private" style="{style}">Quigley</span> has paid no rent.</p>'
     assert_read(f"<html><head>{head}</head><body>{body}</body></html>".encode(), is_seen)
+
+
+@pytest.mark.parametrize(
+    ("markup", "is_seen"),
+    [
+        ("<table><tr><td bgcolor=black>Quigley</td><td>Mill Lane</td></tr></table>", False),
+        ('<mark style="color:yellow">Quigley</mark>', False),
+        ('<p style="background:black"><a href="staff.html">Quigley</a></p>', True),
+        ('<div style="opacity:0"><main>Quigley has paid no rent.</main></div>', True),
+        ('<mark style="color:white">Quigley</mark>', True),
+        ('<a href="https://example.org/quigley">Mr <b style="background:black">Quigley</b></a>', False),
+    ],
+)
+def test_elements_of_a_web_page(markup, is_seen):
+    assert_read(f"<html><body><p>One tenant has paid no rent.</p>{markup}</body></html>".encode(), is_seen)
+
+
+def test_a_link_outlives_a_hint_for_screen_readers():
+    link = '<a href="https://example.org/rents.pdf">Rents<span hidden> (opens a PDF)</span></a>'
+    (block,) = read(f"<html><body><p>{link}</p></body></html>".encode()).items
+    assert (block.text, block.links) == ("Rents", ("https://example.org/rents.pdf",))
