@@ -25,6 +25,7 @@ WITHOUT_NAME = "The tenant has paid no rent"
 SCAN = pypdfium2.PdfDocument(pdf_of(LINE))[0].render(scale=2).to_pil()
 PAGE_PICTURE = "q 600 0 0 800 0 0 cm /P Do Q "
 LAYER = "q " + text(SENTENCE, more="3 Tr") + "Q "
+PATCH = f"q 36.5 0 0 14 149.5 696 cm BI /W 32 /H 1 /BPC 8 /CS /G /F /AHx ID {'00FF' * 16}> EI Q "
 
 
 def words_of(data: bytes) -> tuple[str, bool]:
@@ -75,6 +76,8 @@ def test_words_that_can_be_read_stay(cover, page):
     ("content", "picture", "expected"),
     [
         (LINE + "q 36.5 0 0 120 149.5 650 cm /P Do Q", PHOTO, WITHOUT_NAME),
+        (PAGE_PICTURE + LAYER + PATCH, SCAN, WITHOUT_NAME),
+        (LAYER + PAGE_PICTURE + PATCH, SCAN, SENTENCE),  # a scanner may store its text as patches
         (LINE + PAGE_PICTURE, Image.new("RGB", (2, 2), "white"), ""),
         (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "white"), ""),
         (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "navy"), SENTENCE),

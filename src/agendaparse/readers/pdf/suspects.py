@@ -80,7 +80,7 @@ def _suspects(
     for index in sorted({index for index, run in enumerate(runs) if run.style.colour}.union(crossing)):
         run = runs[index]
         order = crossing.get(index, [])
-        place = paints_before[index]
+        place = drawn = paints_before[index]
         if run.hidden:  # a text layer is seen in its scan, whichever of them is drawn first
             place = next((at + 1 for at in order if paints[at].kind == "picture"), place)
         under = [paints[at] for at in order if at < place]
@@ -89,7 +89,9 @@ def _suspects(
         if (is_scan and over and not is_indivisible) if run.hidden else (over or _may_blend(run, under)):
             # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
             may_be_copied = is_scan or run.style.colour == WHITE
-            copies = [paint.handle for paint in under + over if may_be_copied and paint.kind != "area"]
+            is_after_scan = run.hidden and place <= drawn  # so that a picture after its layer was pasted on
+            shown_in = [paints[at] for at in order if at < drawn] if is_after_scan else under + over
+            copies = [paint.handle for paint in shown_in if may_be_copied and paint.kind != "area"]
             yield Suspect(index, [paint.box for paint in over], frozenset(copies), is_indivisible and bool(copies))
 
 
