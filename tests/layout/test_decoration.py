@@ -86,6 +86,11 @@ def test_separate_words_of_a_run_are_struck() -> None:
     assert struck(result) == ["one", "three"]
 
 
+def test_a_slightly_higher_rule_does_not_absorb_one_to_its_left() -> None:
+    result = decorated([run("one two three")], rule(72, 90, THROUGH + 0.2), rule(120, 150, THROUGH))
+    assert struck(result) == ["one", "three"]
+
+
 def test_no_character_is_lost_when_a_run_is_split() -> None:
     result = decorated([run("That the £840 be spent ")], rule(126, 150, THROUGH))
     assert "".join(r.text for r in result.runs) == "That the £840 be spent "

@@ -56,7 +56,11 @@ def _horizontal_rules(shapes: list[Shape]) -> list[Box]:
     ends: list[float] = []
     first_height = 0.0
     for height, box in sorted(thin, key=lambda rule: (rounded[rule[0]], rule[1].x0)):
-        if firsts and box.x0 <= ends[-1] + MAX_BREAK_PT and abs(height - first_height) <= SAME_HEIGHT_PT:
+        if (
+            firsts
+            and firsts[-1].x0 <= box.x0 <= ends[-1] + MAX_BREAK_PT
+            and abs(height - first_height) <= SAME_HEIGHT_PT
+        ):
             ends[-1] = max(ends[-1], box.x1)
         else:
             firsts.append(box)
