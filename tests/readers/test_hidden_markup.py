@@ -39,6 +39,11 @@ def shape(kind: str) -> str:
     )
 
 
+def logo(behind: int) -> str:
+    anchor = f'<d:anchor xmlns:d="urn:drawing" behindDoc="{behind}"><d:wrapNone/></d:anchor>'
+    return p(f"<w:r><w:drawing>{anchor}</w:drawing></w:r>")
+
+
 WHITE = colour("FFFFFF")
 
 
@@ -52,6 +57,8 @@ WHITE = colour("FFFFFF")
         (cell(sentence(WHITE)), False),
         (cell(sentence(colour("D9E2F3")), shading("D9E2F3")), False),
         (shape("line") + sentence(WHITE), False),
+        (logo(behind=0) + sentence(WHITE), False),
+        (logo(behind=1) + sentence(WHITE), True),
         (shape("rect") + sentence(WHITE), True),
         (cell(sentence(WHITE), shading("1F3864")), True),
         (cell(cell(sentence(WHITE)) + p(text_run("")), shading("1F3864")), True),
@@ -144,3 +151,13 @@ def test_a_link_outlives_a_hint_for_screen_readers():
     link = '<a href="https://example.org/rents.pdf">Rents<span hidden> (opens a PDF)</span></a>'
     (block,) = read(f"<html><body><p>{link}</p></body></html>".encode()).items
     assert (block.text, block.links) == ("Rents", ("https://example.org/rents.pdf",))
+
+
+def test_a_link_in_word_goes_with_any_of_its_words():
+    words = text_run("Mr ") + text_run("Quigley", '<w:highlight w:val="black"/>')
+    link = (
+        '<w:r><w:fldChar w:fldCharType="begin"/><w:instrText>HYPERLINK "https://example.org/quigley"</w:instrText>'
+        '<w:fldChar w:fldCharType="separate"/></w:r>{}<w:r><w:fldChar w:fldCharType="end"/></w:r>'
+    )
+    covered, plain = (read(docx(p(link.format(runs)))).pages[0].runs for runs in (words, text_run("Mr Quigley")))
+    assert [any(run.link for run in runs) for runs in (covered, plain)] == [False, True]

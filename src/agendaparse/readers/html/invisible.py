@@ -94,7 +94,10 @@ def _declared(node: ElementWrapper, rules: Matcher) -> Declarations:
     """The declarations that apply to an element. What `::before` or `::after` paints may be behind its text."""
     declared: Declarations = {"background": "yellow"} if node.local_name == "mark" else {}
     for *_, part, found in rules.match(node):
-        declared |= {"background-image": part for name in found if name.startswith("background")} if part else found
+        if not part:
+            declared |= found
+        elif any(name.startswith("background") for name in found):
+            declared["background-image"] = part
     declared |= parse_declarations(node.etree_element.get("style", ""))
     return {name: value.lower() for name, value in declared.items()}
 

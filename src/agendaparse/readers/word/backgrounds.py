@@ -17,8 +17,8 @@ _LINES = ("line", "straightConnector1")
 
 def paper_colour(root: Element) -> int:
     """The colour of the pages. It is unknown if a shape may lie behind some text, since shapes are not placed."""
-    anchors = (anchor for anchor in root.iter("{*}anchor") if not _is_line(anchor))
-    if any(anchor.find("{*}wrapNone") is not None for anchor in anchors):
+    anchors = (anchor for anchor in root.iter("{*}anchor") if anchor.get("behindDoc") in ("1", "true"))
+    if any(anchor.find("{*}wrapNone") is not None and not _is_line(anchor) for anchor in anchors):
         return UNKNOWN
     shapes = (shape for picture in root.iter(f"{W}pict") for shape in picture.iterchildren(*_VML_SHAPES))
     if any("absolute" in shape.get("style", "") and shape.get("type") != "#_x0000_t32" for shape in shapes):  # a line

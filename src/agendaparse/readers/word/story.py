@@ -173,16 +173,19 @@ class Story:
             is_coloured = any(span.run_format.ink != UNKNOWN for span in spans)
             fill = colour_behind(paragraph, self._styles, self._paper) if is_coloured else UNKNOWN
         visible = []
+        covered_links = set()  # an address may spell out the words
         for span in spans:
             look = span.run_format
             backdrop = fill if look.backdrop is None else look.backdrop
             if look.hidden or (not span.icon and not span.text.isspace() and blends_in(span.text, look.ink, backdrop)):
                 self._budget.invisible.append(span.text)
                 self.runs.unseen_notes.add(span.note)
-                visible += [] if look.hidden else [span._replace(text=" ", link=None)]
+                if not look.hidden:
+                    visible.append(span._replace(text=" "))
+                    covered_links.add(span.link)
             elif span.text:
                 visible.append(span)
-        return visible
+        return [span._replace(link=None) if span.link in covered_links else span for span in visible]
 
     def _takes_a_number(self, paragraph: Element, spans: Sequence[FormattedText], mark_format: RunFormat) -> bool:
         """Whether Word counts a paragraph of a list. It counts one that is struck through, but not a deleted one."""
