@@ -13,7 +13,8 @@ from PIL import Image
 import agendaparse
 from agendaparse.layout.stages import prepare_pages
 from agendaparse.readers import read
-from tests.readers.pdf.build import pdf_of, text, with_annotations
+from agendaparse.readers.pdf.suspects import Paint, find_suspects
+from tests.readers.pdf.build import page_of, pdf_of, segments_of, text, with_annotations
 
 SENTENCE = "The tenant Quigley has paid no rent"
 LINE = text(SENTENCE)
@@ -99,6 +100,17 @@ def test_text_on_a_cover_does_not_pass_for_the_text_under_it():
     assert words_of(pdf_of(content)) == ("Withdrawn by the Clerk today", True)
 
 
+def test_shorter_words_that_are_typed_on_a_cover_leave_the_line_whole():
+    content = LINE + f"q 1 g {BOX} f Q " + text("Li", 150, 700.6)
+    assert segments_of(content) == ["The tenant Li has paid no rent"]
+
+
+def test_text_on_top_of_a_map_is_judged_by_its_own_pixels():
+    page = page_of(PAGE_PICTURE + LINE, picture=SCAN)
+    (suspect,) = find_suspects(page.runs, [1], [Paint("drawing", page.runs[0].box, 0, handle=1)], page)
+    assert not suspect.copies
+
+
 def test_a_layer_that_misses_the_words_of_its_scan_is_kept():
     layer = text(SENTENCE, more="3 Tr 130 Tz")
     assert words_of(pdf_of(PAGE_PICTURE + layer + NO_COVERS["highlight"], picture=SCAN)) == (SENTENCE, False)
@@ -154,6 +166,11 @@ def test_a_cover_on_a_form_field_without_an_appearance(cover):
 )
 def test_a_field_is_read_as_it_is_shown(value, shown, expected):
     assert words_of(with_annotations(pdf_of(""), field(value, shown))) == (expected, False)
+
+
+def test_a_list_gives_only_the_option_that_is_chosen():
+    options = {"FT": Name.Ch, "Opt": [["1", "agreed"], ["2", "refused"]]}
+    assert words_of(with_annotations(pdf_of(""), field("2", "agreed refused") | options)) == ("refused", False)
 
 
 @pytest.mark.parametrize(("cover", "is_secret"), [(f"{BOX} f", True), ("", False)])

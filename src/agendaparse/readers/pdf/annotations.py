@@ -8,6 +8,7 @@ from __future__ import annotations
 import ctypes
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 
 import pikepdf
 import pypdfium2.raw as c
@@ -85,7 +86,9 @@ def add_typed_text(
                 shown, covered = (_drawn_in(box, runs, own) for runs in (flat.runs, flat.invisible))
                 result.invisible += covered
                 is_marked = any(box.overlap(area) for area in result.redactions)
-                text = _as_shown(text, shown, is_covered=bool(covered) or is_marked)
+                is_covered = bool(covered) or is_marked
+                chosen = _chosen_options(annotation, forms) if forms and is_field and not is_covered else ""
+                text = chosen or _as_shown(text, shown, is_covered=is_covered)
             result.runs.extend(_text_runs(annotation, text[:left], box))
             if (left := left - len(text)) < 0:
                 result.problem = (
@@ -98,6 +101,14 @@ def _drawn_in(box: Box, runs: list[Run], own: set[tuple[str, Box]]) -> list[Run]
     """The runs of a flattened page that the annotation in a box draws. `own` are those of the page itself."""
     inside = [run for run in runs if run.in_xobject and box.overlap(run.box) and box.top < run.box.mid_y < box.bottom]
     return [run for run in inside if (run.text, run.box) not in own]
+
+
+def _chosen_options(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE) -> str:
+    """The names of the options that are selected in a list, which also shows the others."""
+    options = range(min(c.FPDFAnnot_GetOptionCount(forms, field), MAX_ANNOTATIONS))
+    chosen = [option for option in options if c.FPDFAnnot_IsOptionSelected(forms, field, option)]
+    names = (read_utf16(partial(c.FPDFAnnot_GetOptionLabel, forms, field, option)) for option in chosen)
+    return ", ".join(name.partition("\0")[0] for name in names)
 
 
 def _as_shown(stored: str, runs: list[Run], *, is_covered: bool) -> str:

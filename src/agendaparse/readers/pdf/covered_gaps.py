@@ -6,7 +6,6 @@ from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf.suspects import MAX_COMPARISONS, middle_of
 from agendaparse.readers.pdf.visibility import along
-from agendaparse.utils.grouping import group_pairs
 
 MAX_WORD_GAP_EMS = 0.8
 
@@ -15,14 +14,14 @@ def close_gaps(page: Page) -> None:
     """Extend the text beside covered words over their place, so that the gap ends neither a column nor a paragraph."""
     covered = [run for run in page.invisible if run.style.colour != WHITE and not run.rotation]
     compared = page.runs if 0 < len(covered) * len(page.runs) <= MAX_COMPARISONS else ()
-    lines = group_pairs((round(run.baseline), run) for run in compared if not run.rotation)
     covered.sort(key=lambda run: run.box.x0)
     for gap in (*covered, *reversed(covered)):  # backwards too, for several at the start of a line
-        line = lines[round(gap.baseline)]
         slack = MAX_WORD_GAP_EMS * gap.style.size
+        line = [run for run in compared if abs(run.baseline - gap.baseline) < slack / 2 and not run.rotation]
         beside = [run for run in line if run.box.overlap_x(gap.box) > -slack]
-        if beside and all(run.box.overlap_x(gap.box) < min(slack, gap.box.width / 2) for run in beside):
-            run = min(beside, key=lambda run: run.box.x0)
+        retyped = [run for run in beside if run.box.overlap_x(gap.box) >= min(slack, gap.box.width / 2, run.box.width)]
+        if beside and len(retyped) <= 1 and all(run.box.width < gap.box.width for run in retyped):
+            run = min(retyped or beside, key=lambda run: run.box.x0)
             run.box = along(run, Box.around((run.box, gap.box)))
             if run.box.x0 < gap.box.x0 and not run.text.endswith(" "):
                 run.text += " "

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.document import Box, Page, Run
@@ -81,18 +81,20 @@ def _suspects(
         run = runs[index]
         order = crossing.get(index, [])
         place = drawn = paints_before[index]
+        if not (run.hidden or (order and order[-1] >= drawn) or _may_blend(run, map(paints.__getitem__, order[::-1]))):
+            continue
         if run.hidden:  # a text layer is seen in its scan, whichever of them is drawn first
             place = next((at + 1 for at in order if paints[at].kind == "picture"), place)
-        under = [paints[at] for at in order if at < place]
         over = [paints[at] for at in order if at >= place]
         is_indivisible = bool(over) and all(_is_picture_of_page(paint, page) for paint in over)
-        if (is_scan and over and not is_indivisible) if run.hidden else (over or _may_blend(run, under)):
-            # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
-            may_be_copied = is_scan or run.style.colour == WHITE
-            is_after_scan = run.hidden and place <= drawn  # so that a picture after its layer was pasted on
-            shown_in = [paints[at] for at in order if at < drawn] if is_after_scan else under + over
-            copies = [paint.handle for paint in shown_in if may_be_copied and paint.kind != "area"]
-            yield Suspect(index, [paint.box for paint in over], frozenset(copies), is_indivisible and bool(copies))
+        if (is_indivisible or not (is_scan and over)) if run.hidden else not (over or any(map(is_letter, run.text))):
+            continue
+        if run.hidden and place <= drawn:  # a picture after both the scan and its layer was pasted on
+            order = [at for at in order if at < drawn]
+        # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
+        may_be_copied = (is_scan and over) or run.style.colour == WHITE
+        copies = frozenset(paints[at].handle for at in order if may_be_copied and paints[at].kind != "area")
+        yield Suspect(index, [paint.box for paint in over], copies, is_indivisible and bool(copies))
 
 
 def is_letter(character: str) -> bool:
@@ -142,12 +144,10 @@ def _is_picture_of_page(paint: Paint, page: Page) -> bool:
     return paint.kind == "picture" and paint.box.width * paint.box.height > MIN_IMAGE_SHARE * page.width * page.height
 
 
-def _may_blend(run: Run, under: Sequence[Paint]) -> bool:
-    """Whether any of a run may have the colour of its background."""
-    if not any(map(is_letter, run.text)):
-        return False
+def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
+    """Whether any of a run may have the colour of what is `under` it, from the top down."""
     colour = run.style.colour
-    for paint in reversed(under):
+    for paint in under:
         if paint.colour is None:
             return colour == WHITE or paint.box.height <= MAX_BAR_PICTURE_PT
         if is_same_colour(colour, paint.colour):
