@@ -46,7 +46,7 @@ def apply_edits(
     for run, following in zip_longest(page.runs, page.runs[1:]):
         low = bisect_left(heights, run.baseline - highest * run.style.size)
         level = rules[low : bisect_left(heights, run.baseline - lowest * run.style.size, low)]
-        ends = level and [x for rule in level for x in (rule.x0, rule.x1) if run.box.x0 < x < run.box.x1]
+        ends = [x for rule in level for x in (rule.x0, rule.x1) if run.box.x0 < x < run.box.x1]
         if run.rotation or run.askew or not (ends or id(run) in carets):
             runs.append(run)
             continue
