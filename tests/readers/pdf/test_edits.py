@@ -6,6 +6,7 @@ import pytest
 from pikepdf import Name
 from PIL import Image
 
+import agendaparse
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
@@ -70,3 +71,11 @@ LINES = ["Members gave 500 to Scouts", "for one new tent", "before their summer 
 def test_one_layer_of_a_scan_is_read(layers):
     page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + layers, picture=Image.new("RGB", (2, 2)))
     assert " ".join(run.text for run in page.runs).split() == " ".join(LINES).split()
+
+
+def test_an_item_whose_number_is_struck_with_its_title_is_withdrawn():
+    rows = {700: ("1.", "Apologies"), 680: ("2.", "Car parks"), 660: ("3.", "Taxi fares"), 640: ("4.", "Grants")}
+    content = text("AGENDA", y=730) + "".join(text(one, y=y) + text(title, 140, y) for y, (one, title) in rows.items())
+    strikes = f"100 663 8.4 0.6 re f 140 663 {x_after('Taxi fares') - 100} 0.6 re f"
+    items = agendaparse.parse(pdf_of(content + strikes)).agenda
+    assert [(item.number, item.withdrawn) for item in items] == [("1", False), ("2", False), ("3", True), ("4", False)]
