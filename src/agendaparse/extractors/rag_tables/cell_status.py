@@ -134,7 +134,7 @@ def _status_words(cell: Cell, *, standalone: bool) -> StatusText | None:
         return read_status(symbol) if STATUSES.get(symbol) else None  # a profile's symbol counts as a word
     if not text:
         return None
-    word = read_status(text, leading=not standalone) or split_status(text)[1]
+    word = (read_status(text, leading=False) if standalone else read_status(text)) or split_status(text)[1]
     return word or (_on_first_line(cell) if could_start_with_status(text) else None)
 
 

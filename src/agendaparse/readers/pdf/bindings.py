@@ -16,15 +16,13 @@ import pypdfium2.raw as c
 _PTR = ctypes.c_void_p
 _TYPES: dict[str, Any] = {"f": c_float, "d": ctypes.c_double, "i": c_int, "I": c_uint}
 
+pointer: Callable[[int], object] = _PTR.from_param
+"""Turn an address into an argument that ctypes need not convert."""
+
 
 def address_of(handle: Any) -> int:
     """The address of a typed handle or function."""
     return ctypes.cast(handle, _PTR).value or 0
-
-
-def pointer(address: int) -> object:
-    """An address as an argument that ctypes need not convert."""
-    return _PTR.from_param(address)
 
 
 def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
@@ -45,7 +43,6 @@ def out_buffer(kind: str, size: int) -> tuple[Any, tuple[int, ...]]:
     return view.cast(kind), tuple(start + i * step for i in range(size))
 
 
-page_object = _bind(c.FPDFPage_GetObject, _PTR, _PTR, c_int)
 form_object = _bind(c.FPDFFormObj_GetObject, _PTR, _PTR, c_int)
 count_form_objects = _bind(c.FPDFFormObj_CountObjects, c_int, _PTR)
 kind_of = _bind(c.FPDFPageObj_GetType, c_int, _PTR)
@@ -61,7 +58,6 @@ font_of = _bind(c.FPDFTextObj_GetFont, _PTR, _PTR)
 get_font_size = _bind(c.FPDFTextObj_GetFontSize, c_int, _PTR, _PTR)
 render_mode = _bind(c.FPDFTextObj_GetTextRenderMode, c_int, _PTR)
 get_font_name = _bind(c.FPDFFont_GetBaseFontName, ctypes.c_size_t, _PTR, _PTR, ctypes.c_size_t)
-get_glyph_width = _bind(c.FPDFFont_GetGlyphWidth, c_int, _PTR, ctypes.c_uint32, c_float, _PTR)
 
 clip_of = _bind(c.FPDFPageObj_GetClipPath, _PTR, _PTR)
 count_clip_paths = _bind(c.FPDFClipPath_CountPaths, c_int, _PTR)
@@ -74,8 +70,10 @@ path_segment = _bind(c.FPDFPath_GetPathSegment, _PTR, _PTR, c_int)
 segment_kind = _bind(c.FPDFPathSegment_GetType, c_int, _PTR)
 get_point = _bind(c.FPDFPathSegment_GetPoint, c_int, _PTR, _PTR, _PTR)
 
-# These are called for single characters, where converting the arguments would take as long as the call. They declare
-# no types, so each handle and output parameter must be a `pointer`.
+# Converting the arguments of these would take as long as the call. They declare no types, so each handle and output
+# parameter must be a `pointer`.
+page_object = _bind(c.FPDFPage_GetObject, _PTR)
+get_glyph_width = _bind(c.FPDFFont_GetGlyphWidth, c_int)
 character_owner = _bind(c.FPDFText_GetTextObject, _PTR)
 character = _bind(c.FPDFText_GetUnicode, c_uint)
 is_generated = _bind(c.FPDFText_IsGenerated, c_int)

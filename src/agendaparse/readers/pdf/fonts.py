@@ -39,18 +39,18 @@ class Widths(dict[str, float]):
     """The advance widths of a font's characters in ems, fetched from PDFium on first use."""
 
     _width = ctypes.c_float()
-    _width_at = ctypes.addressof(_width)
+    _width_at = ctypes.byref(_width)
+    _size = ctypes.c_float(1.0)
 
     def __init__(self, font: int) -> None:
         """Take PDFium's address of the font."""
-        self.font = font
+        self._font = bindings.pointer(font)
 
     def __missing__(self, character: str) -> float:
         """Fetch a width."""
         self._width.value = 0.0
-        bindings.get_glyph_width(self.font, ord(character), 1.0, self._width_at)
-        self[character] = self._width.value
-        return self._width.value
+        bindings.get_glyph_width(self._font, ord(character), self._size, self._width_at)
+        return self.setdefault(character, self._width.value)
 
 
 @lru_cache(maxsize=256)  # every page asks again

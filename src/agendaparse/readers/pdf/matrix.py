@@ -15,7 +15,7 @@ _ROUNDER = 1.5 * 2**52  # floats of this size are whole numbers, so adding it ro
 
 def rounded(value: float) -> float:
     """Round to 0.01 points, five times as fast as `round(value, 2)`."""
-    return (value * 100 + _ROUNDER - _ROUNDER) / 100
+    return (value * 100.0 + _ROUNDER - _ROUNDER) / 100.0
 
 
 def apply(m: Matrix, x: float, y: float) -> tuple[float, float]:
@@ -27,13 +27,11 @@ def box_of(m: Matrix, rect: Sequence[float]) -> Box:
     """Transform a rectangle by a matrix that rotates by a multiple of 90 degrees, and round it to 0.01 points."""
     a, b, c, d, e, f = m
     left, bottom, right, top = rect
-    x0, y0 = a * left + c * bottom + e, b * left + d * bottom + f
-    x1, y1 = a * right + c * top + e, b * right + d * top + f
+    x0, y0 = rounded(a * left + c * bottom + e), rounded(b * left + d * bottom + f)
+    x1, y1 = rounded(a * right + c * top + e), rounded(b * right + d * top + f)
     if x0 > x1:
         x0, x1 = x1, x0
-    if y0 > y1:
-        y0, y1 = y1, y0
-    return new_box((rounded(x0), rounded(y0), rounded(x1), rounded(y1)))
+    return new_box((x0, y1, x1, y0) if y0 > y1 else (x0, y0, x1, y1))
 
 
 def left_of(m: Matrix, rect: Sequence[float]) -> float:

@@ -80,7 +80,7 @@ class ObjectReader:
 
     def is_clipped_away(self, handle: int, box: Box, container: Matrix, page: Page) -> bool:
         """Whether text is off the page or entirely outside its clipping path."""
-        if _is_outside(box, (0, 0, page.width, page.height)):
+        if _is_outside(box, (0.0, 0.0, page.width, page.height)):
             return True
         clip = bindings.clip_of(handle)
         for path in range(bindings.count_clip_paths(clip) if clip else 0):
@@ -105,7 +105,7 @@ class ObjectReader:
         count = bindings.count_segments(handle)
         bounds = self.bounds(handle, container)
         if count <= MAX_CORNERS and min(bounds.width, bounds.height) <= MAX_RULE_THICKNESS_PT:
-            return [Shape("rule", bounds, fill, stroke, mcid=mcid)]
+            return [Shape("rule", bounds, fill, stroke, (), mcid)]
         subpaths = self._subpaths(handle, min(count, MAX_SEGMENTS), self.matrix(handle, container))
         if all(subpath.is_rectilinear for subpath in subpaths):
             return [subpath.shape(fill, stroke, mcid) for subpath in subpaths]
@@ -157,7 +157,7 @@ def is_thin(shape: Shape) -> bool:
 def _is_outside(run: Box, area: tuple[float, float, float, float]) -> bool:
     """Whether the ink of a run, which is a point or so smaller than its box, is outside an area."""
     x0, top, x1, bottom = area
-    return run.x1 - 1 <= x0 or run.x0 + 1 >= x1 or run.bottom - 1 <= top or run.top + 1 >= bottom
+    return run.x1 - 1.0 <= x0 or run.x0 + 1.0 >= x1 or run.bottom - 1.0 <= top or run.top + 1.0 >= bottom
 
 
 def marked_content_id(handle: int, form: int | None) -> int | None:

@@ -221,7 +221,7 @@ class PageScanner:
 
     def _page_objects(self, page: OpenPage) -> Iterator[_PageObject]:
         """Yield every object of a page, including those in form XObjects."""
-        address = bindings.address_of(page.handle)
+        address = bindings.pointer(bindings.address_of(page.handle))
         handles = map(bindings.page_object, repeat(address), range(c.FPDFPage_CountObjects(page.handle)))
         return self._flatten(page, handles, page.to_page, None, 0)
 

@@ -117,13 +117,12 @@ class TextPage:
         last = end = 0
         for owner, group in groupby(map(bindings.character_owner, repeat(self.address), range(len(self.chars)))):
             start, end = end, end + len(list(group))
-            part_text = self.chars[start:end]
-            if last and part_text[0] == " ":  # a space also ends the object before it, whichever object owns it
+            if last and self.chars[start] == " ":  # a space also ends the object before it, whichever object owns it
                 text, begins = texts[last]
                 texts[last] = text + " ", begins
             if owner:  # generated characters between objects have none
                 text, begins = texts.get(owner, ("", start))
-                texts[owner] = text + part_text, begins
+                texts[owner] = text + self.chars[start:end], begins
             last = owner or 0
         return texts
 
