@@ -201,3 +201,20 @@ def test_any_text_is_read_without_error(text: str) -> None:
         assert text[found.start : found.end] == found.raw
     for time in find_times(text):
         assert text[time.start : time.end] == time.raw
+
+
+@pytest.mark.parametrize(
+    ("text", "date", "is_mismatch"),
+    [
+        ("Tuesday 5/7/2030", "2030-05-07", False),
+        ("Friday 5/7/2030", "2030-07-05", False),
+        ("5/7/2030", "2030-07-05", False),
+        ("Thursday 3/10/2030", "2030-10-03", False),
+        ("Monday 5/7/2030", "2030-07-05", True),
+        ("Tuesday 25/7/2030", "2030-07-25", True),
+        ("Tuesday 5 July 2030", "2030-07-05", True),
+    ],
+)
+def test_the_month_is_first_if_only_that_fits_the_weekday(text: str, date: str, is_mismatch: bool) -> None:
+    (found,) = find_dates(text)
+    assert (found.date.isoformat(), found.weekday_mismatch) == (date, is_mismatch)

@@ -1,8 +1,8 @@
 """Dates and times as councils write them, in English and Welsh.
 
 A date needs a day, a month and a year. The year may come from the end of its list ("2nd May and 7th November 2017") or
-from the caller. Numeric dates have the day first (13/02/2025). Section numbers, sums and references are not dates, and
-"10.30" is a time only with "am", "pm", "noon" or a word such as "at".
+from the caller. Numeric dates have the day first, unless only the other order fits their weekday. Section numbers, sums
+and references are not dates, and "10.30" is a time only with "am", "pm", "noon" or a word such as "at".
 """
 
 from __future__ import annotations
@@ -368,6 +368,9 @@ def _build_date(match: regex.Match[str], year: int, year_from: str) -> DateText 
     if date is None:
         return None
     weekday = match["weekday"]
+    if weekday is not None and match.groupdict().get("sep"):  # only its weekday can show that the month is first
+        readings = filter(None, (date, make_date(year, date.day, date.month)))
+        date = next((each for each in readings if each.weekday() == look_up(WEEKDAYS, weekday)), date)
     return DateText(
         date=date,
         raw=match.group(),
