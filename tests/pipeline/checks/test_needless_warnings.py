@@ -494,3 +494,12 @@ def test_a_split_decision_needs_no_outcome(decision, is_reported):
     item = agendaparse.MinuteItem(applications=[{"reference": "30/0412/FUL"}], resolutions=[{"text": decision}])
     found = [one.code for one in check_decisions(agendaparse.Minutes(items=[item]), ())]
     assert ("application-unclaimed" in found) == is_reported
+
+
+@pytest.mark.parametrize("kind", ["special", "extraordinary", "annual"])
+def test_the_kind_of_a_meeting_is_not_lost_text(kind):
+    pack = agendaparse.parse_text(
+        f"Ambry Town Council\nMinutes of the {kind} meeting held on 7 May 2030\n\nPresent: Cllrs Ash and Elm\n\n"
+        "1. Apologies\n\nNone.\n\n2. Pier\n\nRESOLVED that the pier be let."
+    )
+    assert [note.code for note in pack.diagnostics if note.code == "unclaimed-text"] == []

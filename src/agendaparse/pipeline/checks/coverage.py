@@ -43,7 +43,8 @@ MAX_OPENING_LINE_WORDS = 25  # a longer line of a title or an attendance list ma
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
     rf"""\b(?:
-        minutes|meeting|held|regular|above                        # Minutes of the meeting held on
+        minutes|meeting|held|above                                # Minutes of the meeting held on
+        |regular|special|annual|(?:extra)?ordinary                # Special meeting
         |commenc\w+|start\w*|clos\w+|conclud\w+|finish\w*|ended   # The meeting closed at
         |time|date|dated|despatched|published|next                # Date of next meeting
         |tel(?:ephone)?|e-?mail|ask\ for|direct\ dial|ext(?:ension)?  # Direct dial
