@@ -172,3 +172,16 @@ def test_a_list_under_a_heading_may_count_past_the_last_item():
 )
 def test_the_next_item_may_seem_to_continue_the_notes(above, title, fourth):
     assert printed_titles(above, (fourth, "4. Fees"), title=title) == ["Apologies", "Ferry", "Other business", "Fees"]
+
+
+@pytest.mark.parametrize("note", ["(To Follow)", "(Verbal Report)", ""])
+@pytest.mark.parametrize("guests", [2, 3])
+def test_an_item_without_pages_is_found_after_an_inner_list(note, guests):
+    inner = "".join(f"{number}. the {name}\n" for number, name in enumerate(["pilot", "police", "ferry"][:guests], 1))
+    agenda = parse_text(
+        "Ambry Borough Council\n\nHARBOUR PANEL\n\nDate: 9 May 2030\n\nAGENDA\n\n1. APOLOGIES FOR ABSENCE\n\n"
+        "2. DECLARATIONS OF INTEREST\nTo declare any.\n\n3. MINUTES (Pages 5 - 12)\nTo confirm them.\n\n"
+        f"4. WINTER STORMS (Pages 13 - 30)\nThe Panel will hear from:\n{inner}\n"
+        f"5. DREDGING BUDGET 2030/31 {note}\n\n6. DATE OF NEXT MEETING\n20 June 2030\n"
+    ).agenda
+    assert [item.number for item in agenda if not item.level] == list("123456")

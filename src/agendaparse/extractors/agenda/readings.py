@@ -22,7 +22,7 @@ from agendaparse.extractors.common.outlines.examples import BY_EXAMPLE, example_
 from agendaparse.extractors.common.outlines.objections import MIN_PLAUSIBLE_SCORE, objection_to
 from agendaparse.extractors.common.outlines.proposals import Proposal, propose_by_style
 from agendaparse.extractors.common.outlines.scoring import score_outline
-from agendaparse.extractors.common.outlines.series import cover_numbers
+from agendaparse.extractors.common.outlines.series import cover_numbers, with_gaps_filled
 from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.venues import is_place
@@ -190,7 +190,7 @@ def _challengers(
         if proposal.headings[0].number is not None:
             series = [by_index[position] for position in indices if position in by_index]
             if not _joins_two_lists(series, candidates):
-                yield AgendaReading(proposal.source, series)
+                yield AgendaReading(proposal.source, with_gaps_filled(series, candidates))
             continue
         indices = [
             position
