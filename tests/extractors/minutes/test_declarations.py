@@ -188,3 +188,19 @@ def test_a_connection_under_disclosures_by_members_is_a_declaration():
     assert [
         interest.person.name for interest in minutes_of(THREE_PRESENT, TWO_ITEMS, *lines).items[2].declarations
     ] == ["Elm"]
+
+
+@pytest.mark.parametrize(
+    ("text", "people"),
+    [
+        ("Councillor Elm took the chair for the barn as Councillor Fir was declaring a pecuniary interest.", ["Fir"]),
+        ("Councillor Elm chaired this item because Councillor Fir had declared a personal interest.", ["Fir"]),
+        ("Councillor Elm presided, as Councillor Fir declared a prejudicial interest.", ["Fir"]),
+        ("Councillor Elm took the chair as the Chair had declared a personal interest.", ["Ann Ash"]),
+        ("Councillor Elm took the chair and declared a personal interest as a neighbour.", ["Elm"]),
+        ("Councillor Elm chaired the hall's trustees, and so declared a personal interest.", ["Elm"]),
+    ],
+)
+def test_whoever_takes_the_chair_does_not_have_the_interest(text, people):
+    item = minutes_of(f"{HEAD}**1. Planning**\n{text}\n{LAST}").items[0]
+    assert declarers(item) == people

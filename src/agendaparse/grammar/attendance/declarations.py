@@ -75,7 +75,12 @@ _ALREADY = regex.compile(  # the declaration is recorded elsewhere
       | (?: should\s+read | (?:amend|correct)\w+\b .{0,120}? \sto\s+(?:show|read|record) )  # in the last minutes
         \b .{0,80}? \bdeclared ) \b"""
 )
-_ABOUT_ANOTHER = regex.compile(rf"(?!declared)\p{{Ll}}+\sthat\s{ANY_TITLE}\b(?!.*\b(?:his|her)\b)")  # "said that Cllr"
+_ABOUT_ANOTHER = regex.compile(
+    rf"""(?x) (?!declared) \p{{Ll}}+ \s that \s {ANY_TITLE} \b (?!.*\b(?:his|her)\b)     # "said that Cllr"
+    | {ADVERBS} (?: (?:took|assumed) \s (?:over\s)? the \s (?i:chair) | presided | stood\sin | deputised
+                  | chaired \s th\w+ \s (?:meeting|item|part|debate|discussion) ) \b           # for whoever declares
+      (?! .* \b (?:and|but|s?he) \s {ADVERBS} (?:declared|disclosed|had) \b )"""
+)
 _OTHER_SENSE = regex.compile(
     r"""(?ix) \b (?: public | best | (?<!(?:conflict|declaration)s?\s) of ) \s interest \b  # "expression of interest"
     | \b registered \s \w+ \s interest \s in \s (?!planning) \w+ing \b          # "registered an interest in buying"
@@ -111,7 +116,7 @@ _APPOSITION = regex.compile(  # "Cllr Ash, as a trustee, declared"
 _INTRODUCTION = regex.compile(
     rf"""(?x) [\s,:–—-]*+
     (?: {ADVERBS} (?:ha[ds]\s|have\s)? {ADVERBS}
-        (?: (?i:declare[ds]|disclose[ds]|ddatgan) | wished\sto\sdeclare
+        (?: (?i:declare[ds]|disclose[ds]|ddatgan) | wished\sto\sdeclare | (?:was|were|is|are)\s(?:declaring|disclosing)
           | (?:left|withdrew) \s .{{0,60}} \s (?: declared | s?he\shad(?=\san?\s) )
           | (?:\p{{Ll}}+ed|said|made|had|has)                                   # "advised she", "raised an interest"
             (?= \s(?:s?he|they)\b | \san?\s[\w\s-]{{0,40}}(?:interest|declaration|statement) )

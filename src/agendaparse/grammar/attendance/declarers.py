@@ -54,7 +54,10 @@ _ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern}|\d[a-z]|\))[,;]?\s(
 _OWN_ITEM = regex.compile(r"(?i)[\s:–-]{1,3}(?:(?:agenda\s)?items?\s\d|an?\s(?:[\w-]+\s){0,4}interest)")
 _NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
-_DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
+_DECLARES = regex.compile(
+    rf"""(?x) \s? {ADVERBS} (?: (?:ha[ds]\s)? {ADVERBS} (?i:declare[ds]|disclose[ds]|ddatgan)
+                              | (?:was|were|is|are) \s {ADVERBS} (?:declaring|disclosing) ) \b"""
+)
 _AFTER_UNTITLED = regex.compile(  # what shows that capitalised words are a name
     rf"""(?x) {_APPOSITION}
     (?: {_DECLARES.pattern}                                                     # "Ann Ash, Solicitor, declared"

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.debates.chair_changes import CHANGE_OF_CHAIR, ELECTION_TITLE
 from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.movers import person_at, subject_at
@@ -55,7 +56,8 @@ class Presiding:
             for change in CHANGE_OF_CHAIR.finditer(text):
                 if (now := self._after(change, changes[max(changes)])) is not None:
                     is_after_motion = any(cue.start < change.start() for cue in find_move_cues(text))
-                    changes[index + 1 if is_after_motion else index] = now
+                    # An interest is declared by the chair who gives way.
+                    changes[index + 1 if is_after_motion or has_formal_declaration(text) else index] = now
                     self._now = self._now if change["vacated"] or _FOR_ONE_ITEM.search(text) else now
         return changes
 
