@@ -81,6 +81,12 @@ def labelled_texts(paragraph: str, starts_task: Callable[[str], bool]) -> Iterat
                 yield LabelledText(part, label["owner"], preceding, label["end"] is not None, is_plural)
 
 
+def before_actions(text: str) -> str:
+    """The words before the first certain label inside a text."""
+    labels = (label for label in _LABEL.finditer(text, 1) if _is_label(label, lambda _: False))
+    return next((text[: label.start()].rstrip(" ([") for label in labels), text)
+
+
 def _text_after(label: regex.Match[str], end: int) -> str:
     """The words of an action. Within a paragraph, they end at a bracket that they did not open."""
     text = label.string[label.end() : end]

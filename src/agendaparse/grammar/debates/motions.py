@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.actions.labels import before_actions
 from agendaparse.grammar.debates.move_cues import (
     MAX_CHARS_BEFORE_CUE,
     NO_SECONDER,
@@ -362,7 +363,7 @@ def _with_question(
 ) -> Move:
     """Add what is moved: its kind, its wording, its aim and whose it is."""
     between = _between(text, mover, seconder)
-    rest = text[move.end : sentence_end(text, move.end)]
+    rest = before_actions(text[move.end : sentence_end(text, move.end)])
     word = mover.cue.word if mover.cue is not None and mover.cue.form in ("noun", "pair") else ""
     called = f"{word or (subject['question'] if subject else '')} {between}"
     wording, follows = _wording(mover, between, rest, text[move.end :].strip(), is_alone=seconder is None)

@@ -6,7 +6,7 @@ import pytest
 from agendaparse.document import Block
 from agendaparse.extractors.common.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
-from tests.extractors.minutes.debate.build import MOTION, OPENING, motions_of, summary
+from tests.extractors.minutes.debate.build import MOTION, OPENING, motions_of, summary, typed_minute
 from tests.extractors.minutes.samples import FOUR_MEMBERS, INITIALS_KNOWN, PREAMBLE, TOWN_COUNCIL
 
 
@@ -228,3 +228,18 @@ def test_a_motion_without_wording_has_its_mover(text, movers):
 def test_a_motion_to_amend_may_be_called_the_motion(before, result, expected):
     moved = "Cllr Fir moved a motion to amend the recommendation by adding a review, seconded by Cllr Oak.\n"
     assert list(map(summary, motions_of(before + moved + result))) == expected
+
+
+@pytest.mark.parametrize(
+    ("printed", "wording"),
+    [
+        (" that the pier be let. Action: Clerk to write to the ferry.", "that the pier be let."),
+        (" that the pier be let (Action: Clerk)", "that the pier be let"),
+        (":\nThat the pier be let. ACTION: Clerk to write to the ferry.", "That the pier be let."),
+        (" that the Action Plan be adopted.", "that the Action Plan be adopted."),
+        (" that we take this action: let the pier.", "that we take this action: let the pier."),
+    ],
+)
+def test_an_action_is_no_part_of_a_motion(printed, wording):
+    item, _ = typed_minute(f"Cllr Ash moved, seconded by Cllr Elm{printed}")
+    assert [motion.text for motion in item.motions] == [wording]

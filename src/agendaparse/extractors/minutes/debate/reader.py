@@ -51,6 +51,7 @@ from agendaparse.extractors.minutes.debate.wording import (
     wording_below,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.actions.labels import before_actions
 from agendaparse.grammar.debates.announcements import (
     find_announcement,
     names_another_question,
@@ -596,7 +597,9 @@ def _division(text: str, sources: Sequence[Block]) -> Division | None:
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
     if blocks:
-        question.text = strip_quotes(text_of_blocks(with_rows_separated(blocks), question.text or "")) or None
+        *above, last = with_rows_separated(blocks)
+        wording = [*above, replace(last, text=before_actions(last.text))]
+        question.text = strip_quotes(text_of_blocks(wording, question.text or "")) or None
         question.struck += [text for block in blocks for text in block.struck]
         question.sources += sources_of(blocks)
 
