@@ -23,11 +23,18 @@ NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
-_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=(\w))\1)?ing$")  # "let|ting", "clos|ing"
+_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=([bgmnprt]))\1)?(?:ing|ed|e?s|e)$")  # "let|ting", "rais|ed"
 _REFERS_TO_PROPOSAL = regex.compile(
     r"""\b(?: (?<! \b(?: an? | to )\  ) (?: recommend | motion | propos | resolution | amend )  # not "a proposal"
             | accordingly | above
             | the\ (?:\S+\ ){0,2} (?: report | advice | option | request | quot ) )  # not "to get a quote" """,
+    regex.IX,
+)
+_ADOPTS_MOTION = regex.compile(
+    r"""  accordingly\b | as\ (?:moved|proposed|above)\b | in\ terms\ of\ the\ (?:motion|amendment)\b
+        | (?: (?!not\b)\w+\ ){0,4} (?:approve|adopt|agree|accept|support)[sd]?\ (?:\w+\ ){1,3} (?:motion|amendment)\b
+        | (?:that\ )? (?:\S+\ ){1,4} (?:motion|amendment)\b (?: (?!\ (?:not|be)\ )[^.;] ){0,80}
+          \ (?:be|is)\ (?:approved|adopted|agreed|accepted|supported|carried|passed)""",
     regex.IX,
 )
 # "that the question be now put", "to suspend standing orders", "that the motion be debated", "to adjourn". But not
@@ -166,11 +173,6 @@ def restates(text: str, other: str) -> bool:
     return fewer <= more and len(fewer) >= MIN_REPEATED_SHARE * len(more)
 
 
-def rephrases(text: str, other: str) -> bool:
-    """Return whether two texts both grant, refuse or defer, and share some of their words."""
-    return is_related(text, other) and aim_of(text) is not None and aim_of(text) == aim_of(other)
-
-
 def is_related(text: str, other: str) -> bool:
     """Return whether two texts share some of their words."""
     words, others = _stems(text), _stems(other)
@@ -191,14 +193,24 @@ def refers_to_proposal(text: str) -> bool:
     return _REFERS_TO_PROPOSAL.search(text) is not None or bool(cited_appendices([text]))
 
 
+def adopts_motion(decision: str) -> bool:
+    """Return whether a decision only refers to what was moved: "accordingly", "that the motion be agreed"."""
+    return _ADOPTS_MOTION.match(decision) is not None
+
+
 def has_all_words(text: str, other: str) -> bool:
     """Return whether a text has every word of another, apart from figures."""
     return _stems(text).issuperset(stem for stem in _stems(other) if stem.isalpha())
 
 
+def root_of(word: str) -> str:
+    """Return the start that the regular forms of a word in lower case share."""
+    return _ENDING.sub("", word)[:STEM_LETTERS]
+
+
 def has_word(text: str, word: str) -> bool:
     """Return whether a text has a word in some form: "painted" for "paint", or "let" for "letting"."""
-    root = _ENDING.sub("", fold(word))[:STEM_LETTERS]
+    root = root_of(fold(word))
     return any(own.startswith(root) for own in words_in(fold(text)))
 
 
@@ -218,8 +230,8 @@ def _rank(
     motion: PrintedMotion, resolution: PrintedResolution, share: float, ends: Sequence[int]
 ) -> tuple[float, ...] | None:
     """Return how well two records fit, the lowest being the best, or None if they cannot be one decision."""
-    aims = {aim_of(motion.text or ""), aim_of(resolution.text)} - {None}
-    if len(aims) > 1:
+    is_adopted = adopts_motion(resolution.text)
+    if len({aim_of(motion.text or ""), aim_of(resolution.text)} - {None}) > 1 and not is_adopted:
         return None
     is_after = resolution.first > motion.last
     low, high = (motion.last, resolution.first) if is_after else (resolution.last, motion.last)
@@ -231,8 +243,7 @@ def _rank(
         return None
     if gap == 0:
         return (1, -share)
-    is_by_reference = _BY_REFERENCE.search(motion.text or "") or resolution.text.lower().startswith("accordingly")
-    if motion.text and share < MIN_RELATED_SHARE and not is_by_reference:
+    if motion.text and share < MIN_RELATED_SHARE and not (is_adopted or _BY_REFERENCE.search(motion.text)):
         return None
     if motion.first <= resolution.first <= motion.last:
         return (2,)

@@ -109,26 +109,10 @@ _AIM = regex.compile(
     \b(?: (?P<grant> no\s+objection | approv | grant | permit | support )
         | (?P<refuse> not\s+(?:be\s+|to\s+)?(?:approv|grant|support) | refus | reject | object(?!ive|or) | oppose\b
                       | (?:to|be)\s+(?:declined?|turn(?:ed)?\s+down)\b )
-        | (?P<defer> defer ) )""",
+        | (?P<defer> defer ) ) \w*""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _AIMS: dict[str | None, Aim] = {"granted": "grant", "refused": "refuse", "deferred": "defer"}
-_INACTION = regex.compile(
-    r"""  \W*(?:not\sto|to\snot)\b                                      # not to sell
-    | [^,;.]{0,80}?\b(?:not\sbe|be\snot|no\s(?:further\s)?action)\b     # that the pier not be sold; to take no action
-    | (?: (?!\b(?:which|who|as|if|and|be|to)\b)[^,;.] | ,(?=\s\d) ){0,80}?  # that the Council does not sell
-      \b(?:is|are|was|were|do|does|did|will|\w+ould)\snot\b
-    | that\sthe\s(?:proposal\sbe\srejected|(?:proposal|motion)\s(?:be|stands?)\sreferred)\b""",
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_AGAINST_ACTION = regex.compile(
-    r"""  \b (?: not? | nothing | never | against                         # "that no grant be made"
-               | refus\w+ | reject\w* | object\w* | declin\w+ | oppos\w+  # "to decline the offer"
-               | refer\w* | remain | stay | leave | left ) \b             # "that the fees stay as they are"
-        | n['’]t \b                                                       # "that we don't renew"
-    """,
-    regex.IX,
-)
 _AIM_REJECTED = regex.compile(
     r"(?:not\sto|to\snot)\s(?:support|accept|approve)\s(?P<aim>refusal|approval|deferral)\b", regex.IGNORECASE
 )
@@ -230,15 +214,15 @@ def aim_of(text: str) -> Aim | None:
     return aims[0] if aims else None
 
 
+def with_aims_named(text: str) -> str:
+    """Replace all words for an aim with its name: "refuse" for "rejected" and for "not be approved"."""
+    return _AIM.sub(lambda words: words.lastgroup or "", text)
+
+
 def rejects_aim(decision: str, aim: Aim | None) -> bool:
     """Return whether a decision defeats a motion that it calls by its aim: "not to support deferral"."""
     match = _AIM_REJECTED.match(decision)
     return match is not None and aim_of(match["aim"]) == aim
-
-
-def declines(decision: str, motion: str) -> bool:
-    """Return whether a decision is not to act, although the wording of the motion is to do something."""
-    return _INACTION.match(decision) is not None and _AGAINST_ACTION.search(motion) is None
 
 
 def says_amended(text: str) -> bool:

@@ -98,7 +98,7 @@ def test_a_resolution_may_defeat_a_motion_by_naming_its_aim(moved, outcome):
         (REFUSAL + "RESOLVED not to support refusal (5 for, 2 against).", "original Ash lost 2-5"),
         (
             "Cllr Ash moved, seconded by Cllr Elm, to appeal against the refusal.\nRESOLVED not to accept the refusal.",
-            "original Ash carried",
+            "original Ash",
         ),
         (MOTION + "The amendments were put to the vote and carried.", "original Ash carried"),
         (MOTION + "Letters from residents:\nFor the scheme (2)\nAgainst the scheme (20)", "original Ash"),

@@ -49,8 +49,8 @@ def test_a_motion_is_not_carried_by_a_decision_that_differs(ending):
         ("the toll rise from £2 to £3", "the toll be £3", "carried"),
         ("this Council close the pier", "the Clerk write to the police", None),
         ("the pier be let", "the proposal be referred to the Harbour Board", None),
-        ("the pier be let", "the lower quote be accepted", "carried"),
-        ("the pier be let", "the terms in Appendix B apply", "carried"),
+        ("the pier be let", "the lower quote be accepted", None),
+        ("the pier be let", "the terms in Appendix B apply", None),
         ("the pier be let", "the Clerk prepare a proposal", None),
         ("the pier be let", "the Board be asked to recommend a use", None),
         ("a proposal for a lido be drawn up", "the Clerk write to the police", None),
@@ -118,6 +118,29 @@ def test_a_motion_that_may_be_the_lost_amendment_must_be_resolved_in_full(speech
     assert ("motion-unclaimed" in warnings) is not is_carried
 
 
+@pytest.mark.parametrize(
+    ("wording", "decision"),
+    [
+        ("the car park be sold", "the car park be retained"),
+        ("the fees be raised", "the fees be frozen"),
+        ("the Leader be removed", "the Leader remain"),
+        ("a grant be made to the choir", "no grant be made to the choir"),
+    ],
+)
+@pytest.mark.parametrize("cue", ["RESOLVED", "RESOLVED unanimously", "It was agreed"])
+def test_a_motion_is_not_carried_by_the_opposite_act(wording, decision, cue):
+    item, warnings = typed_minute(f"{MOVED.format(wording)}{cue} that {decision}.")
+    assert (summaries(item), item.motions[0].vote) == ("original Ash", None)
+    assert "motion-unclaimed" in warnings
+
+
+@pytest.mark.parametrize(("elected", "outcome"), [("Fir", "carried"), ("Yew", None)])
+def test_a_nomination_is_compared_by_its_name(elected, outcome):
+    nomination = "Cllr Ash nominated Cllr Cy Fir as Harbour Warden, seconded by Cllr Elm.\n"
+    item, _ = typed_minute(f"{nomination}RESOLVED that Cllr {elected} be appointed as Harbour Warden for 2030/31.")
+    assert item.motions[0].outcome == outcome
+
+
 def test_a_carried_amendment_may_differ_from_the_final_decision():
     amendment = "Cllr Fir moved an amendment, seconded by Cllr Oak, that the toll be £2.\nThe amendment was carried.\n"
     item, _ = typed_minute(f"{TOLL}{amendment}RESOLVED that the toll be £2.50.")
@@ -164,6 +187,32 @@ RESOLVED = "RESOLVED that planning permission be granted."
 )
 def test_a_lost_or_withdrawn_motion_gives_an_application_no_outcome(motion, result):
     assert applications(PORCH, motion, result) == [(None, False)]
+
+
+@pytest.mark.parametrize("aim", ["granted", "refused"])
+@pytest.mark.parametrize(
+    "ending", ["", "The meeting became inquorate and no vote was taken.", "The Clerk gave advice."]
+)
+def test_a_motion_without_a_result_gives_an_application_no_outcome(aim, ending):
+    assert applications(PORCH, GRANT.replace("granted", aim), ending) == [(None, False)]
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        "The motion was carried.",
+        RESOLVED,
+        "Councillor Oak moved an amendment, seconded by Councillor Fir, that the porch be lower.\n\n"
+        "The amendment was carried.\n\nThe substantive motion was carried.",
+    ],
+)
+def test_a_carried_motion_gives_an_application_its_outcome(ending):
+    assert applications(PORCH, GRANT, ending) == [("granted", True)]
+
+
+def test_a_motion_without_a_result_is_still_the_comment_of_a_parish():
+    motion = "Cllr Ash proposed, and Cllr Elm seconded, that the Council support the application."
+    assert applications(PORCH, motion, council="Parish") == [(None, True)]
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
-from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of
+from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of, typed_minute
 from tests.extractors.minutes.samples import INITIALS_KNOWN, TITLE_BLOCK, TOWN_COUNCIL
 
 DIVISIONS = [
@@ -97,3 +97,20 @@ def test_a_show_of_hands_between_motion_and_amendment_is_a_division() -> None:
     text = "Cllr Ash moved that it be let, seconded by Cllr Elm.\nCllr Fir, seconded by Cllr Oak, moved an amendment.\n"
     text += "On a show of hands, 9 Members voted for the Motion and 5 voted for the Amendment."
     assert [outcome for *_, outcome in motion_texts(text)] == ["carried", "lost"]
+
+
+@pytest.mark.parametrize(
+    ("votes", "decision"),
+    [
+        ((4, 2), "To approve the motion by Councillor Ash."),
+        ((4, 2), "That the motion by Councillor Ash be adopted."),
+        ((2, 4), "To approve the amendment by Councillor Fir."),
+    ],
+)
+def test_a_decision_that_adopts_the_winner_of_a_division_is_the_only_record(votes, decision):
+    item, _ = typed_minute(
+        "Motion\nTo introduce a toll from January.\n- moved by Councillor Ash, seconded by Councillor Elm\n"
+        "Amendment\nTo refuse any toll until June.\n- moved by Councillor Fir, seconded by Councillor Oak\n"
+        f"Voting\nFor the motion - {votes[0]} votes\nFor the amendment - {votes[1]} votes\nDecision\n{decision}"
+    )
+    assert [(found.text, found.motion_index) for found in item.resolutions] == [(decision, votes.index(4))]

@@ -118,14 +118,15 @@ def test_a_decision_on_another_subject_carries_no_motion(wording, decision, outc
 @pytest.mark.parametrize(
     ("decision", "outcome"),
     [
-        ("RESOLVED that the ferry company have the pier.", "carried"),
+        ("RESOLVED that the ferry company have the pier.", None),
+        ("RESOLVED that the pier be let to the ferry company.", "carried"),
         ("RESOLVED that the ferry company have its lease.", None),
         ("It was RESOLVED that the ferry company have its lease.", None),
         ("RESOLVED that the public be excluded.", None),
         ("The Solicitor was sent for and, meanwhile, it was AGREED that the roads be discussed.", None),
     ],
 )
-def test_a_decision_directly_below_a_motion_needs_a_word_of_it_too(decision, outcome):
+def test_a_decision_directly_below_a_motion_needs_its_act_too(decision, outcome):
     item, _ = typed_minute(f"{MOTION}{decision}")
     assert [motion.outcome for motion in item.motions] == [outcome]
 
@@ -154,8 +155,9 @@ def test_a_motion_waits_for_the_next_decision_if_that_repeats_it():
     [
         ("the accounts of 4 May, 2030 are not complete", "the accounts be approved", None),
         ("the accounts are not complete", "the motion on the accounts be approved", "carried"),
-        ("the precept is not raised", "a precept of £900 be approved", "carried"),
-        ("the fees are not raised", "a grant be made to the choir from the fees, which stay the same", "carried"),
+        ("the precept is not raised", "a precept of £900 be approved", None),
+        ("the fees are not raised", "a grant be made to the choir from the fees, which stay the same", None),
+        ("the fees are not raised", "the fees not be raised", "carried"),
     ],
 )
 def test_an_approval_does_not_carry_a_denial(wording, decision, outcome):

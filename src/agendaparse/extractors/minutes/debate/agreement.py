@@ -14,13 +14,14 @@ from agendaparse.extractors.minutes.debate.events import (
     Resolved,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.acts import does_the_same
 from agendaparse.grammar.debates.motions import is_closure, is_motion_to_amend
 from agendaparse.grammar.debates.nominations import (
     is_another_person,
     nominee_in,
 )
-from agendaparse.grammar.debates.pairing import has_word, is_related, refers_to_proposal, repeats
-from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines, question_named, rejects_aim
+from agendaparse.grammar.debates.pairing import adopts_motion, has_word, is_related, repeats
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, question_named, rejects_aim
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.attendees import surname
@@ -35,9 +36,7 @@ _CHANGES_TEXT = regex.compile(r"\b(?:amend|add|alter|chang|correct|delet|insert|
 _CHANGES_MOTION = regex.compile(
     rf"(?i)that (?:\w+ ){{0,2}}(?:motion|recommendation)s? (?:\S+ ){{0,3}}?be {_CHANGES_TEXT.pattern}"
 )
-_ADOPTS_MOTION = regex.compile(r"(?i)^accordingly\b|\bmotion\b")
 _AMENDS = regex.compile(r"(?i)\b(?:be amended|to amend)\b")
-_DENIES_QUALITY = regex.compile(r"\b(?:is|are|was|were) not (?!\w+ed\b|to\b)")  # "is not sound", unlike "is not raised"
 _THE_QUESTION = regex.compile(r"(?i)\b(?:the|this) (?:motion|amendment|proposal|proposition|(?P<advice>recommend\w+)) ")
 _RESOLUTION_ABOVE = regex.compile(
     r"""\W* (?:note:\s)? (?:the\s)?
@@ -232,11 +231,6 @@ def _precedes_result_of_motion(ballot: Ballot) -> bool:
     return adopts_motion(ballot.resolution)
 
 
-def adopts_motion(decision: str) -> bool:
-    """Return whether a decision is like "accordingly" or "that the motion be agreed"."""
-    return _ADOPTS_MOTION.search(decision) is not None
-
-
 def only_names(unnamed: Question, earlier: Question) -> bool:
     """Return whether "The motion was moved and seconded" means an earlier one, unlike "A further motion was"."""
     named = _THE_QUESTION.search(unnamed.subject)
@@ -293,15 +287,8 @@ def outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | No
 
 
 def decides_otherwise(decision: str, question: Question) -> bool:
-    """Return whether a decision is not what a question proposes: it has another aim, or is to wait or not to act."""
-    aim = aim_of(decision)
-    if _aims_differ(question.aim, aim) or elects_another(decision, question):
-        return True
-    if question.text is None or question.text in decision:
-        return False
-    if aim == "grant" and _DENIES_QUALITY.search(question.text) and not refers_to_proposal(decision):
-        return is_related(question.text, decision)  # "that the plan is not sound" and "that the plan be approved"
-    return declines(decision, question.text) or (aim == "defer" and question.aim is None)
+    """Return whether a decision has another aim or nominee than a question."""
+    return _aims_differ(question.aim, aim_of(decision)) or elects_another(decision, question)
 
 
 def changes_motion(question: Question, pending: Sequence[Question]) -> bool:
@@ -325,7 +312,8 @@ def contradicts_outcome(resolution: Resolved, question: Question) -> bool:
     is_directly_below = any(own is other for own in question.sources for other in resolution.sources)
     if question.outcome != "carried" or not is_directly_below:
         return False
-    if question.adopts_advice or not decides_otherwise(resolution.text, question):
+    is_same = does_the_same(question.text, resolution.text) and not decides_otherwise(resolution.text, question)
+    if question.adopts_advice or is_same:
         return False
     if {_application_aim(resolution.text), _application_aim(question.text)} == {"grant", "refuse"}:
         return True

@@ -7,23 +7,22 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.applications import ApplicationText
-from agendaparse.extractors.minutes.debate.agreement import adopts_motion
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar.applications.outcomes import MOVED, decision_sentences
+from agendaparse.grammar.debates.acts import does_the_same
 from agendaparse.grammar.debates.motions import has_move
-from agendaparse.grammar.debates.pairing import are_unrelated, has_all_words
-from agendaparse.grammar.debates.questions import aim_of
+from agendaparse.grammar.debates.nominations import nominee_in
+from agendaparse.grammar.debates.pairing import adopts_motion, has_all_words
 from agendaparse.grammar.numbers.sums import have_other_sums
 
 
 def may_record(decision: str, motion: Question, rest: str = "") -> bool:
-    """Return whether a decision can be a motion in other words: it has a word or the aim of it, and no other sum."""
-    if motion.text is None:
+    """Return whether a decision can be a motion in other words: it does the same, and has no other sum."""
+    if motion.text is None or (motion.nominee and nominee_in(decision)):  # an election is compared by its names
         return True
-    has_same_aim = motion.aim is not None and motion.aim == aim_of(decision)
-    is_related = has_same_aim or not are_unrelated(motion.text, f"{decision} {rest}")
-    return is_related and not have_other_sums(motion.text, decision)
+    is_same = does_the_same(motion.text, decision) or (bool(rest) and does_the_same(motion.text, rest))
+    return is_same and not have_other_sums(motion.text, decision)
 
 
 def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> list[Question]:
@@ -55,18 +54,16 @@ def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
 def check_applications(
     applications: Sequence[ApplicationText], motions: Sequence[Question], decisions: Sequence[str]
 ) -> list[ApplicationText]:
-    """Return the applications without any outcome or comment that only a failed motion states."""
-    if not any(map(_has_failed, motions)):
-        return list(applications)
+    """Return the applications without any outcome that only an undecided motion states, or comment of a failed one."""
     return [
         application._replace(outcome=None, outcome_raw=None)
-        if _rests_on_failed_motion(application, motions, decisions)
+        if _rests_on_motion_not_carried(application, motions, decisions)
         else application
         for application in applications
     ]
 
 
-def _rests_on_failed_motion(
+def _rests_on_motion_not_carried(
     application: ApplicationText, motions: Sequence[Question], decisions: Sequence[str]
 ) -> bool:
     raw = application.outcome_raw
@@ -75,12 +72,10 @@ def _rests_on_failed_motion(
     cited = set(map(id, sources_of(source for source in application.sources if isinstance(source, Block))))
     own = (motion for motion in motions if not cited.isdisjoint(map(id, motion.sources)))  # not the next entry's
     stating = [motion for motion in own if _states(raw, motion)]
-    return bool(stating) and all(map(_has_failed, stating))
-
-
-def _has_failed(motion: Question) -> bool:
-    """Return whether a motion was lost or withdrawn, or one of its printed results says that it may have been."""
-    return motion.outcome in ("lost", "withdrawn") or motion.contradicted is not None
+    if application.outcome is None:  # a consultee's comment, which many clerks record only as a motion
+        return bool(stating) and all(each.outcome in ("lost", "withdrawn") or each.contradicted for each in stating)
+    substantive = [motion for motion in motions if motion.kind == "substantive"]  # it has an amended motion's result
+    return bool(stating) and all(motion.outcome != "carried" for motion in (*stating, *substantive))
 
 
 def _states(sentence: str, motion: Question) -> bool:

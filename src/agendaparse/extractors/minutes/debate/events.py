@@ -30,7 +30,7 @@ class Question:
         conflicts: The blocks that declare another outcome for it after it was decided.
         unplaced: The blocks with a result that follows it, but names a candidate or an amendment that nobody moved.
         in_doubt: The blocks with a result that may be on another question, or does not show which side won.
-        unrelated: The blocks with a decision that follows it, but is on another subject or has another sum.
+        unrelated: The blocks with a decision that follows it, but does something else or has another sum.
         contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
         statement: The words that its movers are appended to, which are its wording if it has no other.
         moves_advice: Whether its movers call it a recommendation, so that it is not a member's own motion.

@@ -357,11 +357,12 @@ class Debate:
             return
         if self._only_governs_debate(event.text, question):
             return
-        if not may_record(event.text, question, event.rest):
+        is_ended = named != "amendment" and outcome in ("lost", "withdrawn")
+        if not (is_ended or rejects_by_aim(event.text, question) or may_record(event.text, question, event.rest)):
             question.unrelated += event.sources  # it stays open, as its own result may follow
             return
         self._end_debate_on(question)
-        if named != "amendment" and outcome in ("lost", "withdrawn"):
+        if is_ended and outcome is not None:
             self._decide(question, outcome)
         elif rejects_by_aim(event.text, question):
             self._decide(question, "lost")

@@ -23,7 +23,7 @@ def build_motions(questions: Sequence[Question], decisions: Sequence[Decision], 
             message = "It is not clear which question a vote was on, or which side won, so a motion has no outcome."
             ctx.add_diagnostic("motion-unclaimed", message, question.in_doubt)
         if question.unrelated and question.outcome is None:
-            message = "The decision after a motion has another subject or another sum, so the motion has no outcome."
+            message = "The decision after a motion has another act, subject or sum, so the motion has no outcome."
             ctx.add_diagnostic("motion-unclaimed", message, question.unrelated)
         if question.conflicts:
             message = f"A motion that was {question.contradicted} is also given another outcome, so it has none."

@@ -14,6 +14,7 @@ from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import near, position, with_antecedent
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.acts import does_the_same
 from agendaparse.grammar.debates.announcements import find_announcement
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import CARRIED
@@ -22,8 +23,8 @@ from agendaparse.grammar.debates.pairing import (
     PrintedMotion,
     deciding_motions,
     is_conduct_of_debate,
+    is_related,
     repeats,
-    rephrases,
 )
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.decisions.cues import Cue
@@ -188,6 +189,7 @@ def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     if decision.end <= motion.first:
         return False
     if is_unlinked and decision.basis == "cue":
-        return is_inside or repeats(motion.text, decision.text) or rephrases(motion.text, decision.text)
+        is_rephrased = is_related(motion.text, decision.text) and does_the_same(motion.text, decision.text)
+        return is_inside or repeats(motion.text, decision.text) or is_rephrased
     is_free = is_unlinked or bool(decision.clauses)  # each clause may have had its own vote
     return is_free and repeats(motion.text, decision.text)

@@ -1,0 +1,70 @@
+"""Whether a decision does what a motion proposes."""
+
+import pytest
+
+from agendaparse.grammar.debates.acts import does_the_same
+
+LONG = "that the Clerk ask the county to mend the {} gate, fence, steps and rail beside the old chapel"
+
+
+@pytest.mark.parametrize(
+    ("motion", "decision"),
+    [
+        ("that the car park be sold", "to sell the car park"),
+        ("that the fees be raised", "that the fees be increased from April"),
+        ("that the Council buy a bench", "that a bench be purchased"),
+        ("that the budget be adopted", "to approve the budget for 2030/31"),
+        ("that the precept be set at £20,000", "to set a precept of £20,000"),
+        ("that a grant of £200 be made to the choir", "to award the choir £200"),
+        ("that the pier not be let", "not to let the pier"),
+        ("that the application not be approved", "that the application be refused"),
+        ("that the pier be let and the shed be sold", "that the shed be sold"),
+        ("that the pier be let", "that the pier be let and the shed be sold"),
+        # Reasons and conditions
+        ("that it be refused on grounds of height", "that permission be refused because it is not in keeping"),
+        ("that it be refused on the ground of noise", "that it be refused for this reason: It would be loud."),
+        ("that it be approved as per the plans", "that permission be granted subject to no work on Sundays"),
+        # One refers to the other
+        ("that the recommendations be approved", "that the pier be let"),
+        ("that the pier be let", "that the motion be agreed"),
+        ("that the pier be let", "accordingly"),
+        ("that the pier be let", "to proceed"),
+    ],
+)
+def test_the_same_act_in_other_words(motion, decision):
+    assert does_the_same(motion, decision)
+
+
+@pytest.mark.parametrize(
+    ("motion", "decision"),
+    [
+        # Another act
+        ("that the library close", "that the library stay open"),
+        ("that the tree be felled", "that the tree be pruned"),
+        ("that the policy be adopted", "that the policy be withdrawn"),
+        ("that the Council supports the bypass", "that the Council opposes the bypass"),
+        ("that the car park be sold", "that the car park be leased rather than sold"),
+        ("that the car park be sold", "that a report on selling the car park be prepared"),
+        ("that the car park be sold", "to consult on whether the car park be sold"),
+        # A denial
+        ("that the pier be let", "that the pier not be let"),
+        ("that a grant be made to the choir", "that no grant be made to the choir"),
+        ("that no grant be made to the choir", "that a grant be made to the choir"),
+        ("that the application be refused", "that the application not be refused"),
+        ("that the application be refused", "to proceed"),
+        # Another thing
+        ("that the pier be painted blue", "that the pier be painted green"),
+        ("that the pier be let to Ash Ltd", "that the pier be let to Oak Ltd"),
+        (LONG.format("north"), LONG.format("south")),
+        ("that the budget be approved", "that the minutes be approved"),
+        # A reference that adopts nothing
+        ("that the pier be let", "that the motion be referred to Cabinet"),
+        ("that the pier be let", "not to support the motion"),
+        ("that the proposal be agreed", "that the proposal be referred to Cabinet"),
+        ("that the recommendations be approved", "that no action be taken"),
+        ("that the recommendations be approved", "that the sale be deferred"),
+        ("that the report be withdrawn", "that the pier be let"),
+    ],
+)
+def test_a_shared_subject_is_not_enough(motion, decision):
+    assert not does_the_same(motion, decision)
