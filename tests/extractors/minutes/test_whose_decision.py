@@ -222,3 +222,32 @@ def test_a_sum_in_the_history_of_a_grant_is_no_decision():
 )
 def test_a_new_sum_is_decided_beside_an_earlier_decision(before, sentence, after):
     assert sentence in minute(f"{before}{sentence}{after}\n{MANDATE}").resolutions[0].text
+
+
+@pytest.mark.parametrize(
+    ("lead", "result", "is_kept"),
+    [
+        ("", "The Parish Council was unanimous.", True),
+        ("", "All Councillors were in agreement.", True),
+        ("At the Parish Council meeting ", "All were in favour.", True),
+        ("", "All were in favour.", False),
+        ("", "The Committee was unanimous.", False),
+        ("", "The Committee voted all in favour.", False),
+    ],
+)
+def test_the_councils_own_vote_is_a_decision_under_the_report_of_a_committee(lead, result, is_kept):
+    pack = parse(f"None.\n3. REPORT OF THE FINANCE COMMITTEE HELD ON 6 MAY\n{lead}{MOVED.strip()} {result}")
+    assert [found.text for found in pack.minutes[0].items[2].resolutions] == ["that the gate be locked."] * is_kept
+
+
+@pytest.mark.parametrize(
+    ("wording", "decision"),
+    [
+        ("that the recommendations of the Hall Panel be accepted", "to sign the lease in June"),
+        ("that the Council objects to the tower", "to object to the demolition of the porch"),
+    ],
+)
+def test_a_carried_motion_is_a_decision_beside_one_on_other_business(wording, decision):
+    moved = f"Cllr Ash proposed, seconded by Cllr Elm, {wording}. All were in favour.\n"
+    item = minute(moved + "The Clerk spoke.\n" * 4 + f"It was agreed {decision}.")
+    assert [found.text for found in item.resolutions] == [f"{wording}.", f"{decision}."]

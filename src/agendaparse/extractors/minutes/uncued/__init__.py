@@ -25,6 +25,7 @@ from agendaparse.grammar.sentences import first_sentence
 _ON_THE_REPORT = regex.compile(  # what this meeting does itself, when it hears of another
     r"(?i)\b(?:council(?:lors)?|members|minutes|report|recommendations?|record|adopted|noted|it was)\b"
 )
+_AT_OWN_MEETING = regex.compile(r"(?i)at (?:the|this) (?:full |parish |town |community )?council meeting\b")
 
 
 def all_decisions(item: OutlineItem) -> list[Decision]:
@@ -37,10 +38,18 @@ def all_decisions(item: OutlineItem) -> list[Decision]:
     found.sort(key=position)
     found += list(carried_motions(item, motions, found))
     if item.context.reports_other_meeting:
-        found = [decision for decision in found if decision.basis == "cue" or _ON_THE_REPORT.search(decision.text)]
+        found = [decision for decision in found if decision.basis == "cue" or _is_own(decision, item)]
     titled = (with_title(decision, item) for decision in sorted(found, key=position) if not decision.is_ignored)
     kept = [_with_bullets(decision, item) for decision in titled if not decision.is_ignored]
     return list(map(with_subject, kept, [None, *kept]))
+
+
+def _is_own(decision: Decision, item: OutlineItem) -> bool:
+    """Whether the words of a decision, or of the vote on its motion, show that this meeting took it."""
+    texts = [] if decision.motion_index is None else [block.text for block in item.body[decision.start : decision.end]]
+    votes = (text[result.start : result.end] for text in texts for result in find_results(text))
+    is_own_vote = any("council" in vote.lower() for vote in votes) or any(map(_AT_OWN_MEETING.match, texts))
+    return is_own_vote or _ON_THE_REPORT.search(decision.text) is not None
 
 
 def _with_bullets(decision: Decision, item: OutlineItem) -> Decision:
