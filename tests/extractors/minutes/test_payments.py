@@ -66,7 +66,7 @@ def table(*rows):
         ("Bills to pay\n£12.50 Oak Ltd\n£30.00 Elm Ltd", [12.5, 30]),
         ("Bills to pay\nOak Ltd 10.00 2.00 12.00\nClerk 300.00\nTotal 312.00", [12, 300]),
         ("Bills to pay\nOak Ltd £10.00 plus VAT £2.00 = £12.00\nElm Ltd £60.00 including VAT of £10.00", [12, 60]),
-        ("Bills to pay\nOak Ltd £10.00 + £2.00 VAT", [10, 2]),
+        ("Bills to pay\nOak Ltd £10.00 + £2.00 VAT", [10]),
         ("Bills to pay\nClerk £320.00, being wages £300.00 and travel £20.00", [320]),
         ("Bills to pay\nOak Ltd £50.00\nOak Ltd, returns £20.00 CR\n£30.00", [50, -20]),
         ("Bills to pay: Oak Ltd £12.50; Elm Ltd £30; Clerk £4. 50 - it was so agreed.", [12.5, 30, 4.5]),
@@ -260,17 +260,22 @@ def test_doubtful_costs_are_reported_but_not_read(text):
 
 
 @pytest.mark.parametrize(
-    ("rows", "messages"),
+    ("text", "pounds", "is_complete"),
     [
-        (("Payee|Net|VAT", "Oak Ltd|250.00|50.00", "Elm Ltd|31.50|6.30"), ["leave out £56.30 of VAT"]),
-        (("Payee|Amount|VAT", "Oak Ltd|300.00|50.00", "Elm Ltd|4.20|0.20"), []),
-        (("Payee|Net|VAT|Gross", "Oak Ltd|250.00|50.00|300.00", "Elm Ltd|31.50|6.30|37.80"), []),
+        (table("Payee|Net|VAT", "Oak Ltd|250.00|50.00", "Elm Ltd|31.50|6.30"), [300, 37.8], True),
+        (table("Payee|Amount|VAT", "Oak Ltd|300.00|50.00", "Elm Ltd|4.20|0.20"), [300, 4.2], True),
+        (table("Payee|Net|VAT|Gross", "Oak Ltd|250.00|50.00|300.00", "Elm Ltd|31.50|6.30|37.80"), [300, 37.8], True),
+        (table("Payee|Amount", "Oak Ltd|-£250.00", "Elm Ltd|-£31.50"), [250, 31.5], True),
+        ("Oak Ltd £250.00 + £50.00 VAT\nElm Ltd £31.50 plus VAT £6.30\nTotal £337.80", [300, 37.8], True),
+        ("Oak Ltd £250.00 + £50.00 VAT\nElm Ltd £31.50\nTotal £400.00", [300, 31.5], False),
+        (table("Payee|Amount", "Oak Ltd|£250.00 + £50.00 VAT", "Elm Ltd|£31.50"), [300, 31.5], True),
+        ("Oak Ltd £250.00 + VAT\nElm Ltd £31.50", ["null", 31.5], False),
     ],
 )
-def test_vat_that_is_in_no_payment_is_reported(rows, messages):
-    found = [one.message for one in parsed(table(*rows)).diagnostics if one.code == "payments-unclaimed"]
-    assert len(found) == len(messages)
-    assert all(words in message for words, message in zip(messages, found, strict=True))
+def test_a_payment_is_the_amount_that_was_paid(text, pounds, is_complete):
+    frame = parsed(f"Payments\n{text}").to_frame("payments")
+    assert frame.pounds.astype(object).fillna("null").tolist() == pounds
+    assert set(frame.complete) == {is_complete}
 
 
 def test_a_wrong_total_is_reported_under_its_own_heading():

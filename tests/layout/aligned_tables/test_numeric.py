@@ -351,3 +351,15 @@ def test_units_just_left_of_their_figures_do_not_end_a_table():
     receipts = [{40: name, 200: "10.0", 280: "20.0"} for name in ("Fees", "Hire", "Grant")]
     lines = [{200: "Plan", 280: "Cost"}, *receipts, {40: "Payments", 176: "£000", 256: "£000"}]
     assert headers_above(lines, (200, 280)) == ["Plan", "Cost"]
+
+
+@pytest.mark.parametrize("minus", ["-", "−"])
+def test_a_minus_before_a_currency_sign_belongs_to_the_amount(minus):
+    rows = [
+        ["Gate", "£", "70.00"],
+        ["Paint", "£", "50.00"],
+        ["Returned", f"{minus}£", "20.00"],
+        ["Rates", "£", "80.00"],
+    ]
+    (table,) = tables_in(rows, [60, 300, 340])
+    assert [cell.replace(" ", "") for cell in texts_of(table)[2]] == ["Returned", f"{minus}£20.00"]

@@ -253,6 +253,11 @@ _WITHIN_ROW = regex.compile(  # between the amounts of one payment: "£50.00 plu
     r"(?i)(?:[^\p{L};]|\b(?:vat|nett?|gross|total|plus|less|inc|incl|includ\w+|of|which|nil|n/a|x|each)\b)*+"
 )
 _ADDED = regex.compile(r"(?i)\+|\bplus\b")
+ADDED_VAT: regex.Pattern[str] = regex.compile(  # after a net amount: "+ £10.00 VAT", "(plus VAT of £10)", "ex VAT"
+    rf"""(?ix) [\s(]* (?: \+ | \bplus | \band(?=\s£) | \bex(?:cl\w*)?\.? ) \s*
+    (?: (?P<vat> £?{_POUNDS} (?:\.\d\d)? ) \s* \(? vat\b
+      | (?:\d\d?%\s)? vat\b (?: (?:\sof)? [\s(]* (?P<vat> (?= £ | \d+\.\d\d ) £?{_POUNDS} (?:\.\d\d)? ) )? )"""
+)
 _END_OF_ROW = regex.compile(
     r"[^;]*;|[^()]*\p{Ll}{5}\.(?= )|\s*(?:\([^()]*\))?[,.]?"
 )  # after its amount, in a list that is run in
@@ -667,17 +672,13 @@ _Group = list["regex.Match[str]"]
 
 
 def _groups(line: str, found: Iterable[regex.Match[str]]) -> list[_Group]:
-    """Group the amounts by payment. An amount that is added to another is a payment too, unless the sum is printed."""
-    groups = group_consecutive(found, lambda group, match: _is_same_payment(line, group, match))
-    return [
-        part
-        for group in groups
-        for part in (
-            [group[:1], group[1:]]
-            if len(group) == 2 and _ADDED.search(line, group[0].end(), group[1].start()) and _is_smaller(*group)
-            else [group]
-        )
-    ]
+    """Group the amounts by payment. Without a printed sum, an amount that is added is a payment too, or else VAT."""
+    parts: list[_Group] = []
+    for group in group_consecutive(found, lambda group, match: _is_same_payment(line, group, match)):
+        is_added = len(group) == 2 and _ADDED.search(line, group[0].end(), group[1].start()) and _is_smaller(*group)
+        parts += [group[:1], group[1:]] if is_added else [group]
+    vat = {added.start("vat") for part in parts if (added := ADDED_VAT.match(line, part[-1].end()))}
+    return [part for part in parts if part[0].start() not in vat]
 
 
 def _is_same_payment(line: str, group: _Group, match: regex.Match[str]) -> bool:
@@ -710,6 +711,7 @@ def _is_cell(line: str, match: regex.Match[str]) -> bool:
 
 
 def _row_end(line: str, start: int, end: int) -> int:
+    start = vat.end() if (vat := ADDED_VAT.match(line, start, end)) else start
     match = _END_OF_ROW.match(line, start, end)
     return match.end() if match else start
 

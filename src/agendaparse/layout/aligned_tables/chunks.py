@@ -25,6 +25,7 @@ from agendaparse.layout.tables.columns import Interval, is_number_or_date, is_nu
 from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")
+_MINUS = "-–−"
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 _WORD_START = regex.compile(r"(?<= )\S")
 _ITEM_NUMBER = regex.compile(r"\(?(?:\d{1,4}|[a-zA-Z]{1,3})(?:\.\d+)*[.)]?|[•●▪–-]")
@@ -223,8 +224,8 @@ def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:
     for chunk in chunks:
         if joined and joined[-1].text[-1] in _CURRENCY and chunk.is_numeric:
             sign = joined.pop()
-            if len(sign.text) > 1:
-                words, sign = sign.split_at_index(len(sign.text) - 1)
+            if words_end := len(sign.text[:-1].rstrip(_MINUS)):
+                words, sign = sign.split_at_index(words_end)
                 joined.append(words)
             runs = [*sign.segment.runs, *chunk.segment.runs]
             box = Box.around((sign.segment.box, chunk.segment.box))

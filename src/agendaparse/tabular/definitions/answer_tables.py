@@ -119,7 +119,7 @@ PAYMENTS: Final = define_record_table(
     "An amount paid, once even if several papers of its meeting, or the list for a year, have it. This is a view.",
     [
         ("payee", TEXT, "Who was paid, as printed; null if the row does not set the name apart."),
-        ("pounds", DECIMAL, "The amount, with VAT if printed."),
+        ("pounds", DECIMAL, "The amount paid, with VAT; null if unclear."),
         ("row_text", TEXT, "All cells of its row."),
         (
             "complete",

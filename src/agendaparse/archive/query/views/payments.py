@@ -12,6 +12,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.views.gaps import Gaps
 from agendaparse.archive.query.views.repeated_payments import MAX_DELAY, without_repeats
+from agendaparse.grammar.tables.amounts_paid import PrintedPayment, amounts_paid
 from agendaparse.grammar.tables.cheques import CHEQUE_HEADER
 from agendaparse.grammar.tables.money_columns import names_payees
 from agendaparse.grammar.tables.payees import PaymentCell, find_payees, known_payee, payee_key
@@ -27,8 +28,8 @@ def payments(tables: Readers) -> Iterator[Row]:
     # What a report on an application lists, the applicant pays.
     on_applications = {row["record"] for row in tables["applications"].where(record_table="reports").rows("record")}
     cells = [row for row in tables["table_cells"].where(is_payment=True).rows() if row["record"] not in on_applications]
-    cells = _with_cheques(tables, list(_with_payees(tables, cells)))
-    with_unlisted = _papers_with_unlisted_payments(tables, cells)
+    cells = _with_cheques(tables, list(_with_payees(tables, list(_as_paid(tables, cells)))))
+    doubtful = _papers_with_unlisted_payments(tables, cells) | {_paper(row) for row in cells if row["pounds"] is None}
     cells.sort(key=lambda row: (row["record_table"] != "minutes", row["pack"]))
     found: list[Row] = []
     for of_meeting in grouped(cells, lambda row: row["meeting_key"] or _paper(row)).values():
@@ -36,7 +37,7 @@ def payments(tables: Readers) -> Iterator[Row]:
         for paper, listed in grouped(of_meeting, _paper).items():
             added = list(_not_repeated(listed, kept))
             # If a list is repeated without some rows, these may have been corrected or refused.
-            is_doubtful = len(added) < len(listed) or paper in with_unlisted
+            is_doubtful = len(added) < len(listed) or paper in doubtful
             kept += [row | {"complete": not is_doubtful and not gaps.in_paper_of(row)} for row in added]
         found += kept
     papers = sorted(grouped(found, _paper).values(), key=lambda rows: _citation_order(rows[0]))
@@ -47,6 +48,22 @@ def payments(tables: Readers) -> Iterator[Row]:
 def _citation_order(payment: Row) -> tuple[bool, dt.date]:
     """A payment that is listed twice is cited from minutes, and from the first meeting that has it."""
     return payment["record_table"] != "minutes", payment["meeting_date"] or dt.date.max
+
+
+def _as_paid(tables: Readers, printed: Sequence[Row]) -> Iterator[Row]:
+    """Give each amount its VAT and its sign, which the other cells of its list show."""
+    of_packs = tables["table_cells"].filter(is_in("pack", {cell["pack"] for cell in printed}))
+    by_table = grouped(of_packs.rows("id", "row", "column", "header", "text"), _table)
+    for table, amounts in grouped(printed, _table).items():
+        headers = {cell["column"]: cell["header"] or "" for cell in by_table[table]}
+        texts = {(cell["row"], cell["column"]): cell["text"] for cell in by_table[table]}
+        columns = range(max(headers) + 1)
+        listed = [
+            PrintedPayment([texts.get((cell["row"], at), "") for at in columns], cell["column"], cell["pounds"])
+            for cell in amounts
+        ]
+        paid = amounts_paid([headers.get(at, "") for at in columns], listed)
+        yield from (cell | {"pounds": pounds} for cell, pounds in zip(amounts, paid, strict=True))
 
 
 def _with_cheques(tables: Readers, paid: Sequence[Row]) -> list[Row]:

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, islice, pairwise
+from itertools import chain, islice
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import WEEKDAYS
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import has_finite_verb, sentences
+from agendaparse.grammar.tables.amounts_paid import PrintedPayment, amounts_paid
 from agendaparse.grammar.tables.money_columns import (
     MoneyCell,
     are_payment_headers,
@@ -38,7 +39,6 @@ from agendaparse.grammar.tables.payments import (
     is_receipt_label,
     is_sum_of_last,
     is_unpaid_label,
-    is_vat_on,
     looks_like_payment,
     may_introduce_payments,
     money_in,
@@ -111,7 +111,6 @@ _TIMES = regex.compile(  # "Friday 7 June 10.00 12.30"
     rf"(?i)\b(?:{regex.any_of(WEEKDAYS)}),? \d[^£\t.]{{0,40}}?(?:\W{{1,3}}[012]?\d\.[0-5][05]\b)+"
 )
 _ITEM_NUMBER = regex.compile(r"\d[\d/]*\.?")
-_VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 # Money that is not a payment: "bank balance", "receipt of a grant", "spent last year", "£12 per hour". But not
 # "bank charges", "receipt of an invoice" or "last year's audit".
 _OTHER_MONEY = regex.compile(
@@ -195,7 +194,7 @@ def _check_totals(tables: Iterable[tuple[Table, str | None]], finder: MinuteFind
             continue
         money = list(_money(table, title))
         heading = table.title or title
-        if found := [*_check_vat(table, money, heading), *_check_table_totals(table, money, heading, paid)]:
+        if found := list(_check_table_totals(table, money, heading, paid)):
             yield from in_item(finder.index_of_table(table), found)
 
 
@@ -203,11 +202,12 @@ def _check_table_totals(
     table: Table, money: Sequence[Sequence[MoneyCell]], heading: str | None, paid: list[float]
 ) -> Iterator[Diagnostic]:
     """Check the totals of one table, and add its payments to `paid`, which has those of the tables before it."""
-    start = len(paid)
+    first = start = len(paid)
+    with_vat = _with_vat(table, money)
     for row, cells in zip(table.rows, money, strict=True):
         paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
         totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
-        if totals and _is_wrong_total(row, totals, paid, start):
+        if totals and _is_wrong_total(row, totals, paid, start, with_vat[start - first : len(paid) - first]):
             name = quoted(heading or "a table")
             found = sum(paid[start:])
             message = f"The payments in {name} add up to £{found:,.2f}, but the printed total is £{max(totals):,.2f}."
@@ -220,31 +220,29 @@ def _check_table_totals(
             start = len(paid)
 
 
-def _is_wrong_total(row: Sequence[str], totals: Sequence[float], paid: Sequence[float], start: int) -> bool:
+def _is_wrong_total(
+    row: Sequence[str], totals: Sequence[float], paid: Sequence[float], start: int, with_vat: Sequence[float | None]
+) -> bool:
     """Whether a row totals the payments from `start`, but has neither their sum nor that of any last payments."""
     if len(paid) == start or any(is_balance_label(cell) or subject_of(cell) == "receipts" for cell in row):
         return False
-    found = sum(paid[start:])
-    return not any(abs(total - found) < PENNY or is_sum_of_last(total, paid) for total in totals)
+    sums = sum(paid[start:]), sum(filter(None, with_vat))
+    return not any(abs(total - found) < PENNY or is_sum_of_last(total, paid) for total in totals for found in sums)
 
 
 def _money(table: Table, title: str | None) -> Iterator[list[MoneyCell]]:
     return read_money(table.columns, table.rows, (table.title, table.notes), (title,))
 
 
-def _check_vat(table: Table, money: Sequence[Sequence[MoneyCell]], heading: str | None) -> Iterator[Diagnostic]:
-    """Report payments that are net amounts, because their VAT is printed beside them but the sum of the two is not."""
-    vat = [
-        after.amount.number
-        for row in money
-        for column, (cell, after) in enumerate(pairwise(row), 1)
-        if cell.payment and cell.amount and after.amount and is_vat_on(after.amount.number, cell.amount.number)
-        if not any(table.columns[column : column + 1]) or _VAT.search(table.columns[column])
+def _with_vat(table: Table, money: Sequence[Sequence[MoneyCell]]) -> list[float | None]:
+    """The amount paid in each row of payments, as the table `payments` has it."""
+    printed = [
+        PrintedPayment(row, column, cell.amount.number)
+        for row, cells in zip(table.rows, money, strict=True)
+        for column, cell in enumerate(cells)
+        if cell.payment and cell.amount
     ]
-    if vat:
-        name = quoted(heading or "a table")
-        message = f"The payments in {name} leave out £{sum(vat):,.2f} of VAT, because no gross amount is printed."
-        yield Diagnostic(code="payments-unclaimed", message=message, where=table.where, counts={"lines": len(vat)})
+    return amounts_paid(table.columns, printed)
 
 
 def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[_Candidate]:
