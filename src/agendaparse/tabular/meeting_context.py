@@ -12,7 +12,7 @@ from urllib.parse import unquote
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
-from agendaparse.grammar.meetings.publishers import council_in_letterhead
+from agendaparse.grammar.meetings.publishers import council_in_letterhead, council_of_own_address
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.matching.titles import same_body
@@ -230,8 +230,11 @@ def _council_of_contacts(pack: AgendaPack) -> str | None:
     domains = {email.partition("@")[2].casefold() for email in emails}
     if not domains or (pack.minutes and not pack.meeting):  # a report that is attached to minutes may be a visitor's
         return None
-    names = filter(None, map(find_council_name, texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans))))
+    texts = list(texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans)))
+    names = filter(None, map(find_council_name, texts))
     own = {canonical_name(name) for name in set(names) if any(_owns_domain(name, domain) for domain in domains)}
+    if not own:
+        return council_of_own_address([*domains, *(text for text in texts if "Council" in text)])
     return own.pop() if len(own) == 1 else None
 
 

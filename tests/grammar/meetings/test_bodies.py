@@ -9,7 +9,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name, parse_pack_title
+from agendaparse.grammar.meetings.bodies import (
+    council_in_position,
+    find_council_name,
+    is_committee,
+    is_council_name,
+    parse_pack_title,
+)
 from agendaparse.grammar.meetings.names import bodies_that_meet, body_in_heading
 
 
@@ -143,3 +149,27 @@ def test_the_name_of_a_borough_ends_before_a_committee() -> None:
 def test_job_titles_are_not_committees() -> None:
     assert not is_committee("Clerk to the Council")
     assert not is_committee("Chief Executive")
+
+
+@pytest.mark.parametrize(
+    ("heading", "name"),
+    [
+        ("Powers of Ambry City Council", "Ambry City Council"),
+        ("ACCOUNTS OF AMBRY PARISH COUNCIL", "AMBRY PARISH COUNCIL"),
+        ("History of Ambry Council", "Ambry Council"),
+        ("Functions of the Vale of Arle District Council", "Vale of Arle District Council"),
+        ("Standing Orders Ambry Town Council", "Ambry Town Council"),
+        ("Working with Ambry Town Council", "Ambry Town Council"),
+        ("Ambry Annual Parish Council", "Ambry Parish Council"),
+    ],
+)
+def test_a_name_has_no_words_of_a_heading(heading: str, name: str) -> None:
+    assert find_council_name(heading) == name
+    assert council_in_position(heading) is None
+
+
+@pytest.mark.parametrize(
+    "name", ["Forest of Arle District Council", "East Riding of Arle Council", "Haugh of Arle Community Council"]
+)
+def test_the_name_of_a_place_may_have_of(name: str) -> None:
+    assert find_council_name(name) == name

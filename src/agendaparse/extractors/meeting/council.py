@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import takewhile
 
@@ -32,6 +32,7 @@ from agendaparse.grammar.meetings.names import (
 )
 from agendaparse.grammar.meetings.publishers import (
     corporation_in_heading,
+    council_of_own_address,
     names_governing_board,
     organisation_in_heading,
 )
@@ -147,9 +148,9 @@ def council_of(
     if shown := printed or _pictured_council(front):
         return shown
     stored = _council_of_properties(properties)
-    if stored is None or _is_of_other_parish(front, electors, stored.name, venue):
-        return _council_of_text(front, texts, venue)
     blocks = list(front.texts if texts is None else texts)
+    if stored is None or _is_of_other_parish(front, electors, stored.name, venue):
+        return _council_of_text(front, None if texts is None else blocks, venue) or _council_of_address(blocks)
     place = _place_of(fold(stored.name))
     if any(place in fold(block.text) for block in blocks):
         return stored
@@ -243,10 +244,22 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
                 yield NamedBody(f"{place.text} {text}", "printed", [place, line])
         elif len(languages := text.split(" / ")) == 2 and all(map(is_council_name, languages)):
             yield from (NamedBody(name, "printed", [line]) for name in languages)
+        elif is_council_name(text) and (above := _start_above(front, number, text)):
+            yield NamedBody(f"{above.text} {text}", "printed", [above, line])
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
         elif number == 0 and (council_in_position(before_dash) or _is_full_in_place(before_dash, front)):
             yield NamedBody(before_dash, "printed", [line])
+
+
+def _start_above(front: FrontMatter, index: int, end: str) -> Block | None:
+    """The line above, if a name starts there: it ends with a word such as "with", or another line has both parts."""
+    above = front.before_items[index - 1]
+    name = f"{above.text} {end}"
+    if index == 0 or not is_council_name(name):
+        return None
+    is_open = above.text.lower().endswith((" and", " &", " with", " upon", " cum"))
+    return above if is_open or any(fold(name) in fold(line.text) for line in front.lines) else None
 
 
 def _is_full_in_place(name: str, front: FrontMatter) -> bool:
@@ -379,6 +392,11 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: s
         if (key in found.headings or _is_around_agenda(key, front)) and (count > 1 or not has_other_domain):
             return found.first[key]
     return None
+
+
+def _council_of_address(blocks: Sequence[Block]) -> NamedBody | None:
+    name = council_of_own_address(block.text for block in blocks)
+    return next((NamedBody(name, "text", block=block) for block in blocks if name and name in block.text), None)
 
 
 def _titles(front: FrontMatter) -> Iterator[str]:

@@ -6,6 +6,9 @@ only in a heading.
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterable
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading
@@ -61,6 +64,20 @@ _NAME_AND_ADDRESS = regex.compile(r"(?P<name>[^,:]{3,80}?\s(?i:council)),?\s(?P<
 # The space before the title in "Oakby Parish Council Draft Minutes of", but not in "approved the minutes of".
 _BEFORE_MINUTES_TITLE = regex.compile(r" (?=\p{Lu})(?=(?i:(?:draft |(?:un)?(?:approved|confirmed) )?minutes of\b))")
 _PARTS = regex.compile(r"\s+[-–—|]\s+")
+_OFFICIAL_DOMAIN = regex.compile(r"(?i)(?<![\w-])(?!(?:www|legislation|service)\.)([a-z-]++)\.gov\.uk\b")
+_PLAIN_NAME = regex.compile(r"\b(?:\p{Lu}[\p{L}'’-]++\s(?:(?:and|&)\s)?){1,4}?C(?:ouncil|OUNCIL)\b(?! \p{Lu}\p{Ll})")
+_OWN_SMALL_COUNCIL = regex.compile(r"(?i)\b(?:parish|town|community)\s(?:council|clerk|meeting)\b")
+
+
+def council_of_own_address(texts: Iterable[str]) -> str | None:
+    """A name such as "Ambry Council" in some texts, if their commonest official address is at ambry.gov.uk."""
+    text = "\n".join(texts)
+    domains = Counter(domain.lower().replace("-", "") for domain in _OFFICIAL_DOMAIN.findall(text))
+    if not domains or _OWN_SMALL_COUNCIL.search(text):  # a parish cites the council above it
+        return None
+    own = f"{domains.most_common(1)[0][0]}council"
+    names = (match[0] for match in _PLAIN_NAME.finditer(text, overlapped=True))
+    return next((name for name in names if "".join(filter(str.isalpha, name.lower())) == own), None)
 
 
 def corporation_in_heading(text: str) -> str | None:
