@@ -2,8 +2,6 @@
 
 import json
 import shutil
-import sqlite3
-from contextlib import closing
 from pathlib import Path
 
 import openpyxl
@@ -203,12 +201,8 @@ def test_an_export_deletes_the_drafts_of_a_killed_one_but_not_of_a_running_one(r
         assert set(tmp_path.glob(".draft-*")) == {path.parent for path in kept}
 
 
-def test_a_database_is_recognised_by_its_tables_wherever_they_are_stored(tmp_path):
-    path = tmp_path / "50% of #1.sqlite"
-    with closing(sqlite3.connect(path)) as database:
-        database.executescript("create table files as select zeroblob(100000) as id; create table packs (id)")
-        assert not is_exported_file(path, "sqlite")
-        database.execute(f"create table agenda_items (id /* {'a comment' * 1000} */)")
+def test_a_database_is_recognised_whatever_its_name(report, tmp_path):
+    path, _ = report.export(tmp_path / "50% of #1.sqlite")
     assert is_exported_file(path, "sqlite")
 
 

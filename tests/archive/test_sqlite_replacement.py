@@ -52,18 +52,12 @@ def titles(path):
         return [title for (title,) in database.execute("select title from minutes")]
 
 
-@pytest.mark.parametrize("change", [*ADDITIONS, EDIT, "delete from resolutions", "update packs set name = 'May'"])
+@pytest.mark.parametrize(
+    "change", [*ADDITIONS, EDIT, "delete from resolutions", "update packs set name = 'May'", "pragma user_version = 0"]
+)
 def test_a_changed_database_is_the_users(path, change):
     with connect(path, change):
         pass
-    assert not is_exported_file(path, "sqlite")
-
-
-@pytest.mark.parametrize("change", ADDITIONS)
-def test_an_addition_is_recognised_in_an_export_without_a_checksum(path, change):
-    with connect(path, "pragma user_version = 0") as database:
-        assert is_exported_file(path, "sqlite")
-        database.execute(change)
     assert not is_exported_file(path, "sqlite")
 
 
@@ -85,7 +79,7 @@ def test_a_named_database_with_the_users_table_is_kept_as_a_backup(pack, path):
         assert database.execute("select note from notes").fetchall() == [("out.sqlite.bak",)]
 
 
-@pytest.mark.parametrize("script", ["", "pragma user_version = 0", "pragma journal_mode = wal"])
+@pytest.mark.parametrize("script", ["", "pragma journal_mode = wal"])
 def test_an_unchanged_export_is_replaced_without_a_backup(pack, path, script):
     with connect(path, script):
         pass

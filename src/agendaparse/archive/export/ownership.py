@@ -2,8 +2,7 @@
 
 A folder of CSV files has a hidden list of their checksums, so a file that was edited since counts as the user's.
 Without the list, an export can be recognised but an edit cannot, so such files are kept as backups.
-A database has its checksum in `user_version`. Without one, only an addition to its schema can be recognised.
-A workbook has its checksum in the comment of its zip file. Without one, it is the user's.
+A database has its checksum in `user_version`, and a workbook in its zip comment. Without one, it is the user's.
 """
 
 from __future__ import annotations
@@ -27,10 +26,8 @@ PRINTED_FOLDER: Final = "printed"
 _HEAD_BYTES: Final = 1 << 16
 _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which may be a whole report
 _HASH: Final = re.compile(rb',"([0-9a-f]{64})"')
-_DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
 _DATABASE_SIGNATURE: Final = b"SQLite format 3\0"
 _JOURNAL_SUFFIXES: Final = ("-wal", "-shm", "-journal")
-_FULL_TEXT_TABLE: Final = re.compile(r"\w+_fts(?:_(?:config|data|docsize|idx))?")  # "minutes_fts", "minutes_fts_idx"
 _SCHEMA: Final = "select type, name, tbl_name, sql from sqlite_master where name not glob 'sqlite_*' order by name"
 
 
@@ -119,25 +116,9 @@ def _is_exported_database(path: Path) -> bool:
     try:
         with closing(sqlite3.connect(f"file:{quote(bytes(path), safe='')}?{mode}", uri=True)) as database:
             (recorded,) = database.execute("pragma user_version").fetchone()
-            return recorded == database_checksum(database) if recorded else _has_exported_schema(database)
+            return bool(recorded) and recorded == database_checksum(database)
     except sqlite3.DatabaseError:
         return False
-
-
-def _has_exported_schema(database: sqlite3.Connection) -> bool:
-    """Whether a database has the main tables of an export, and no table, column, index, view or trigger of its own."""
-    schema = database.execute(_SCHEMA).fetchall()
-    for kind, name, table, _ in schema:
-        columns = {column for (column,) in database.execute("select name from pragma_table_info(?)", [table])}
-        if kind == "index":
-            is_exported = name in {f"{table}_{column}" for column in columns}
-        elif name in TABLES:
-            is_exported = columns <= _exported_columns(name)
-        else:
-            is_exported = name == "packs" or _FULL_TEXT_TABLE.fullmatch(name) is not None
-        if kind not in ("table", "index") or not is_exported:
-            return False
-    return _DATABASE_TABLES.issubset(name for _, name, *_ in schema)
 
 
 def workbook_checksum(workbook: zipfile.ZipFile) -> bytes:
