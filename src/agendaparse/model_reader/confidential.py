@@ -61,8 +61,8 @@ def exempt_entries(items: Sequence[MinuteItem], text: NumberedText) -> Iterator[
 def _last_entry(item: MinuteItem, text: NumberedText, start: Position) -> int:
     """The number of the entry in which the last of a minute's paragraphs and decisions ends."""
     ends = [start.entry]
-    for record in (*item.paragraphs, *item.resolutions):
-        found = text.occurrences(words := words_of(record.text)[-LOCATING_WORDS:])
+    for printed in [paragraph.text for paragraph in item.paragraphs] + [decision.text for decision in item.resolutions]:
+        found = text.occurrences(words := words_of(printed)[-LOCATING_WORDS:])
         ends += [text.entry_of(first + len(words) - 1).number for first in found if text.start_of(first) >= start][:1]
     return max(ends)
 
