@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from collections.abc import Mapping
 
 import pyarrow as pa
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.inputs.files import without_login
-from agendaparse.archive.storage.folder import DamagedArchiveError, StaleArchiveError, staged_name
+from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, sweep, vacuum
-from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.writer import remove_files, rewrite_chunks, select_files
 from agendaparse.batch.jobs import file_id
+from agendaparse.batch.locations import archived_files
+from agendaparse.batch.unlisted_results import replaced_files
 from agendaparse.batch.work import read_staged
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.rows import to_arrow
@@ -25,7 +25,9 @@ def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
     for outcome in read_staged(store).values():
         if without_login(outcome.job.source) != outcome.job.source:
             store.remove(staged_name(outcome.job.id))
-    new_ids = dict(_new_ids(catalogue))
+    files = (*archived_files(catalogue), *replaced_files(catalogue))
+    exposed = (file for file in files if without_login(file.source) != file.source)
+    new_ids = {file.id: file_id(without_login(file.source), file.pack) for file in exposed}
     if not new_ids:
         return catalogue
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import
@@ -46,20 +48,10 @@ def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
     remove_files(store, {row["id"] for row in rows}.difference(kept.values()), run)
 
     catalogue = load_catalogue(store)
-    rewrite_chunks(
-        catalogue, select_files(catalogue, is_in("id", new_ids) | is_in("duplicate_of", new_ids)), change, run
-    )
+    chunks = select_files(catalogue, is_in("id", new_ids) | is_in("duplicate_of", new_ids))
+    rewrite_chunks(catalogue, chunks, change, run)
     remove_indexes(store)
     catalogue = load_catalogue(store)
     sweep(store, catalogue)
     vacuum(store, catalogue)
     return load_catalogue(store)
-
-
-def _new_ids(catalogue: Catalogue) -> Iterator[tuple[str, str]]:
-    """Yield the id of each file with a password, also in a replaced chunk, and the id that it has without."""
-    for chunk in (*catalogue.chunks_with("files"), *catalogue.replaced):
-        with suppress(DamagedArchiveError, StaleArchiveError):  # a replaced chunk may have no files
-            for row in read_part(catalogue.store, "files", chunk, ("id", "source", "pack")).to_pylist():
-                if row["source"] and (source := without_login(row["source"])) != row["source"]:
-                    yield row["id"], file_id(source, row["pack"])

@@ -66,8 +66,7 @@ class Planner:
         skipped: Number of files that need no work.
         reassigned: Ids of files that need only the user's council, not another parse.
         superseded: Ids of the rows that say that a file could not be read, although it now can.
-        corrections_missing: Number of outdated files that are not parsed again, because that would undo corrections.
-        kept_for: The same by option, for those that would lose "a profile" or "OCR".
+        kept_for: What the run lacks → number of outdated files that are therefore not parsed again.
         moved: Id of a stored file that is gone → id of the duplicate that the run found.
         restored: Ids of files that are back at a location where other content had replaced them.
     """
@@ -83,7 +82,6 @@ class Planner:
     skipped: int = 0
     reassigned: list[str] = field(default_factory=list)
     superseded: list[str] = field(default_factory=list)
-    corrections_missing: int = 0
     kept_for: Counter[str] = field(default_factory=Counter)
     moved: dict[str, str] = field(default_factory=dict)
     restored: list[str] = field(default_factory=list)
@@ -131,9 +129,7 @@ class Planner:
             self.skipped += 1
             return
         self.known.add(job.id, job.pack)
-        if job.id in self.known.lacking_corrections:
-            self.corrections_missing += 1
-        elif option := self.known.lacking_option.get(job.id):
+        if option := self.known.lacking_option.get(job.id):
             self.kept_for[option] += 1
         else:
             done = self.staged.get(job.id)
@@ -205,8 +201,7 @@ class KnownFiles:
         from_older_parser: The outdated files that an older parser stored.
         outdated_in: Chunk → its number of outdated files.
         of_other_council: Source → its current files that print no council and do not yet have the user's.
-        lacking_corrections: Ids of outdated files whose corrections an earlier release applied but did not store.
-        lacking_option: Id of an outdated file → what it was parsed with and this run lacks: "a profile" or "OCR".
+        lacking_option: Id of an outdated file → what it was parsed with and this run lacks, such as "a profile".
         unread: Source → id of the row that says that it could not be read.
     """
 
@@ -249,7 +244,6 @@ class KnownFiles:
         self.of_other_council: dict[str, list[str]] = {}
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
-        self.lacking_corrections: set[str] = set()
         self.lacking_option: dict[str, str] = {}
         self.unread: dict[str, str] = {}
 
@@ -261,8 +255,6 @@ class KnownFiles:
                 self._add_content(row)
                 if not self._is_outdated(row):
                     self._add_current(row)
-                elif mark_in(row["version"], CORRECTED) and row["pack"] not in self._marks:
-                    self.lacking_corrections.add(row["id"])
                 elif option := self._missing_option(row):
                     self.lacking_option[row["id"]] = option
                 else:
@@ -306,6 +298,8 @@ class KnownFiles:
 
     def _missing_option(self, row: Mapping[str, Any]) -> str | None:
         """Name what a new parse would lack, so that its result would be poorer than the stored one."""
+        if mark_in(row["version"], CORRECTED) and row["pack"] not in self._marks:
+            return "corrections"  # an earlier release applied them, but did not store them
         if row["status"] != "parsed" or row["json"] in self._lost:
             return None
         if row["id"] in self._profiles and self._profiles[row["id"]] not in self._stored_profiles:

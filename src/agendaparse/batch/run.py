@@ -276,7 +276,7 @@ class BatchRun:
             finally:
                 self._finish()
             self._summary.skipped = plan.skipped
-            self._summary.corrections_missing = plan.corrections_missing
+            self._summary.corrections_missing = plan.kept_for.pop("corrections", 0)
             self._summary.kept_for = dict(plan.kept_for)
             self._summary.removed = tuple(plan.left_out)
             self._progress.skipped = plan.skipped

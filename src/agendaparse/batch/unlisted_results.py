@@ -21,15 +21,17 @@ def unlisted_files(catalogue: Catalogue, listed: Collection[str]) -> list[Archiv
     results = {pack: json_name(pack, version) for pack, version in stored_results(store) if pack not in listed}
     if not results:
         return []
-    files = {file.id: file for file in _replaced_files(catalogue) if file.pack in results}
+    files = {file.id: file for file in replaced_files(catalogue) if file.pack in results}
     located = {file.pack for file in files.values()}
     return [*files.values(), *(_file_of(store, pack, path) for pack, path in results.items() if pack not in located)]
 
 
-def _replaced_files(catalogue: Catalogue) -> Iterator[ArchivedFile]:
+def replaced_files(catalogue: Catalogue) -> Iterator[ArchivedFile]:
+    """Yield the files of the chunks that were replaced, and are still in the folder."""
+    columns = (*ArchivedFile._fields, "recorded")
     for chunk in sorted(catalogue.replaced):
         with suppress(SourceError):  # it may have no files, or be partly deleted
-            yield from map(file_of_row, read_part(catalogue.store, "files", chunk).to_pylist())
+            yield from map(file_of_row, read_part(catalogue.store, "files", chunk, columns).to_pylist())
 
 
 def _file_of(store: Store, pack: str, path: str) -> ArchivedFile:

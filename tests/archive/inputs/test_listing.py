@@ -1,7 +1,9 @@
 """A folder that cannot be listed is reported, and a listed file keeps the host of its URL."""
 
+import ftplib
 import os
 from pathlib import Path
+from unittest.mock import Mock
 from urllib.parse import urlsplit
 
 import fsspec
@@ -48,6 +50,19 @@ def test_a_subfolder_of_an_archive_never_looks_empty(locked):
     with pytest.raises(SourceError, match="Permission denied"):
         Store(str(locked)).all_names()
     assert not list(Store(str(locked)).names("missing"))
+
+
+def test_a_refusal_of_an_ftp_server_is_no_empty_folder(monkeypatch):
+    def entries(path):
+        if path == "/shut":
+            raise ftplib.error_perm("550 Not allowed")
+        return [(name, {"type": "dir"}) for name in ("empty", "shut")] if path == "/" else []
+
+    connection = Mock(mlsd=entries, dir=lambda path, callback: entries(path))
+    monkeypatch.setattr("fsspec.implementations.ftp.FTP", lambda **_: connection)
+    (found,) = find(["ftp://127.0.0.1/"])
+    assert (found.source, found.reason) == ("ftp://127.0.0.1/shut", "unreadable")
+    assert "550 Not allowed" in found.message
 
 
 class Hosted(MemoryFileSystem):

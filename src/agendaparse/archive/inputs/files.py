@@ -62,7 +62,7 @@ def is_bucket(filesystem: Any) -> bool:
 
 
 def list_files(
-    filesystem: Any, folder: str, on_error: Callable[[str, OSError], None], depth: float = math.inf
+    filesystem: Any, folder: str, on_error: Callable[[str, Exception], None], depth: float = math.inf
 ) -> Iterator[dict[str, Any]]:
     """Yield the details of the files below a folder. fsspec's own walk takes one that it cannot list for empty.
 
@@ -75,13 +75,16 @@ def list_files(
     if is_bucket(filesystem) and depth == math.inf:  # one listing, without a walk
         yield from filesystem.find(folder, detail=True).values()
         return
-    for info in filesystem.ls(folder, detail=True):
+    listing = filesystem.ls(folder, detail=True)
+    if not listing and "ftp" in protocols_of(filesystem):  # fsspec hides the server's refusal, so ask again
+        filesystem.ftp.dir(folder, lambda line: None)
+    for info in listing:
         if info["type"] != "directory":
             yield info
         elif depth and info["name"].rstrip("/") != folder.rstrip("/"):
             try:
                 yield from list_files(filesystem, info["name"], on_error, depth - 1)
-            except OSError as error:
+            except Exception as error:  # each filesystem has its own exceptions
                 on_error(info["name"], error)
 
 

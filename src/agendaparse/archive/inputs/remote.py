@@ -73,7 +73,7 @@ def _url_of(filesystem: Any, listed_url: str, path: str) -> str:
 
 
 def _list_remote(
-    filesystem: Any, path: str, url: str, on_error: Callable[[str, OSError], None]
+    filesystem: Any, path: str, url: str, on_error: Callable[[str, Exception], None]
 ) -> tuple[list[dict[str, Any]], bool]:
     """The fsspec details of the files that a glob, folder or single URL refers to, and whether it is a folder."""
     if GLOB_CHARS & set(path) and not filesystem.exists(path):

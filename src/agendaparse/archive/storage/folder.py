@@ -311,7 +311,7 @@ class Store:
         return []
 
 
-def _unless_gone(folder: str, error: OSError) -> None:
+def _unless_gone(folder: str, error: Exception) -> None:
     """Raise an error in listing a subfolder, unless that was deleted meanwhile."""
     if not isinstance(error, FileNotFoundError):
         raise error
