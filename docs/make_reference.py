@@ -26,7 +26,7 @@ from pydantic import BaseModel
 import agendaparse
 from agendaparse import models
 from agendaparse.cli import app
-from agendaparse.tabular.brief import CONTENT
+from agendaparse.tabular.definitions.schema import TABLES
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
 NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link
@@ -204,8 +204,8 @@ def frames() -> str:
     def listed(names: Sequence[str]) -> str:
         return ", ".join(f"`{name}`" for name in names)
 
-    rows = [(f"`{kind}`", listed(names)) for kind, names in CONTENT.items()]
-    return table(("records", "first columns"), rows)
+    rows = [(f"`{name}`", listed(definition.brief)) for name, definition in TABLES.items()]
+    return table(("table", "first columns"), rows)
 
 
 def regenerated(page: str) -> str:

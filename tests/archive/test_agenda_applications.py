@@ -53,23 +53,23 @@ def pack():
 
 
 def test_frames_and_displays(pack):
-    frame = pack.to_frame("agenda_applications", tidy=True)
+    frame = pack.to_frame("agenda_applications", brief=False)
     assert frame[["site", "item_number"]].to_numpy().tolist() == [["4 Mill Lane", "2"], ["9 Ash Road", "2"]]
-    assert pack.agenda.to_frame().columns[-1] == "applications"
+    assert pack.agenda[1].applications.to_frame().site.tolist() == ["4 Mill Lane", "9 Ash Road"]
     assert "9 Ash Road" in str(pack).partition("Applications on the agenda")[2]
     assert sites(agendaparse.AgendaPack.model_validate_json(pack.to_json())) == sites(pack)
 
 
-@pytest.mark.parametrize("tidy", [False, True])
-def test_an_empty_frame_says_where_they_are(pack, tidy):
+@pytest.mark.parametrize("brief", [False, True])
+def test_an_empty_frame_says_where_they_are(pack, brief):
     with pytest.warns(AgendaParseWarning, match="agenda_applications") as caught:
-        assert pack.to_frame("applications", tidy=tidy).empty
+        assert pack.to_frame("applications", brief=brief).empty
     assert [warning.filename for warning in caught] == [__file__]
 
 
 def test_an_exempt_item_marks_its_applications():
     pack = agendaparse.parse_text(f"{agenda(PORCH)}\n\nEXEMPT ITEMS\n\n4. {GARAGE}")
-    assert pack.to_frame("agenda_applications").exempt.tolist() == [False, True]
+    assert pack.to_frame("agenda_applications", brief=False).exempt.tolist() == [False, True]
 
 
 def test_exports(pack, tmp_path):

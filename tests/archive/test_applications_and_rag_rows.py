@@ -102,8 +102,8 @@ def test_periods_side_by_side():
 def test_the_applicant_is_in_both_frames():
     pytest.importorskip("pandas")
     report = m.Report(title="4 Mill Lane", applications=(m.Application(reference="B", applicant="Ms A Roe"),))
-    for tidy in (False, True):
-        assert list(pack(reports=(report,)).to_frame("applications", tidy=tidy)["applicant"]) == ["Ms A Roe"]
+    for brief in (False, True):
+        assert list(pack(reports=(report,)).to_frame("applications", brief=brief)["applicant"]) == ["Ms A Roe"]
 
 
 def test_the_documented_query_finds_outstanding_actions_without_a_grade(tmp_path):

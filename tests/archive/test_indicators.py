@@ -39,7 +39,7 @@ def test_an_earlier_report_that_is_added_later_joins_the_history(tmp_path):
     }
     assert {row["indicator_id"] for row in rows} == {row["id"] for row in rows if row["ref"] == "H1"}
     assert history.ref == "H4"
-    assert list(history.to_frame().gap) == [-15_000, 5_000]
+    assert list(history.to_frame(brief=False).gap) == [-15_000, 5_000]
     assert [label.get_text() for label in history.plot().get_xticklabels()] == ["30 Jun 2030", "31 Dec 2030"]
 
 

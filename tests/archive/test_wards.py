@@ -42,7 +42,7 @@ def test_a_view_has_the_ward_of_the_time(archive, view):
 
 def test_frames_and_the_notebook_show_the_ward():
     pack = agendaparse.parse_text(agenda("7 May 2030", "Alder Holt"))
-    assert list(pack.to_frame("members", tidy=True)["ward"]) == ["Alder Holt", "Quay"]
+    assert list(pack.to_frame("members", brief=False)["ward"]) == ["Alder Holt", "Quay"]
     assert "Alder Holt" in pack._repr_html_()
 
 

@@ -5,7 +5,6 @@ import datetime as dt
 import pytest
 
 from agendaparse import AgendaPack, MinuteItem, Minutes, RagRow, RagTable, Report, Resolution, Source, Table, Where
-from agendaparse.archive.export.sheet_columns import sheet_columns
 from agendaparse.tabular.definitions.schema import TABLES
 
 pytestmark = pytest.mark.extended
@@ -54,11 +53,12 @@ def cells_under(sheet, header):
     return next(cells for first, *cells in sheet.columns if first.value == header)
 
 
-def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
+def test_ids_and_empty_columns_are_hidden_and_the_order_is_that_of_a_frame(book):
     sheet = book["resolutions"]
-    assert list(visible_widths(sheet)) == ["text", "kind", "basis", "file", "minute_number", "minute_title"]
-    assert [cell.value for cell in sheet[1]][-7:-3] == ["file", "first_line", "last_line", "page_file"]
-    assert sheet[1][-1].value == sheet_columns(TABLES["votes"], [])[-1].header == "warning_codes"
+    assert list(visible_widths(sheet)) == ["number", "title", "text", "kind", "basis", "file"]
+    assert [cell.value for cell in sheet[1]] == [
+        name for name in TABLES["resolutions"].frame_columns if name != "citation"
+    ]
     assert "position" not in visible_widths(book["minutes"])
     assert "pounds" not in visible_widths(book["decisions"])  # its lists are empty
 
@@ -95,7 +95,7 @@ def test_text_stays_text_and_figures_are_numbers(book):
     assert [cell.alignment.horizontal for cell in sheet[2][:2]] == ["left", "right"]
     assert sheet["A2"].data_type == cells_under(book["rag_rows"], "ref_raw")[2].data_type == "s"
     assert sheet["D2"].number_format == '"£"#,##0.0"k"'
-    assert cells_under(book["resolutions"], "minute_number")[0].value == "1.10"
+    assert cells_under(book["resolutions"], "number")[0].value == "1.10"
     assert cells_under(book["rag_rows"], "due_date")[0].value == dt.datetime(2031, 3, 31)
 
 

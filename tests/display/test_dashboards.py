@@ -53,9 +53,10 @@ def test_counting_an_unknown_aspect_is_an_error_that_names_the_others(pack):
 
 def test_frames_end_with_the_aspects(pack):
     pytest.importorskip("pandas")
-    frame = pack.rag_frame()
+    frame = pack.rag_tables.to_frame(brief=False)
     assert list(frame.columns[-2:]) == ["rating_cost", "rating_time"]
     assert list(frame.title[frame.rating_cost == "red"]) == ["Pier"]
+    assert pack.to_frame("rag_rows", brief=False).iloc[:, -2:].equals(frame.iloc[:, -2:])
 
 
 def test_plots_draw_each_aspect(pack):
@@ -82,4 +83,4 @@ def test_an_undated_paper_is_not_named_after_one_of_its_tables(pack):
 def test_a_project_with_other_ratings_is_no_repeat():
     pytest.importorskip("pandas")
     text = "Project | Cost | Time\nPier | Red | Green\n\nAlso:\n\nProject | Scope | Quality\nPier | Green | Red"
-    assert len(agendaparse.parse_text(text).rag_frame(repeats=False)) == 2
+    assert len(agendaparse.parse_text(text).to_frame("rag_rows")) == 2

@@ -141,5 +141,5 @@ def test_a_table_has_as_many_names_as_its_longest_row():
 
 
 def test_a_frame_keeps_the_label_of_a_clause_apart_from_that_of_its_page():
-    clause = RecordTuple(example.clauses()).to_frame().iloc[0]
+    clause = RecordTuple(example.clauses()).to_frame(brief=False).iloc[0]
     assert (clause.label, clause.page, clause.page_label) == ("a", 3, "1")

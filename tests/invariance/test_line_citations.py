@@ -87,8 +87,8 @@ def test_a_value_from_a_model_cites_lines(tmp_path):
 def test_lines_reach_frames_chunks_and_the_terminal(tmp_path):
     (path := tmp_path / "minutes.txt").write_text(TEXT)
     pack = agendaparse.parse(path)
-    for name, tidy in (("resolutions", False), ("decisions", True)):
-        frame = pack.to_frame(name, tidy=tidy)
+    for name in ("resolutions", "decisions"):
+        frame = pack.to_frame(name, brief=False)
         assert list(zip(frame["first_line"], frame["last_line"], strict=True)) == lines_with(TEXT, DECISION)
     (ferry,) = (chunk.metadata for chunk in pack.chunks() if chunk.metadata["item_title"] == "Ferry")
     assert (ferry["first_line"], ferry["last_line"]) == (13, 17)

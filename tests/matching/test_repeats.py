@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from agendaparse import AgendaPack, AgendaParseWarning, RagRow, RagTable, Report, Source, UsageError
+from agendaparse import AgendaPack, RagRow, RagTable, Report, Source, UsageError
 from agendaparse.display.plots import plot_rag_bars, plot_status_timeline
 from agendaparse.matching import repeats as repeats_module
 from agendaparse.matching.repeats import find_repeats
@@ -57,31 +57,29 @@ def test_the_tables_of_two_packs_do_not_repeat_each_other():
     assert not find_repeats([table("Pier", RISKS), table("Pier", RISKS)])
 
 
+def marked(pack):
+    return pack.rag_tables.to_frame(repeats=True, brief=False).is_repeat
+
+
 @pytest.mark.needs("pandas")
-@pytest.mark.parametrize("to_frame", [PACK.rag_frame, PACK.rag_tables.to_frame])
-def test_a_frame_marks_repeats_and_warns_until_the_caller_chooses(to_frame):
-    with pytest.warns(AgendaParseWarning, match="1 indicator printed twice.*repeats=False") as warned:
-        frame = to_frame()
-    assert warned[0].filename == __file__
-    assert frame.is_repeat.tolist() == [True, False, False, False]
-    assert list(frame)[-2:] == ["is_repeat", "summary_table"]
-    assert frame.equals(to_frame(repeats=True))
+def test_a_frame_keeps_and_marks_repeats_only_if_it_is_asked_to():
+    assert (len(PACK.rag_tables.to_frame()), len(PACK.rag_tables.to_frame(repeats=True))) == (3, 4)
+    assert marked(PACK).tolist() == [True, False, False, False]
 
 
 def test_the_fuller_row_gains_what_only_the_summary_prints():
-    frames = PACK.rag_frame(repeats=False), PACK.rag_tables.to_frame(repeats=False), PACK.to_frame("rag_rows")
-    for frame in frames:
+    for frame in (PACK.rag_tables.to_frame(brief=False), PACK.to_frame("rag_rows", brief=False)):
         reds = frame.loc[frame.status == "red", ["actual_value", "direction", "summary_table"]]
         assert reds.to_numpy().tolist() == [[9, "worsening", "Pier"]]
 
 
-def test_a_frame_without_repeats_does_not_warn():
-    assert not pack_of(OVERVIEW).rag_frame().is_repeat.any()
+def test_a_frame_without_repeats_marks_none():
+    assert not marked(pack_of(OVERVIEW)).any()
 
 
 def test_only_rag_tables_take_the_option():
     with pytest.raises(UsageError, match="only to a list of RAG tables"):
-        PACK.reports.to_frame(repeats=False)
+        PACK.reports.to_frame(repeats=True)
 
 
 def test_the_headline_says_what_it_counts():
@@ -105,14 +103,16 @@ def test_a_timeline_has_one_line_for_an_indicator():
 
 def test_the_rows_of_a_lone_report_have_its_meeting():
     pack = pack_of(EXCEPTIONS)
-    assert pack.rag_frame()[["committee", "date"]].to_numpy().tolist() == [["Cabinet", dt.date(2030, 11, 4)]]
+    assert pack.to_frame("rag_rows")[["committee", "meeting_date"]].to_numpy().tolist() == [
+        ["Cabinet", dt.datetime(2030, 11, 4)]
+    ]
 
 
 def test_an_indicator_that_is_printed_three_times_is_counted_once():
     pack = pack_of(table("Reds", "Cost overrun", lead="Ash"), OVERVIEW, EXCEPTIONS)
     assert "3 RAG rows (1 printed twice or more, counted once)" in str(pack)
-    assert pack.rag_frame(repeats=True).is_repeat.sum() == 2
-    for frame in (pack.rag_frame(repeats=False), pack.to_frame("rag_rows")):
+    assert marked(pack).sum() == 2
+    for frame in (pack.rag_tables.to_frame(brief=False), pack.to_frame("rag_rows", brief=False)):
         reds = frame.loc[frame.status == "red", ["lead", "direction", "actual_value"]]
         assert reds.to_numpy().tolist() == [["Ash", "worsening", 9]]
     assert [label.get_text() for label in plot_rag_bars(pack).get_yticklabels()] == ["Pier"]
@@ -125,7 +125,7 @@ def test_one_exception_does_not_join_the_rows_of_two_services():
 
 def test_three_tables_of_one_form_are_not_one_table():
     pack = pack_of(*(table(service, "Cost overrun") for service in ("Pier", "Depot", "Baths")))
-    assert not pack.rag_frame(repeats=True).is_repeat[1:].any()
+    assert not marked(pack)[1:].any()
 
 
 @pytest.mark.parametrize(("fields", "count"), [({}, 0), ({"actual": "9"}, 2)])

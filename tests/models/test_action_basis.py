@@ -21,11 +21,10 @@ def test_older_json_has_a_cue():
     assert action.basis == "cue"
 
 
-@pytest.mark.parametrize("tidy", [False, True])
-def test_a_frame_has_it(tidy):
+def test_a_frame_has_it():
     pytest.importorskip("pandas")
     pack = agendaparse.parse(PAPER)
-    for frame in (pack.to_frame("actions", tidy=tidy), pack.minutes[0].actions().to_frame(tidy=tidy)):
+    for frame in (pack.to_frame("actions", brief=False), pack.minutes[0].actions().to_frame(brief=False)):
         assert list(frame["basis"]) == ["cue", "narrative"]
 
 

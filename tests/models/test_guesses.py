@@ -15,7 +15,7 @@ PACK = pack()
 @pytest.mark.parametrize(
     ("owner", "name", "call"),
     [
-        (PACK, "decisions", 'pack.to_frame("decisions", brief=True)'),
+        (PACK, "decisions", 'pack.to_frame("decisions")'),
         (PACK.rag_tables, "plot", "plot_rag_bars(tables)"),
         (PACK.rag_tables, "rows", "[0].rows for the first RagTable"),
         (PACK.minutes, "decisions", "[0].decisions for the first Minutes"),

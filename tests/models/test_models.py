@@ -266,10 +266,10 @@ class TestConveniences:
 
     def test_rag_frame(self) -> None:
         pytest.importorskip("pandas", reason="to_frame() needs pandas")
-        frame = example.rag_table().to_frame()
+        frame = example.rag_table().to_frame(brief=False)
         assert list(frame["ref"]) == ["P 1", "P 2", "P 3"]
         assert list(frame["page"]) == [3, 3, 3]
-        assert list(m.RagTable().to_frame().columns) == list(frame.columns)
+        assert list(m.RagTable().to_frame()) == list(example.rag_table().to_frame())
 
     def test_rag_frame_without_pandas(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setitem(sys.modules, "pandas", None)

@@ -106,7 +106,7 @@ def test_lower_is_better(target, tolerance, cells, expected):
 
 def test_a_frame_has_dates_and_numbers_and_no_gap_between_different_units():
     rows = [RagRow(due="May 2031", target="98%", actual="80.9%"), RagRow(target="4 mins", actual="200 secs")]
-    frame = RagTable(rows=rows).to_frame()
+    frame = RagTable(rows=rows).to_frame(brief=False)
     assert list(frame.due_date > "2031-05-30") == [True, False]
     assert list(frame.actual_unit) == ["%", "seconds"]
     assert list(frame.gap.dropna()) == [-17.1]

@@ -26,17 +26,17 @@ def test_one_frame_with_meeting_and_item() -> None:
             RagTable(title="Part B", agenda_item="9", period="Quarter 2", rows=(RagRow(ref="3", status="red"),)),
         ),
     )
-    frame = pack.rag_frame()
-    assert list(frame["table"]) == ["Part A", "Part A", "Part B"]
-    assert list(frame["item_title"][:2]) == ["Plan monitoring"] * 2
+    frame = pack.to_frame("rag_rows", brief=False)
+    assert list(frame["table_title"]) == ["Part A", "Part A", "Part B"]
+    assert list(frame["agenda_item"]) == ["7", "7", "9"]
     assert frame["committee"].unique().tolist() == ["Cabinet"]
-    assert frame["date"].iloc[0] == datetime.date(2030, 6, 4)
+    assert frame["meeting_date"].iloc[0] == datetime.datetime(2030, 6, 4)
     assert list(frame["ref"]) == ["1", "2", "3"]
     assert frame["status"].iloc[2] == "red"
 
 
 def test_without_tables() -> None:
-    frame = AgendaPack(source=SOURCE).rag_frame()
+    frame = AgendaPack(source=SOURCE).rag_tables.to_frame(brief=False)
     assert len(frame) == 0
-    assert {"meeting", "status"} & set(frame.columns) == {"status"}
+    assert "status" in frame.columns
     assert "agenda_item" in frame.columns

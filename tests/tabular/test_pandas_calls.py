@@ -4,11 +4,9 @@ An empty column hides the type of its cells, so the rows of an archive's tables 
 """
 
 import io
-import json
 import pickle
 import sqlite3
 from contextlib import closing
-from types import SimpleNamespace
 
 import pandas as pd
 import pyarrow as pa
@@ -20,7 +18,6 @@ from agendaparse import AgendaPack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.storage.memory import MemoryStore
-from agendaparse.exporters.frames import table_frame
 from agendaparse.models.lists import RecordTuple
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.grouping import group_by
@@ -50,16 +47,11 @@ def check_ordinary_calls(frame):
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize("tidy", [False, True])
 @pytest.mark.parametrize("name", TABLES)
-def test_the_frame_of_every_table(monkeypatch, name, tidy):
+def test_the_frame_of_every_table(monkeypatch, name):
     monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    pack = SimpleNamespace(
-        minutes=(), agenda=(), reports=(), _tables={name: TableReader(name, load_catalogue(MemoryStore()))}
-    )
-    frame = table_frame(pack, name, tidy=tidy)
-    if name == "files" and not tidy:  # only an archive records these times, and only its tidy frames are to be saved
-        frame = frame.drop(columns=["recorded", "added"])
+    frame = TableReader(name, load_catalogue(MemoryStore())).to_frame(brief=False)
+    assert list(frame) == list(TABLES[name].frame_columns)
     check_ordinary_calls(frame)
 
 
@@ -79,6 +71,7 @@ def filled_pack():
     table = values["rag_tables"][0]
     table["period"] = table["rows"][0]["history"][0]["period"] = "Q1 2031/32"
     table["rows"][0].update(target=">95%", actual="<97%")
+    table["rows"][0]["history"][0].update(target=">95%", actual="<97%")
     values["rag_tables"] = [table, table]
     for section in values["sections"]:
         section["quality"] = {"needs_review": True, "coverage": 0.5, "reasons": ["no-text-layer"]}
@@ -93,55 +86,28 @@ def cited_fully(value):
     return list(map(cited_fully, value)) if isinstance(value, list | tuple) else value
 
 
+NOT_IN_RECORD = {"Attendance": ["party", "ward"], "WorkPlanEntry": ["decision_taker", "lead_officer"]}
 EXAMPLES = group_by(records_in(filled_pack()), lambda record: type(record).__name__)
 
 
 @pytest.mark.extended
-@pytest.mark.filterwarnings("ignore:The frame has extra rows")
 @pytest.mark.parametrize("name", [name for name in EXAMPLES if name != "RagRow"])  # a table's frame is of its rows
 def test_the_frame_of_every_list_of_records(name):
-    check_ordinary_calls(RecordTuple(EXAMPLES[name]).to_frame().drop_duplicates())
+    frame = RecordTuple(EXAMPLES[name]).to_frame(brief=False)
+    check_ordinary_calls(frame.drop(columns=NOT_IN_RECORD.get(name, [])).drop_duplicates())
 
 
 def test_the_sums_of_a_decision_are_a_tuple_that_sqlite_stores_as_json(monkeypatch):
     monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    frame = TableReader("decisions", load_catalogue(MemoryStore())).to_frame("pounds", tidy=True)
+    frame = TableReader("decisions", load_catalogue(MemoryStore())).to_frame("pounds")
     assert frame.pounds[0] == (1.5,) * 4
     with closing(sqlite3.connect(":memory:")) as database:
         frame.to_sql("saved", database)
         assert database.execute("select pounds from saved").fetchall() == [("[1.5, 1.5, 1.5, 1.5]",), (None,)]
 
 
-@pytest.mark.parametrize("name", ["decisions", "rag_rows", "resolutions"])
-def test_sqlite_gets_the_lists_of_an_archives_plain_frame_as_json(monkeypatch, name):
-    monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    reader = TableReader(name, load_catalogue(MemoryStore()))
-    frame = reader.to_frame()
-    lists = [field.name for field in reader.about.schema if pa.types.is_nested(field.type)]
-    with closing(sqlite3.connect(":memory:")) as database:
-        frame[lists].iloc[::-1].to_sql("saved", con=database, index=False)
-        empty, full = database.execute("select * from saved")
-    assert list(map(json.loads, full)) == json.loads(json.dumps([reader.rows()[0][column] for column in lists]))
-    assert set(empty) == {None}
-    assert list(frame.dtypes) == [pd.ArrowDtype(kind) for kind in reader.about.schema.types]
-
-
-@pytest.mark.parametrize("name", ["decisions", "rag_rows"])
-def test_a_frame_with_lists_is_pandas_own(monkeypatch, name):
-    monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    reader = TableReader(name, load_catalogue(MemoryStore()))
-    frame = reader.to_frame()
-    plain = reader.to_arrow().to_pandas(types_mapper=pd.ArrowDtype)
-    assert (type(frame), frame.to_csv()) == (pd.DataFrame, plain.to_csv())
-    assert b"agendaparse.display" not in pickle.dumps(frame)
-    pd.testing.assert_frame_equal(pickle.loads(pickle.dumps(frame)), frame)
-    pd.testing.assert_frame_equal(frame, plain)
-    assert repr(frame.values.tolist()) == repr(plain.values.tolist())
-    assert b"agendaparse.display" not in pickle.dumps(frame.T)
-
-
 def test_the_sums_of_a_row_add_up_to_a_number(monkeypatch):
     monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
-    frame = TableReader("decisions", load_catalogue(MemoryStore())).to_frame().head(1)
-    totals = frame.apply(lambda row: row.pounds.sum(), axis=1)
+    frame = TableReader("decisions", load_catalogue(MemoryStore())).to_frame("pounds").head(1)
+    totals = frame.pounds.map(sum)
     assert (totals.dtype, totals.tolist()) == (float, [6.0])

@@ -54,10 +54,7 @@ def records_of(pack, table):
 
 
 def frames_of(pack, table):
-    frames = [records_of(pack, table).to_frame(), pack.to_frame(table), pack.to_frame(table, tidy=True)]
-    if table == "rag_rows":
-        frames += [pack.rag_frame(), pack.rag_tables.to_frame()]
-    return frames
+    return [records_of(pack, table).to_frame(brief=False), pack.to_frame(table, brief=False)]
 
 
 @pytest.mark.extended
@@ -92,11 +89,11 @@ def test_a_value_in_the_wrong_case_gives_a_warning(pack):
     assert not rows.where(lead="Nobody")
 
 
-def test_a_row_of_a_frame_has_evidence_unless_it_is_tidy(pack):
-    frame = pack.to_frame("agenda")
+def test_a_row_of_a_frame_has_evidence_unless_it_is_brief(pack):
+    frame = pack.to_frame("agenda", brief=False).drop(columns="file")  # which would be its caption
     assert show_evidence(PAPER, frame.head(1)).tobytes() == show_evidence(PAPER, pack.agenda[0].where[0]).tobytes()
-    with pytest.raises(UsageError, match="a tidy frame"):
-        show_evidence(PAPER, pack.to_frame("agenda", tidy=True).iloc[0])
+    with pytest.raises(UsageError, match="a brief frame"):
+        show_evidence(PAPER, pack.to_frame("agenda").iloc[0])
 
 
 def test_choosing_a_known_council_reads_no_rows(pack):

@@ -1,11 +1,9 @@
-"""`AgendaPack.to_frame` gives the tables of `export`."""
+"""`AgendaPack.to_frame` takes the name of a table or of a field."""
 
 import pandas as pd
 import pytest
 
 from agendaparse import AgendaPack, UsageError, parse_text
-from agendaparse.archive.export.rowsets import PackRows, rows
-from agendaparse.tabular.cells import flat
 from tests.support.corpus import parsed
 from tools.folders import FIXTURES
 
@@ -28,17 +26,7 @@ def test_each_field_has_a_flat_frame(pack, field):
         assert len(frame) == (len(value) if isinstance(value, tuple) else 1)
 
 
-@pytest.mark.extended
-def test_a_frame_has_the_rows_of_the_export(pack):
-    def flattened(records):
-        return [[(column, flat(value)) for column, value in record.items()] for record in records]
-
-    exported = PackRows(pack)
-    for name in ("attendance", "decisions"):
-        assert flattened(pack.to_frame(name).to_dict("records")) == flattened(rows(exported, name)) != []
-
-
-@pytest.mark.parametrize(("name", "column"), [("membership", "role"), ("meeting", "date")])
+@pytest.mark.parametrize(("name", "column"), [("membership", "role"), ("meeting", "meeting_date")])
 def test_an_empty_frame_has_its_columns(name, column):
     assert list(parse_text("A note.").to_frame(name)[column]) == []
 

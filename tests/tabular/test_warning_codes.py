@@ -29,18 +29,18 @@ def pack():
     return agendaparse.parse_text(TEXT)
 
 
-@pytest.mark.parametrize("form", [{}, {"tidy": True}, {"brief": True}], ids=str)
+@pytest.mark.parametrize("form", [{}, {"brief": False}], ids=str)
 @pytest.mark.parametrize("name", TABLES)
 def test_a_table_has_the_warnings_of_its_minute(pack, name, form):
     frame = pack.to_frame(name, **form)
-    lines = pack.to_frame(name).first_line
+    lines = pack.to_frame(name, brief=False).first_line
     first, last = pack.minutes[0].items[1].where[0].lines
     expected = [CODE if first <= line <= last else "" for line in lines]
     assert frame.warning_codes.tolist() == expected
     assert set(expected) == {CODE, ""}
 
 
-@pytest.mark.parametrize("form", [{}, {"tidy": True}, {"brief": True}], ids=str)
+@pytest.mark.parametrize("form", [{}, {"brief": False}], ids=str)
 def test_a_list_has_them_too(pack, form):
     for item, expected in zip(pack.minutes[0].items[1:], (CODE, ""), strict=True):
         votes = RecordTuple([item.motions[0].vote])
@@ -50,10 +50,10 @@ def test_a_list_has_them_too(pack, form):
 
 
 @pytest.mark.parametrize("brief", [False, True])
-def test_a_record_without_its_pack_has_no_such_column(pack, brief):
+def test_a_record_without_its_pack_has_a_missing_value(pack, brief):
     item = pack.minutes[0].items[1]
     loaded = type(item).model_validate_json(item.model_dump_json())
-    assert "warning_codes" not in loaded.motions.to_frame(brief=brief)
+    assert loaded.motions.to_frame(brief=brief).warning_codes.isna().tolist() == [True]
     assert "warning_codes" in item.motions[:0].to_frame(brief=brief)
 
 
@@ -65,15 +65,15 @@ def test_each_code_is_given_once_and_a_note_is_not(pack):
 
 
 def test_diagnostics_join_to_their_minute(pack):
-    joined = pack.to_frame("diagnostics").merge(pack.to_frame("minutes"), left_on="minute", right_on="id")
+    diagnostics, minutes = (pack.to_frame(name, brief=False) for name in ("diagnostics", "minutes"))
+    joined = diagnostics.merge(minutes, left_on="minute", right_on="id")
     assert joined[["code", "number"]].to_numpy().tolist() == [[CODE, "12"]]
 
 
 @pytest.mark.parametrize("text", [TEXT, TEXT.replace("(4)", "(3)")], ids=["a warning", "none"])
-@pytest.mark.parametrize("form", [{}, {"tidy": True}, {"brief": True}], ids=str)
+@pytest.mark.parametrize("form", [{}, {"brief": False}], ids=str)
 def test_ordinary_pandas_calls_work(text, form, tmp_path):
     frame = agendaparse.parse_text(text).to_frame("motions", **form)
-    frame = frame.drop(columns=["bbox", "struck"], errors="ignore")  # a plain table's lists
     flagged = frame.warning_codes.ne("").sum()
     assert len(pd.concat([frame, frame]).drop_duplicates()) == len(frame.sort_values("warning_codes")) == 2
     assert frame.groupby("warning_codes", dropna=False).size().sum() == 2

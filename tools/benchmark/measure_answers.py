@@ -33,7 +33,7 @@ def stored_results(archive: Archive) -> Work:
 
 def pack_frames(archive: Archive) -> Work:
     packs = list(archive.packs())
-    return lambda: [pack.to_frame(name, tidy=True) for pack in packs for name in TABLES]
+    return lambda: [pack.to_frame(name, brief=True) for pack in packs for name in TABLES]
 
 
 def list_frames(archive: Archive) -> Work:
@@ -48,17 +48,17 @@ def printed_frames(archive: Archive) -> Work:
     return lambda: [block.table.to_frame() for block in blocks if block.table]
 
 
-def raw_frames(archive: Archive) -> Work:
+def council_frames(archive: Archive) -> Work:
     council = mode(row["council"] for row in archive.tables.files.rows("council") if row["council"])
     return lambda: [archive.tables[name].where(council=council).to_frame() for name in TABLES]
 
 
-def tidy_frames(archive: Archive) -> Work:
-    return lambda: [archive.tables[name].to_frame(tidy=True) for name in TABLES]
+def brief_frames(archive: Archive) -> Work:
+    return lambda: [archive.tables[name].to_frame(brief=True) for name in TABLES]
 
 
-def all_tidy_frames(archive: Archive) -> Work:
-    return lambda: [table.to_frame(tidy=True) for table in archive.tables.values()]
+def all_brief_frames(archive: Archive) -> Work:
+    return lambda: [table.to_frame(brief=True) for table in archive.tables.values()]
 
 
 def search_index(archive: Archive) -> Work:
@@ -82,9 +82,9 @@ CASES = {
         pack_frames,
         list_frames,
         printed_frames,
-        raw_frames,
-        tidy_frames,
-        all_tidy_frames,
+        council_frames,
+        brief_frames,
+        all_brief_frames,
         search_index,
         searches,
         workbook,

@@ -1,16 +1,76 @@
-"""The methods of a pack that need the optional `archive` dependencies. This module can be imported without them."""
+"""The methods of a pack that may need the optional `archive` dependencies. This module can be imported without them."""
 
 from __future__ import annotations
 
 import os
+from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.models import AgendaPack
+from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
+from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.list_frames import LISTS, list_frame, pack_frame, records_of
+from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
+from agendaparse.utils.advice import warn_caller
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
+    import pandas as pd
+
     from agendaparse.archive.query.search import SearchResults
+    from agendaparse.archive.query.tables import TableReader
+
+
+_FIELDS_WITHOUT_TABLE: Final[dict[str, type[Model]]] = {
+    "source": Source,
+    "meeting": Meeting,
+    "quality": Quality,
+    "corrections": Correction,
+}
+
+
+def frame(pack: AgendaPack, name: str, *, brief: bool) -> pd.DataFrame:
+    """See `AgendaPack.to_frame`."""
+    import_pandas()  # if it is missing, say so first
+    if name in _FIELDS_WITHOUT_TABLE:
+        value = getattr(pack, name) or ()
+        return list_frame(_FIELDS_WITHOUT_TABLE[name], [value] if isinstance(value, Model) else value, brief=brief)
+    table = TABLE_OF_FIELD.get(name, name)
+    if table not in TABLES:
+        names = [*TABLES, *TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE]
+        raise UsageError(f"There is no table {name!r}.", remedy=suggest_tables(name, names))
+    if table == "applications" and not records_of(pack, table) and records_of(pack, "agenda_applications"):
+        warn_caller(NO_DECIDED_APPLICATIONS)
+    if brief and table in LISTS:
+        return pack_frame(pack, table)
+    with archive_needed(_what_needs_archive(table)):
+        from agendaparse.archive.query.frames import table_frame
+
+        reader = _tables_of(pack)[table]
+    return table_frame(reader, brief=brief)
+
+
+def _what_needs_archive(table: str) -> str:
+    """The start of the error for a missing library, with the call that works without it if there is one."""
+    if table in LISTS:
+        return f"to_frame({table!r}) and the frames of lists need only pandas, but the ids that brief=False adds"
+    linked = f"Tables that link records, such as {table!r},"
+    if table == "decisions":
+        return f"For the decisions in minutes, to_frame('resolutions') needs only pandas. {linked}"
+    return linked
+
+
+def _tables_of(pack: AgendaPack) -> dict[str, TableReader]:
+    """The tables of an archive that has only this pack. They are built once and kept on the pack, which is frozen."""
+    from agendaparse.archive.export.rowsets import linked_tables
+
+    tables: dict[str, TableReader] | None = getattr(pack, "_tables", None)
+    if tables is None:
+        tables = linked_tables([pack.model_copy()])  # a shallow copy, so that the tables do not keep the pack alive
+        object.__setattr__(pack, "_tables", tables)
+    return tables
 
 
 def search(pack: AgendaPack, words: str, kind: str | None, limit: float | None) -> SearchResults:
@@ -20,10 +80,12 @@ def search(pack: AgendaPack, words: str, kind: str | None, limit: float | None) 
     return search_pack(pack, words, kind, limit)
 
 
-def export(pack: AgendaPack, path: str | os.PathLike[str], to: str | None, *, bom: bool) -> list[Path]:
+def export(
+    pack: AgendaPack, path: str | os.PathLike[str], to: str | None, *, bom: bool, tables: str | Sequence[str] | None
+) -> list[Path]:
     """See `AgendaPack.export`."""
     with archive_needed():
         from agendaparse.archive.export.formats import exporter_for
         from agendaparse.archive.export.rowsets import PackRows
-    write = exporter_for(path, to, bom=bom)
+    write = exporter_for(path, to, bom=bom, tables=tables)
     return write(PackRows(pack))

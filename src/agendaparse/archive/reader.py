@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import math
 import os
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -358,27 +358,35 @@ class Archive(ArchiveResult):
         return archive_chunks(self.tables, max_chars)
 
     @checks_types()
-    def export(self, path: str | os.PathLike[str], to: str | None = None, *, bom: bool = False) -> list[Path]:
-        """Write all its tables as an Excel workbook, CSV files or a database, as the command `export` does.
+    def export(
+        self,
+        path: str | os.PathLike[str],
+        to: str | None = None,
+        *,
+        tables: str | Sequence[str] | None = None,
+        bom: bool = False,
+    ) -> list[Path]:
+        """Write its tables as an Excel workbook, CSV files or a database, as the command `export` does.
 
         Args:
             path: The file, which is replaced if it exists, or the folder for CSV files. A database with tables or
                 changes of your own is kept as `NAME.bak`, with a warning.
             to: "excel", "csv", "sqlite", "jsonl" or "chunks". By default the suffix of `path` chooses the format, and a
                 path without a suffix is a folder of CSV files.
+            tables: Write only these, in this order, and no printed tables.
             bom: Start each CSV file with a byte order mark, without which Excel misreads "£".
 
         Returns:
             The files written.
 
         Raises:
-            UsageError: The format is unknown, or a library that it needs is not installed.
+            UsageError: The format or a table is unknown, or a library that it needs is not installed.
             SourceError: A file cannot be written.
         """
         from agendaparse.archive.export.formats import exporter_for  # slow to import for a query
         from agendaparse.archive.export.rowsets import ArchiveRows
 
-        write = exporter_for(path, to, bom=bom)
+        write = exporter_for(path, to, bom=bom, tables=tables)
         return write(ArchiveRows(self))
 
     @checks_types()

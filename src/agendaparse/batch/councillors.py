@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 
 from agendaparse.archive.councillors.listing import CouncillorList
-from agendaparse.archive.councillors.matching import Term
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch.jobs import Setup
 from agendaparse.errors import UsageError
 from agendaparse.tabular.names import canonical_name, normalise_name
+from agendaparse.tabular.people.councillors import Term
 
 
 def store_list(terms: dict[str, list[Term]], setup: Setup, sources: Collection[str], link: Callable[[], int]) -> None:

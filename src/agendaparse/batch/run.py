@@ -10,7 +10,6 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from agendaparse.archive.councillors.matching import Term
 from agendaparse.archive.councillors.unmatched import unmatched_councillors
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import (
@@ -58,6 +57,7 @@ from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
+from agendaparse.tabular.people.councillors import Term
 
 if TYPE_CHECKING:
     from agendaparse.batch.model import WaitingFiles

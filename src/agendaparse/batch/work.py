@@ -11,11 +11,11 @@ from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from agendaparse.archive.identities import aliases_of
 from agendaparse.archive.inputs.files import without_login
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import LinkState
-from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue

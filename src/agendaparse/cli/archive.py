@@ -106,6 +106,10 @@ def export(
             help="The file or folder to write. [default: named after the source]",
         ),
     ] = None,
+    tables: Annotated[
+        list[str] | None,
+        typer.Option("--tables", metavar="decisions,votes", help="Write only these tables, in this order."),
+    ] = None,
     bom: BomOption = False,
     max_chars: MaxCharsOption = None,
     pages: PagesOption = None,
@@ -123,19 +127,20 @@ def export(
       datasette packs.sqlite --metadata packs.metadata.json
       agendaparse export archive --to csv -o tables/
       agendaparse export archive --to chunks -o chunks.jsonl
-      agendaparse export *.pdf --to excel -o packs.xlsx
+      agendaparse export *.pdf --to excel --tables decisions,attendance -o packs.xlsx
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.archive.open import archive_needed
 
         with archive_needed():
-            from agendaparse.archive.export.formats import FORMS
+            from agendaparse.archive.export.formats import FORMS, chosen_tables
             from agendaparse.archive.export.formats import export as write
             from agendaparse.archive.export.jsonl import chunk_lines, pack_lines
             from agendaparse.models.chunk import MAX_CHARS
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
         check_bom(bom, to)
+        chosen = chosen_tables(tables and ",".join(tables).replace(",", " ").split(), to)
         extension = FORMS[to][0]
         file_name = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{extension}"
         target = Output(output or file_name, "folder" if to == "csv" else to, [*source, profile])
@@ -152,7 +157,8 @@ def export(
         destination = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
         if target.folder or not output:
             _check_chosen_name(destination, to)
-        options = {name: value for name, value in (("max_chars", max_chars), ("bom", bom)) if value}
+        given = {"max_chars": max_chars, "bom": bom, "tables": chosen}
+        options = {name: value for name, value in given.items() if value}
         for path in write(rows, to, destination, **options):
             typer.echo(escape_controls(str(path)))
 
@@ -175,8 +181,8 @@ def _check_chosen_name(path: Path, form: str) -> None:
 def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
     """Open the source as an archive if it is one, else parse the sources."""
     from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
+    from agendaparse.archive.identities import aliases_of
     from agendaparse.archive.open import open_archive
-    from agendaparse.archive.people import aliases_of
 
     if len(sources) > 1 or Path(sources[0]).is_file() or sources[0] == "-":
         aliases = aliases_of(None, options.profile.people) if options.profile else None

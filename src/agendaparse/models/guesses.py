@@ -11,7 +11,7 @@ TABLES_OF_PACK: Final = frozenset(
     """actions agenda_applications agenda_items applications attendance decisions declarations interests member_votes
     members motions paragraphs payments people rag_rows recommendations resolutions votes""".split()
 )
-"""The tables that sound like fields of a pack. The full list cannot be imported without pyarrow."""
+"""The tables that sound like fields of a pack."""
 _RECORDS_OF_TABLE: Final = {
     "agenda_applications": "pack.agenda[0].applications",
     "agenda_items": "pack.agenda",
@@ -29,25 +29,26 @@ CALLS_OF_PACK: Final = {
         name: f"pack.meeting.{name} for an agenda, or pack.minutes[0].{name} for minutes"
         for name in ("committee", "council", "date", "time", "venue")
     },
-    **dict.fromkeys(_FRAME_METHODS, 'pack.to_frame("decisions", brief=True), or the name of another table'),
+    **dict.fromkeys(_FRAME_METHODS, 'pack.to_frame("decisions"), or the name of another table'),
     **dict.fromkeys(_EXPORT_METHODS, 'pack.export("pack.xlsx"), with a folder for CSV files, or pack.to_json()'),
     **dict.fromkeys(("extract_text", "markdown", "text", "to_text"), "pack.to_markdown()"),
     **dict.fromkeys(("as_dict", "to_dict"), "pack.model_dump()"),
     **dict.fromkeys(("errors", "warnings"), "pack.diagnostics"),
     **dict.fromkeys(("page_count", "pages"), "pack.source.page_count, or pack.sections for the pages of each paper"),
+    "rag_frame": 'pack.to_frame("rag_rows")',
     "diagnostics_for": "pack.minutes[0].diagnostics_for(item)",
     "items": "pack.agenda, or pack.minutes[0].items",
     "tables": "pack.rag_tables, or pack.reports[0].tables",
 }
 CALLS_OF_ARCHIVE: Final = {
-    **dict.fromkeys(_FRAME_METHODS, "archive.tables.decisions.to_frame(brief=True), or the name of another table"),
+    **dict.fromkeys(_FRAME_METHODS, "archive.tables.decisions.to_frame(), or the name of another table"),
     **dict.fromkeys(_EXPORT_METHODS, 'archive.export("tables.xlsx"), with a folder for CSV files'),
     **dict.fromkeys(("execute", "query"), 'archive.sql("from decisions"), or archive.search(words)'),
     **{f"{name}s": f'archive.sql("select distinct {name} from meetings")' for name in ("committee", "council")},
 }
 CALLS_OF_MEETING: Final = {
     **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK},
-    **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(brief=True), or the name of another table"),
+    **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(), or the name of another table"),
     "items": "meeting.minutes.items, meeting.agenda or meeting.item(number)",
 }
 
@@ -60,7 +61,7 @@ def no_attribute(owner: object, name: str, call: str | None) -> AttributeError:
 
 def call_for_table(name: str) -> str:
     """The call to use if a pack was asked for one of `TABLES_OF_PACK`."""
-    frame = f'pack.to_frame("{name}", brief=True)'
+    frame = f'pack.to_frame("{name}")'
     return f"{_RECORDS_OF_TABLE[name]}, or {frame} for a data frame" if name in _RECORDS_OF_TABLE else frame
 
 

@@ -94,23 +94,19 @@ class RecordSequence(Displayed):
         kind = self._checked_type()
         return kind._list_view(list(self)) if self and kind else self._list_view(())
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
+    def to_frame(self, *, brief: bool = True, repeats: bool = False) -> pd.DataFrame:
+        """Return the records as a pandas data frame, with the columns of their table in a pack or an archive.
 
-        The columns are the records' fields, followed by where each is printed. Dates have pandas' own type, and a
-        list becomes text.
+        Minutes, RAG tables and work plans have a row for each of their entries.
 
         Args:
-            tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
-            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
-                `committee` and `citation`.
+            brief: False adds the other columns, such as pages and boxes. Only a pack or an archive has the ids.
+            repeats: For RAG tables, whether to keep both rows of an indicator that is printed twice.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        if brief:
-            return deferred("brief_frame")(self._checked_type(), self)
-        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy)
+        frame: pd.DataFrame = deferred("list_frame")(self._checked_type(), self, brief=brief, repeats=repeats)
         return frame
 
 
@@ -187,25 +183,6 @@ class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
         """Return a table, or "()". A sentence would pass for the value of an empty field in a CSV file or a log."""
         return super().__str__() if self else "()"
 
-    def to_frame(self, *, tidy: bool = False, repeats: bool | None = None, brief: bool = False) -> pd.DataFrame:
-        """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
-
-        Args:
-            tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
-            repeats: Only for RAG tables. False counts an indicator that is printed twice once; see
-                `AgendaPack.rag_frame`.
-            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
-                `committee` and `citation`. It is the frame that a pack or an archive gives, so each indicator
-                counts once, and minutes and work plans have a row for each item.
-
-        Raises:
-            ImportError: pandas is not installed.
-        """
-        if brief:
-            return deferred("brief_frame")(self._checked_type(), self, repeats=repeats)
-        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy, repeats=repeats)
-        return frame
-
     def __add__(self, other: Any) -> Any:
         """Join two tuples. The result is a table if both have the same type of record."""
         both = tuple(self) + other
@@ -250,9 +227,9 @@ class RecordGroups(Displayed, dict[K, RecordTuple[R]]):
     def _view(self) -> DisplayPart:
         return self._records()._view()
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
+    def to_frame(self, *, brief: bool = True) -> pd.DataFrame:
         """Return the records of all groups as one data frame; see `RecordTuple.to_frame`."""
-        return self._records().to_frame(tidy=tidy, brief=brief)
+        return self._records().to_frame(brief=brief)
 
 
 # The type of a field that lists records. Pydantic validates a plain tuple, which `WithRecordTuples` then converts.

@@ -2,13 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import Final
-
 from agendaparse.models.context.parents import origin_of
-
-WARNING_CODES: Final = "warning_codes"
-"""The name of the column."""
 
 
 def warning_codes(*records: object) -> str:
@@ -19,8 +13,3 @@ def warning_codes(*records: object) -> str:
     origins = map(origin_of, records)
     codes = {found.code for origin in origins for found in origin.diagnostics if found.severity != "info"}
     return "; ".join(sorted(codes))
-
-
-def are_warnings_known(records: Iterable[object]) -> bool:
-    """False if a record is in no pack."""
-    return all(origin_of(record).is_in_pack for record in records)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import datetime as dt
-import json
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Annotated, Literal, Self, get_args
@@ -12,12 +11,11 @@ from pydantic import AfterValidator, Field
 
 from agendaparse.errors import UsageError
 from agendaparse.grammar.numbers.quantity import Quantity
-from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
+from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.methods import deferred
-from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
-from agendaparse.utils.extras import import_pandas
+from agendaparse.models.values import end_date, figure
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -32,21 +30,7 @@ StatusSource = Literal["text", "colour", "icon"]
 Direction = Literal["improving", "stable", "worsening"]
 """Direction of travel."""
 
-DERIVED_COLUMNS = {
-    "due_date": "datetime64[ms]",
-    "period_end": "datetime64[ms]",
-    **FIGURE_COLUMNS,
-    "lower_is_better": "boolean",
-}
-"""The dates and numbers that end a frame of rows, with their types in pandas."""
-
-RATING_PREFIX = "rating_"
 _ROW_CELLS = "_row_cells"
-
-
-def rating_column(aspect: str) -> str:
-    """The name of an aspect's column in a frame or a workbook: "Cost RAG" gives `rating_cost_rag`."""
-    return RATING_PREFIX + "_".join(aspect.lower().split())
 
 
 class StatusCounts(dict[RagStatus | None, int]):
@@ -57,18 +41,6 @@ class StatusCounts(dict[RagStatus | None, int]):
         if status is not None and status not in get_args(RagStatus):
             raise KeyError(status)
         return 0
-
-
-class RatingsCell(dict[str, RagStatus]):
-    """A row's ratings in a data frame. Unlike a plain dictionary, it survives `drop_duplicates` and `to_sql`."""
-
-    def __hash__(self) -> int:  # type: ignore[override]
-        """Hash by content, whatever the order of the keys."""
-        return hash(frozenset(self.items()))
-
-    def __conform__(self, protocol: object) -> str:
-        """Give `sqlite3` the ratings as JSON."""
-        return json.dumps(self, ensure_ascii=False)
 
 
 class RagPeriod(Record, WithParent):
@@ -245,44 +217,13 @@ class RagTable(MarkdownMixin, Record, WithParent, WithRecordTuples):
         axes: Axes = deferred("plot")(self, ax, by=by, share=share)
         return axes
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Turn the rows into a pandas data frame.
+    def to_frame(self, *, brief: bool = True) -> pd.DataFrame:
+        """Return its rows as a pandas data frame, with the columns of the table `rag_rows`.
 
         Args:
-            tidy: Whether to put the main columns first: reference, title, status, figures and commentary.
-            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
-                `committee` and `citation`.
-
-        Returns:
-            One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
-            `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
-            number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
-            `first_line` and `last_line` of the row in a text file, `page_file`, its file in a merged pack, and
-            `ratings` as a dictionary, or None if the row has only its status. A dashboard then has a column for each
-            of its `aspects`, such as `rating_cost`.
+            brief: False adds the other columns, such as the figures as numbers and one for each of its `aspects`.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        if brief:
-            return self.rows.to_frame(brief=True)
-        fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "ratings", "where")]
-        period_end = self.period_end
-        records = [
-            {name: getattr(row, name) for name in (*fields, "due_date", "lower_is_better")}
-            | {"page": row.where[0].page if row.where else None, "period_end": period_end}
-            | figure_columns(row.target_value, row.actual_value)
-            | line_columns(row.where)
-            | {"page_file": row.where[0].file if row.where else None}
-            | {"ratings": RatingsCell(row.ratings) or None}  # Parquet cannot store a column of empty dictionaries
-            for row in self.rows
-        ]
-        frame = import_pandas().DataFrame.from_records(
-            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line", "page_file", "ratings"]
-        )
-        if self.aspects:  # pandas cannot infer that an empty `status` is text, which `.str` filters need
-            frame = frame.astype(dict.fromkeys(fields, import_pandas().Series([""]).dtype))
-        for aspect in self.aspects:
-            frame[rating_column(aspect)] = [row.ratings.get(aspect) for row in self.rows]
-        first = ["ref", "title", "status", "direction", "target", "actual", "due", "lead", "commentary"] if tidy else []
-        return frame.astype(DERIVED_COLUMNS)[[*first, *frame.columns.drop(first)]]
+        return RecordTuple([self]).to_frame(brief=brief)

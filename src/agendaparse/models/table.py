@@ -42,15 +42,12 @@ class Table(MarkdownMixin, Record):
         names = self._column_names()
         return [dict(zip(names, row, strict=False)) for row in self.rows]
 
-    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+    def to_frame(self) -> pd.DataFrame:
         """Turn the rows into a pandas data frame, with numeric columns as numbers.
 
         A column is numeric if every cell is a number, empty or a dash. Brackets mean a negative number, and an empty
         cell or a dash is NaN. A column that mixes scales, such as "£500k" and "£1.2m", is converted to pounds. All
         other columns keep their text, and so do references such as "1.10" and "000412".
-
-        Args:
-            tidy: Accepted as for every other frame. A printed table has no ids, so its frame is always tidy.
 
         Returns:
             A frame with the column names of `to_records`. `frame.attrs["units"]` has the unit of each column for which

@@ -13,16 +13,8 @@ from agendaparse.grammar.numbers.quantity import Quantity
 
 GAP_DECIMALS = 9  # so that 80.9 - 98 is -17.1
 
-FIGURE_COLUMNS: Final = {
-    "target_value": "float64",
-    "target_unit": "object",
-    "target_bound": "object",
-    "actual_value": "float64",
-    "actual_unit": "object",
-    "actual_bound": "object",
-    "gap": "float64",
-}
-"""The columns that `figure_columns` fills, with their types in pandas."""
+FIGURE_COLUMNS: Final = tuple("target_value target_unit target_bound actual_value actual_unit actual_bound gap".split())
+"""The columns that `figure_columns` fills."""
 
 
 def end_date(printed: str | None) -> dt.date | None:

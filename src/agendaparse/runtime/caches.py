@@ -15,7 +15,7 @@ PARAGRAPH_CACHE_SIZE = 16_384
 
 _CACHE_TYPE = type(lru_cache(len))
 _PARSING = "document extractors grammar layout matching models pipeline readers split"
-_DISPLAYING = "display inspection tabular archive.linking archive.people archive.query archive.writing"
+_DISPLAYING = "display inspection tabular archive.linking archive.identities archive.query archive.writing"
 _MODULES = tuple(f"agendaparse.{name}" for name in f"{_PARSING} {_DISPLAYING}".split())
 
 _inner_caches: list[Callable[[], None]] = []

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import csv
 import datetime as dt
 import json
 from collections.abc import Iterable
@@ -48,13 +47,14 @@ def write_rows(file: IO[str], rows: Iterable[Iterable[Any]]) -> None:
         file: A file opened with `newline=""`.
         rows: The header row, followed by the data.
     """
-    # Where the list separator is ";", unquoted text could be split, and its second cell could be a formula.
-    writer = csv.writer(file, quoting=csv.QUOTE_NONNUMERIC)
-    writer.writerows([_csv_value(value) for value in row] for row in rows)
+    file.writelines(",".join(map(_csv_cell, row)) + "\r\n" for row in rows)
 
 
-def _csv_value(value: Any) -> str | int | float:
+def _csv_cell(value: Any) -> str:
+    """A null is unquoted, unlike an empty text. `csv.writer` cannot tell them apart before Python 3.12."""
     cell = safe_cell(value)
-    if cell is None:
-        return ""
-    return str(cell).lower() if isinstance(cell, bool) else cell
+    if isinstance(cell, bool):
+        cell = str(cell).lower()
+    if isinstance(cell, str):  # where the list separator is ";", unquoted text could be split into a formula
+        return '"' + cell.replace('"', '""') + '"'
+    return "" if cell is None else str(cell)

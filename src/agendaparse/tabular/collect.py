@@ -1,28 +1,22 @@
-"""Collect the rows of one pack. A column is filled from the record's field of the same name unless a value is given."""
+"""Collect the rows of one pack, each with its keys and its place among the others."""
 
 from __future__ import annotations
 
-import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cache
 from typing import Any, Final
 
 from agendaparse import models
 from agendaparse.exporters.full_text.passages import evidence_of_rows
+from agendaparse.grammar.names.keys import person_key
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
-from agendaparse.models.common import line_columns, line_span
-from agendaparse.models.minute_warnings import WARNING_CODES, warning_codes
-from agendaparse.tabular.definitions.columns import CELLS, CLAUSES, DOCUMENTS, ArchiveColumn
+from agendaparse.models.common import line_span
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.tabular.meeting_context import MeetingContext
-from agendaparse.tabular.names import ID_HASH_CHARS, person_key
+from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.printed_text import PrintedText
-
-Row = dict[str, Any]
-
-_CONTEXT_COLUMNS: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
-"""Columns that come from a row's context, even if its record has fields with these names."""
+from agendaparse.tabular.record_rows import Row as Row
+from agendaparse.tabular.record_rows import row_of
 
 _TEXT_OWNERS: Final = frozenset({"agenda_items", "meetings", "minutes", "reports", "sections"})
 
@@ -116,20 +110,13 @@ class RowNode:
             self.text_owners[node.id] = node
         if table not in self.rows:
             return node
-        evidence = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
         parents = {
             column: context.meeting if other == "meetings" else self.id
             for column, (other, _) in definition.foreign_keys.items()
             if other in RECORD_TABLES  # items and persons are known only when the archive is linked
         }
-        known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
-        values |= line_columns(where)
-        if WARNING_CODES in definition.names:
-            values[WARNING_CODES] = warning_codes(record)
-        values["page_file"] = where[0].file if where else None
-        self.rows[table].append(
-            {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}
-        )
+        keys = {"id": node.id, "pack": self.pack}
+        self.rows[table].append({**row_of(table, record, context, where), **parents, **values, **keys})
         return node
 
     def add_text(
@@ -167,8 +154,8 @@ class RowNode:
         if person is not None and person.name:
             self.add(
                 "people", f"{path}/{part}".lstrip("/"), where=person.where or where,
-                name=person.name, person_key=person_key(person.name), office=getattr(person, "office", None),
-                raw=getattr(person, "raw", None) or person.name, part=part,
+                name=person.name, name_raw=person.name, person_key=person_key(person.name), part=part,
+                office=getattr(person, "office", None), raw=getattr(person, "raw", None) or person.name,
                 record_table=self.table, record=self.record, party=party, position=position,
             )  # fmt: skip
 
@@ -243,32 +230,3 @@ def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models
             if block.table is not None and block.table.rows:
                 found[block.table.rows[-1]] = block, above.text.rpartition(". ")[2] if above else ""
     return found
-
-
-@cache  # looking up missing attributes on a model is the slowest step here
-def _matching_columns(kind: type, table: str) -> tuple[ArchiveColumn, ...]:
-    """The columns of a table for which a type of record has an attribute."""
-    fields = getattr(kind, "model_fields", ())
-    return tuple(column for column in TABLES[table].columns if column.name in fields or hasattr(kind, column.name))
-
-
-def _column_values(record: object, table: str) -> Row:
-    """The values of a record for the columns of a table."""
-    values: Row = {}
-    for column in _matching_columns(type(record), table):  # type: ignore[arg-type]
-        value = getattr(record, column.name)
-        if column.type == CLAUSES and value is not None:
-            value = [{"label": clause.label, "text": clause.text} for clause in value]
-        elif column.type == CELLS and isinstance(value, Mapping):
-            value = [{"column": name, "text": text} for name, text in value.items()]
-        elif column.type == DOCUMENTS:
-            value = [{"title": link.title, "url": link.url} for link in value]
-        elif isinstance(value, dt.time):
-            value = value.strftime("%H:%M")
-        values[column.name] = value
-    if isinstance(pages := getattr(record, "pages", None), models.PageRange):
-        values |= {"first_printed_page": pages.first, "last_printed_page": pages.last}
-    if person := getattr(record, "person", None):
-        values |= {name: getattr(person, name) for name in ("name", "office", "post_nominals")}
-        values["person_key"] = person_key(person.name)
-    return {name: value for name, value in values.items() if name in TABLES[table].names}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import datetime as dt
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
@@ -32,9 +32,14 @@ class Column(NamedTuple):
 
     def value(self, record: object) -> Any:
         """Its value for a record."""
-        for name in self.path:
-            record = None if record is None else getattr(record, name)
-        return record
+        return value_at(self.path, record)
+
+
+def value_at(path: Iterable[str], record: object) -> Any:
+    """The value that some attributes lead to, or None if one of them is None."""
+    for name in path:
+        record = None if record is None else getattr(record, name)
+    return record
 
 
 def is_internal(name: str) -> bool:

@@ -144,11 +144,15 @@ def context_of(
     return replace(own, meeting_from="text" if own.date else None)
 
 
-@lru_cache(maxsize=1024)
-def context_of_origin(origin: Origin) -> MeetingContext:
-    """Determine the meeting of a record whose pack is not at hand."""
+def context_of_origin(origin: Origin, council: str | None = None) -> MeetingContext:
+    """Determine the meeting of a record whose pack is not at hand. `council` is that of the pack, if it is known."""
     date = origin.date or (date_from_path(origin.file or "") if origin.is_dated_by_file else None)
-    return MeetingContext(canonical_name(origin.council)).for_meeting(None, origin.committee, date)
+    return _context_of_heading(origin.council or (None if origin.is_later_pack else council), origin.committee, date)
+
+
+@lru_cache(maxsize=1024)
+def _context_of_heading(council: str | None, committee: str | None, date: dt.date | None) -> MeetingContext:
+    return MeetingContext(canonical_name(council)).for_meeting(None, committee, date)
 
 
 def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:

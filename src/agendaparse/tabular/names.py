@@ -1,4 +1,4 @@
-"""Normalise the names of councils, committees and people, and build the keys that link papers to meetings."""
+"""Normalise the names of councils and committees, and build the keys that link papers to meetings."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.meetings.bodies import COUNCIL_KINDS
 from agendaparse.grammar.meetings.names import is_full_council, is_local_council
 from agendaparse.grammar.meetings.parish_meetings import parish_meeting_in
-from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.grammar.names.keys import normalised_words
 
 MAX_NAME_CHARS = 200
 ID_HASH_CHARS = 16
@@ -23,8 +23,6 @@ SITTING = "T"
 """In a `meeting_key`, it is between the date and the time or number of a committee's later meeting on that day."""
 
 _CHANGE_OF_DATE = regex.compile(r" ?[-–—:(] ?(?:meeting )?(?:cancell?ed|postponed|rescheduled)\)?$", regex.IGNORECASE)
-_NOT_A_WORD = regex.compile(r"[^\p{L}\p{N}]+")
-_APOSTROPHE = regex.compile(r"['’‘`]")
 _INITIALS = regex.compile(r"[A-Z]{3,6}")
 _SMALL_WORDS = r"(?:[^\p{L}]+(?:of|and|the|upon|in|on))*"
 _ARTICLES = frozenset({"the", "of"})
@@ -201,17 +199,6 @@ def key_of_day(key: str) -> str:
     return key.partition(SITTING)[0]
 
 
-@lru_cache(maxsize=4096)
-def person_key(name: str) -> str:
-    """Return a name without case, punctuation and honorifics: "Dr. Reed" gives "reed".
-
-    Two people can have the same key.
-    """
-    words = _normalised_words(name)
-    kept = [word for word in words if word not in HONORIFICS]
-    return " ".join(kept or words)
-
-
 def check_name(name: str | None) -> None:
     """Raise `UsageError` if an argument is too long to be the name of a council, committee or person."""
     if name is not None and len(name) > MAX_NAME_CHARS:
@@ -237,7 +224,7 @@ def name_patterns(words: str | None) -> list[str]:
     check_name(words)
     plain = "".join(char for char in unicodedata.normalize("NFKD", words or "") if not unicodedata.combining(char))
     patterns = [
-        rf"(?:^|[^\p{{L}}\p{{M}}\p{{N}}]){''.join(map(_letter_pattern, word))}" for word in _normalised_words(plain)
+        rf"(?:^|[^\p{{L}}\p{{M}}\p{{N}}]){''.join(map(_letter_pattern, word))}" for word in normalised_words(plain)
     ]
     if _INITIALS.fullmatch(plain.strip()):
         initials = rf"{_SMALL_WORDS}[^\p{{L}}]+".join(rf"{letter}[\p{{L}}'’]*" for letter in plain.strip())
@@ -255,9 +242,4 @@ def _letter_pattern(char: str) -> str:
 
 def normalise_name(name: str) -> str:
     """Remove case, punctuation and articles, for comparison."""
-    return " ".join(word for word in _normalised_words(name.replace("&", " and ")) if word not in _ARTICLES)
-
-
-def _normalised_words(text: str) -> list[str]:
-    plain = unicodedata.normalize("NFKC", text).casefold()
-    return _NOT_A_WORD.sub(" ", _APOSTROPHE.sub("", plain)).split()
+    return " ".join(word for word in normalised_words(name.replace("&", " and ")) if word not in _ARTICLES)

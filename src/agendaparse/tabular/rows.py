@@ -11,6 +11,7 @@ from agendaparse import models
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.notices import notice_in
 from agendaparse.matching.papers import appendix_heading
+from agendaparse.matching.repeats import period_date, table_date
 from agendaparse.matching.substantive import has_repeated_wording
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.minute_links import position_of
@@ -23,7 +24,8 @@ from agendaparse.tabular.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.tabular.full_text import add_full_text
 from agendaparse.tabular.meeting_context import MeetingContext, context_of
 from agendaparse.tabular.names import ID_HASH_CHARS
-from agendaparse.tabular.rag_rows import add_rag_rows
+from agendaparse.tabular.rag_rows import indicators
+from agendaparse.tabular.record_rows import planned_items
 from agendaparse.utils.grouping import group_pairs
 
 
@@ -40,7 +42,7 @@ def rows_of(
         member_node.add_person(member.person, "chair" if member.role == "chair" else "member", party=member.party)
     for index, (item, number) in enumerate(zip(pack.agenda, full_numbers(pack.agenda), strict=True)):
         under = paper.under_item(number, item.title)
-        entry = under.add("agenda_items", f"agenda/{index}", item, position=index, group_heading=item.group)
+        entry = under.add("agenda_items", f"agenda/{index}", item, position=index)
         entry.add_text("agenda_item", item.description)
         entry.add_contacts(item.contacts, "contact", "contacts")
         of_item: Row = {"item_number": number, "item_title": item.title, "exempt": item.exempt}
@@ -55,7 +57,7 @@ def rows_of(
         _add_minutes(pack_of(minutes), minutes, f"minutes/{index}", (sections.section_of(minutes) or pack).quality)
     for index, report in enumerate(pack.reports):
         _add_report(_under_item_of(pack_of(report), pack, report), report, f"reports/{index}")
-    add_rag_rows([_under_item_of(pack_of(table), pack, table) for table in pack.rag_tables], pack)
+    _add_rag_rows([_under_item_of(pack_of(table), pack, table) for table in pack.rag_tables], pack, sections)
     for index, plan in enumerate(pack.work_plans):
         _add_work_plan(_under_item_of(pack_of(plan), pack, sections.section_of(plan)), plan, f"work_plans/{index}")
     _add_sections(paper, pack, sections)
@@ -147,10 +149,8 @@ def _add_sections(paper: RowNode, pack: models.AgendaPack, sections: SectionInde
     for index, section in enumerate(pack.sections):
         under = _under_item_of(_of_later_pack(paper) if section.in_later_pack else paper, pack, section)
         entry = under.add(
-            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks),
-            model=section.model and section.model.name, model_parts=section.model and list(section.model.parts),
-            needs_review=section.quality and section.quality.needs_review, records=records[id(section)],
-        )  # fmt: skip
+            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, records=records[id(section)]
+        )
         entry.add_text("section", None, number=section.agenda_item)
 
 
@@ -181,12 +181,9 @@ def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: mo
         needs_review=quality and quality.needs_review, printed_committee=context.printed_committee,
     )  # fmt: skip
     for index, entry in enumerate(minutes.attendance):
-        substituted = entry.substituting_for
-        node = meeting.add(
-            "attendance", f"attendance/{index}", entry, substituting_for=substituted.name if substituted else None
-        )
+        node = meeting.add("attendance", f"attendance/{index}", entry)
         node.add_person(entry.person, entry.role or entry.status, position=entry.position)
-        node.add_person(substituted, "substituted")
+        node.add_person(entry.substituting_for, "substituted")
     links = link_declarations(minutes)
     concerns = group_pairs(((link.item, link.declaration), f"{meeting.id}/items/{link.business}") for link in links)
     for index, item in enumerate(minutes.items):
@@ -196,9 +193,8 @@ def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: mo
 def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int, concerns: Sequence[list[str]]) -> None:
     """Add a minute. `concerns` has the ids of the minutes that each of its declarations concerns."""
     minute = meeting.under_item(item.agenda_item, item.title).add(
-        "minutes", f"items/{position}", item, position=position, group_heading=item.group,
-        text="\n".join(paragraph.text for paragraph in item.paragraphs) or None,
-    )  # fmt: skip
+        "minutes", f"items/{position}", item, position=position
+    )
     for index, paragraph in enumerate(item.paragraphs):
         minute.add_text("minute", paragraph.text, f"paragraphs/{index}", where=paragraph.where, number=paragraph.label)
     if not item.paragraphs:
@@ -212,7 +208,7 @@ def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int, concer
     for index, resolution in enumerate(item.resolutions):
         recorded = resolution.motion_index
         resolution_node = minute.add(
-            "resolutions", f"resolutions/{index}", resolution, addressed_to=resolution.to,
+            "resolutions", f"resolutions/{index}", resolution,
             motion=None if recorded is None or recorded >= len(item.motions) else f"{minute.id}/motions/{recorded}",
         )  # fmt: skip
         resolution_node.add_text("resolution", resolution.text)
@@ -225,8 +221,7 @@ def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int, concer
 def _add_motion(minute: RowNode, motion: models.Motion, path: str, *, is_repeated: bool) -> None:
     """Add a motion. If it only repeats another record's wording, search finds that record."""
     movers = {"proposer": motion.proposer, "seconder": motion.seconder}
-    named: Row = {part: person.name if person else None for part, person in movers.items()}
-    motion_node = minute.add("motions", path, motion, paragraph=motion.label, **named)
+    motion_node = minute.add("motions", path, motion)
     if motion.text and not is_repeated:
         motion_node.add_text("motion", motion.text)
     for part, person in movers.items():
@@ -234,9 +229,7 @@ def _add_motion(minute: RowNode, motion: models.Motion, path: str, *, is_repeate
     if (vote := motion.vote) is None:
         return
     sides = {"ayes": vote.ayes, "noes": vote.noes, "abstentions": vote.abstentions}
-    counts: Row = {name: side.count for name, side in sides.items()}
-    counts |= {f"{name}_named": [person.name for person in side.people] for name, side in sides.items()}
-    vote_node = motion_node.add("votes", "vote", vote, **counts)
+    vote_node = motion_node.add("votes", "vote", vote)
     for (name, side), part in zip(sides.items(), ("aye", "no", "abstention"), strict=True):
         for index, person in enumerate(side.people):
             vote_node.add_person(person, part, f"{name}/people/{index}", where=side.where)
@@ -246,19 +239,14 @@ def _add_report(paper: RowNode, report: models.Report, path: str) -> None:
     context = paper.context
     if context.date is None:  # a pack of reports for several meetings
         context = _add_report_meeting(paper, context.for_meeting(None, report.committee, report.date), path)
-    node = paper.add(
-        "reports", path, report, context=context, written_for=report.committee, report_date=report.date,
-        agenda_item=paper.agenda_item,
-        portfolio_holders=[person.name for person in report.portfolio_holders],
-        contact_officers=[name for contact in report.contact_officers if (name := contact.name or contact.role)],
-    )  # fmt: skip
+    node = paper.add("reports", path, report, context=context, agenda_item=paper.agenda_item)
     node.add_text("report", report.title, "title", number=report.agenda_item)
     for name in ("executive_summary", "reason_for_recommendation"):
         if text := getattr(report, name):
             node.add_text("report", text, name)
     _add_applications(node, report.applications)
     for index, recommendation in enumerate(report.recommendations):
-        entry = node.add("recommendations", f"recommendations/{index}", recommendation, addressed_to=recommendation.to)
+        entry = node.add("recommendations", f"recommendations/{index}", recommendation)
         entry.add_text("recommendation", recommendation.full_text)
     for number, part in enumerate(report.content):
         title = TITLE_SEPARATOR.join(name for name in (report.title, part.heading) if name) or None
@@ -278,38 +266,34 @@ def _add_report(paper: RowNode, report: models.Report, path: str) -> None:
     node.add_contacts(report.signatories, "signatory", "signatories")
 
 
+def _add_rag_rows(papers: Sequence[RowNode], pack: models.AgendaPack, sections: SectionIndex) -> None:
+    """Add the rows of a pack's RAG tables, and the periods printed beside each; `papers` has an entry per table."""
+    report_date = next((report.date for report in pack.reports if report.date), None)
+    dates = [
+        table_date(table, None if sections.is_in_later_pack(table) else paper.context.date or report_date)
+        for paper, table in zip(papers, pack.rag_tables, strict=True)
+    ]
+    for number, row, values in indicators(pack.rag_tables, dates):
+        paper, table, path = papers[number], pack.rag_tables[number], f"rag_tables/{number}"
+        values |= {"rag_table": f"{paper.id}/{path}", "agenda_item": paper.agenda_item}
+        node = paper.add("rag_rows", f"{path}/rows/{values['position']}", row, where=row.where or table.where, **values)
+        node.add_text("rag", row.commentary, title=row.title or table.title, number=row.ref)
+        for index, period in enumerate(row.history):
+            node.add("rag_periods", f"history/{index}", period, as_at=period_date(period.period, dates[number]))
+
+
 def _add_work_plan(paper: RowNode, plan: models.WorkPlan, path: str) -> None:
-    # A register has everything that its grouped entries have, and more.
-    planned: list[tuple[str, models.RegisterEntry | models.WorkPlanEntry, str]] = [
-        (f"register/{index}", row, row.title) for index, row in enumerate(plan.register)
-    ]
-    planned = planned or [
-        (f"entries/{number}/items/{index}", entry, title)
-        for number, entry in enumerate(plan.entries)
-        for index, title in enumerate(entry.items)
-    ]
-    for subpath, row, title in planned:
-        entry = paper.add(
-            "work_plan_entries", f"{path}/{subpath}", row, where=row.where or plan.where, title=title,
-            plan_title=plan.title, as_at=plan.as_at, planned_date=row.date, planned_date_raw=row.date_raw,
-        )  # fmt: skip
-        entry.add_text("work_plan", getattr(row, "summary", None), title=title)
+    for subpath, row, values in planned_items(plan):
+        entry = paper.add("work_plan_entries", f"{path}/{subpath}", row, where=row.where or plan.where, **values)
+        entry.add_text("work_plan", getattr(row, "summary", None), title=values["title"])
 
 
 def _add_applications(parent: RowNode, applications: Sequence[models.Application]) -> None:
-    """Add the applications of a minute or a report.
-
-    A report only recommends an outcome. That goes in `recommendation`, so a query on `outcome` finds only decisions.
-    """
-    recommended = parent.table == "reports"
+    """Add the applications of a minute or a report."""
+    of_parent: Row = {"record_table": parent.table, "record": parent.record, "record_title": parent.title}
     for index, application in enumerate(applications):
-        parent.add(
-            "applications", f"applications/{index}", application,
-            record_table=parent.table, record=parent.record, record_title=parent.title,
-            outcome=None if recommended else application.outcome,
-            recommendation=application.outcome if recommended else None,
-        )  # fmt: skip
+        parent.add("applications", f"applications/{index}", application, **of_parent)
         if application.reference and parent.printed.is_wrapped(application.reference, application.where):
             # Search would otherwise know only its pieces.
-            kind = "report" if recommended else "minute"
+            kind = "report" if parent.table == "reports" else "minute"
             parent.add_text(kind, application.reference, f"applications/{index}", where=application.where)

@@ -5,9 +5,9 @@ import datetime as dt
 import pandas as pd
 import pytest
 
-from agendaparse.archive.councillors.matching import Term
 from agendaparse.archive.councillors.reading import read_councillors
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.tabular.people.councillors import Term
 
 ZOE = Term("Zoë Ash", "Tide", "Quay", dt.date(2030, 5, 2), None, ())
 SAVED = {

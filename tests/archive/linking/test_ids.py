@@ -7,9 +7,9 @@ import json
 import pytest
 
 import agendaparse
+from agendaparse.archive.identities import aliases_of
 from agendaparse.archive.linking.files import count_without_council
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import delete_unread, load_catalogue

@@ -68,14 +68,14 @@ NAMES = {"May/Minutes.md", "July/Minutes.md", "Other.md"}
 @pytest.mark.parametrize("table", ["decisions", "resolutions", "attendance"])
 def test_a_frames_citation_names_one_file_and_its_column_of_files_has_plain_names(archive, table):
     pytest.importorskip("pandas")
-    assert set(archive.tables[table].to_frame(tidy=True).file) == {"Minutes.md", "Other.md"}
-    assert {cited.partition(",")[0] for cited in archive.tables[table].to_frame(brief=True).citation} == NAMES
+    assert set(archive.tables[table].to_frame(brief=False).file) == {"Minutes.md", "Other.md"}
+    assert {cited.partition(",")[0] for cited in archive.tables[table].to_frame().citation} == NAMES
 
 
 @pytest.mark.parametrize("query", ["search", "timeline"])
 def test_the_brief_frame_of_a_query_names_one_file(archive, query):
     pytest.importorskip("pandas")
-    citations = getattr(archive, query)("dredger").to_frame(brief=True).citation
+    citations = getattr(archive, query)("dredger").to_frame().citation
     assert {cited.partition(",")[0] for cited in citations} == NAMES
 
 

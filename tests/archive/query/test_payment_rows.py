@@ -16,7 +16,7 @@ def minutes(date, *amounts, decisions=()):
 
 
 def frame_of(table, *papers):
-    return AgendaPack(source=Source(sha256="a" * 64), minutes=papers).to_frame(table, tidy=True)
+    return AgendaPack(source=Source(sha256="a" * 64), minutes=papers).to_frame(table, brief=False)
 
 
 @pytest.mark.parametrize(

@@ -7,10 +7,11 @@ import datetime as dt
 import pytest
 
 from agendaparse import UsageError
-from agendaparse.archive.people import surname_of
-from agendaparse.archive.query.people import ArchivedPerson, Mention, resolve_people
+from agendaparse.archive.query.people import ArchivedPerson, resolve_people
 from agendaparse.archive.reader import Archive
+from agendaparse.grammar.names.keys import surname_of
 from agendaparse.tabular.citation import Citation
+from agendaparse.tabular.people.mentions import Mention
 from tests.archive import small
 
 

@@ -1,4 +1,4 @@
-"""A row of a tidy frame can be understood alone."""
+"""A row of a frame can be understood alone."""
 
 import pytest
 
@@ -29,26 +29,26 @@ def tables():
 
 
 def test_a_person_has_one_name_and_each_row_its_file(tables):
-    frame = tables["attendance"].to_frame(tidy=True)
+    frame = tables["attendance"].to_frame(brief=False)
     rows = frame[frame.name == "Mr C J Oak"]
     assert dict(zip(rows.file, rows.name_raw, strict=True)) == {"first.md": "Mr C J Oak", "second.md": "Mr Oak"}
 
 
 def test_a_name_of_several_people_stays_as_printed(tables):
-    frame = tables["motions"].to_frame("seconder", "proposer", tidy=True)
+    frame = tables["motions"].to_frame("seconder", "proposer")
     assert frame.iloc[0].tolist() == ["Mr Elm", "Mrs A Ash"]
 
 
 def test_a_vote_names_its_minute(tables):
-    frame = tables["votes"].to_frame(tidy=True)
-    assert frame.loc[0, ["minute_number", "minute_title", "sequence"]].tolist() == ["2", "Pier", 1]
+    frame = tables["votes"].to_frame(brief=False)
+    assert frame.loc[0, ["minute_number", "minute_title"]].tolist() == ["2", "Pier"]
     assert "rebuilt" in frame.motion_text[0]
 
 
 def test_a_total_over_many_files_names_none(tables):
-    assert "file" not in tables["attendance_rates"].to_frame(tidy=True)
+    assert "file" not in tables["attendance_rates"].to_frame(brief=False)
 
 
 def test_a_carried_motion_has_its_kind_and_its_sums_in_plain_figures(tables):
-    frame = tables["decisions"].to_frame("kind", "basis", "pounds", tidy=True).drop_duplicates()
+    frame = tables["decisions"].to_frame("kind", "basis", "pounds").drop_duplicates()
     assert frame.to_csv(index=False, header=False).strip() == 'recommended,motion,"(1200000.0, 750.0)"'

@@ -4,7 +4,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.archive.people import aliases_of
+from agendaparse.archive.identities import aliases_of
 from agendaparse.archive.query.similar_names import with_similar_names
 from tests.archive.linking.linked_archive import linked
 

@@ -119,7 +119,7 @@ def test_a_plan_for_distant_years_is_not_a_paper_of_the_meeting_in_its_folder(tm
 
 def test_a_decision_has_the_number_of_its_minute(archive):
     (minute,) = archive.tables.minutes.where(title="Quay Sale").rows()
-    assert list(archive.tables.decisions.where(title="Quay Sale").to_frame(tidy=True).number) == [minute["number"]]
+    assert list(archive.tables.decisions.where(title="Quay Sale").to_frame(brief=False).number) == [minute["number"]]
 
 
 def planned_months(folder, papers):

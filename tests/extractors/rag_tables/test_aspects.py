@@ -1,7 +1,5 @@
 """`RagRow.ratings`: the ratings that a row has besides its status."""
 
-import json
-
 import pytest
 
 import agendaparse
@@ -32,8 +30,8 @@ def test_ratings_are_other_aspects_and_not_periods_or_repeats(headers, first, se
 
 def test_ratings_reach_frames_tables_and_markdown():
     pack = agendaparse.parse_text(PROJECTS)
-    assert pack.rag_frame().ratings[0] == {"Cost": "red", "Overall RAG": "amber"}
-    assert json.loads(pack.to_frame("rag_rows").ratings[0])[0] == {"column": "Cost", "text": "red"}
+    for brief in (True, False):
+        assert pack.to_frame("rag_rows", brief=brief).ratings[0] == "Cost: red; Overall RAG: amber"
     assert "| amber | Cost: red; Overall RAG: amber |" in pack.rag_tables[0].to_markdown()
 
 

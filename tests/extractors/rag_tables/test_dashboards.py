@@ -235,7 +235,7 @@ def test_an_aspect_is_not_the_status_of_a_period():
 @pytest.mark.parametrize("before", ["", "Ref | Action | Status\nA1 | Paint | Red\nA2 | Mend | Green\n\n# Projects\n\n"])
 def test_a_frame_with_a_dashboard_has_columns_of_text(before):
     pytest.importorskip("pandas", minversion="3")  # earlier versions have no type for text
-    frame = agendaparse.parse_text(before + WORDS).rag_frame()
+    frame = agendaparse.parse_text(before + WORDS).to_frame("rag_rows")
     assert list(frame[frame.status.str.contains("red") & frame.ref.str.startswith("A")].ref) == (
         ["A1"] if before else []
     )

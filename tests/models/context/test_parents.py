@@ -20,10 +20,11 @@ ITEM = MinuteItem(number="7", title="Pier", **{name: [record] for name, record i
 @pytest.mark.parametrize("name", RECORDS)
 def test_frames_and_displays_name_the_minute(name):
     records = getattr(ITEM, name)
-    assert records.to_frame().drop(columns="basis", errors="ignore").iloc[0, -2:].to_dict() == {
-        "minute_number": "7",
-        "minute_title": "Pier",
-    }
+    others = {"resolutions": ["number", "title"], "applications": ["minute_number", "record_title"]}
+    assert records.to_frame(brief=False)[others.get(name, ["minute_number", "minute_title"])].iloc[0].tolist() == [
+        "7",
+        "Pier",
+    ]
     assert "Pier" in str(records)
     assert "Pier" in str(records[0])
 

@@ -16,7 +16,8 @@ RESERVED = set("table group to order select from where by references desc asc pr
 
 @pytest.mark.parametrize("table", TABLES.values(), ids=list(TABLES))
 def test_every_table_has_a_key_a_label_and_documented_columns(table):
-    assert table.names[0] == "id"
+    assert "id" in table.names
+    assert set(table.brief) <= {*table.names, *table.lookups}
     assert table.label in table.names
     assert "pack" in table.names
     assert len(set(table.names)) == len(table.names)

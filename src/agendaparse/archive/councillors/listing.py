@@ -7,15 +7,17 @@ from typing import Final, NamedTuple
 
 from pydantic import TypeAdapter
 
-from agendaparse.archive.councillors.matching import Councillor, Term
+from agendaparse.archive.identities import Aliases, id_of_person, scope_of
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.state import LinkState, mark_unlinked
-from agendaparse.archive.people import Aliases, id_of_person, plain_name, scope_of, surname_of
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.grammar.meetings.names import is_local_council
+from agendaparse.grammar.names.keys import surname_of
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.names import normalise_name, place_of
+from agendaparse.tabular.people.clusters import plain_name
+from agendaparse.tabular.people.councillors import Councillor, Term
 from agendaparse.utils.grouping import group_by
 
 _FILE: Final = "councillors/list.json"

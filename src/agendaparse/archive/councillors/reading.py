@@ -8,7 +8,6 @@ import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from agendaparse.archive.councillors.matching import Term
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
@@ -16,6 +15,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import POST_NOMINALS
 from agendaparse.readers.source import decode
 from agendaparse.tabular.names import canonical_name, normalise_name
+from agendaparse.tabular.people.councillors import Term
 from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.paths import expand_home
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.archive.councillors.listing import Councillors, councillors_of
-from agendaparse.archive.people import COUNCILLOR_ROLES, surname_of
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
+from agendaparse.grammar.names.keys import surname_of
 from agendaparse.tabular.names import differ_by_a_letter
+from agendaparse.tabular.people.clusters import COUNCILLOR_ROLES
 
 
 def unmatched_councillors(catalogue: Catalogue) -> tuple[str, ...]:

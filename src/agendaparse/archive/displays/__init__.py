@@ -10,12 +10,14 @@ from agendaparse.archive.displays.meeting import meeting_view
 from agendaparse.archive.displays.overview import archive_view
 from agendaparse.archive.displays.person import people_view, person_view
 from agendaparse.archive.displays.timeline import events_view, timeline_view
+from agendaparse.archive.query.frames import read_columns
 from agendaparse.archive.query.history import RagHistory, RagPoint
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
+from agendaparse.archive.query.row_names import cited_files
+from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import TableReader, Tables
-from agendaparse.archive.query.tidy import first_rows
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
 from agendaparse.display.citations import citation_line
@@ -24,6 +26,7 @@ from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened,
 from agendaparse.display.wording import in_pounds, joined
 from agendaparse.models.rag import RagStatus
 from agendaparse.tabular.columns import one_line
+from agendaparse.tabular.frames import frame_cells
 from agendaparse.utils.plurals import plural
 
 PREVIEW_ROWS = 10  # of a table
@@ -80,14 +83,24 @@ def _table(table: TableReader) -> DisplayPart:
     omission = Line(note_on_table(table.name, table.catalogue) or "")
     if not total:
         return DisplayPart(title, [omission, all_columns])
-    first = first_rows(table, PREVIEW_ROWS)
-    content = (name for name in first.column_names if not name.endswith("needs_review"))
-    filled = [name for name in content if first[name].null_count < len(first)]
+    first = _first_rows(table)
+    content = (name for name in first[0] if not name.endswith("needs_review"))
+    filled = [name for name in content if any(row[name] not in (None, "") for row in first)]
     names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
-    rows = [[_preview_cell(name, row[name]) for name in names] for row in first.to_pylist()]
+    rows = [[_preview_cell(name, row[name]) for name in names] for row in first]
     shown = f"{len(rows)} of {total:,} {plural('row', total)} and {len(names)} of {len(table.columns)} columns"
-    note = Line(f"Showing {shown}; to_frame() has them all.", "faint")
+    note = Line(f"Showing {shown}; to_frame(brief=False) has them all.", "faint")
     return DisplayPart(title, [DisplayTable(tuple(names), rows), note, omission, all_columns])
+
+
+def _first_rows(table: TableReader) -> list[Row]:
+    """The first rows with the cells of a frame: the table's own content, and the file as it is cited."""
+    kinds = {column.name: column.type for column in table.about.columns if not column.is_internal}
+    has_file = "file" in table.about.frame_columns
+    first = read_columns(table.head(PREVIEW_ROWS), [*kinds, "pack", *(["file"] if has_file else [])])
+    columns = {name: frame_cells(first[name].to_pylist(), kind) for name, kind in kinds.items()}
+    columns |= {"file": cited_files(first, table).to_pylist()} if has_file else {}
+    return [dict(zip(columns, values, strict=True)) for values in zip(*columns.values(), strict=True)]
 
 
 def _preview_cell(column: str, value: Any) -> str:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from agendaparse.archive.councillors.listing import councillors_of
-from agendaparse.archive.councillors.matching import seat_of
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.display.view import Content, DisplayPart, Entry, Tally
+from agendaparse.tabular.people.councillors import seat_of
 from agendaparse.utils.grouping import group_pairs
 
 

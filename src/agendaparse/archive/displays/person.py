@@ -14,7 +14,7 @@ from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
 from agendaparse.archive.query.people import LISTED_APART
-from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, Mention, PersonSource
+from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, PersonSource
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import NO_WORDING
@@ -46,6 +46,7 @@ from agendaparse.display.wording import (
     short_date,
 )
 from agendaparse.errors import SourceError
+from agendaparse.tabular.people.mentions import Mention
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from itertools import chain
+from itertools import chain, islice
 from pathlib import Path
 from typing import Any, Final
 
@@ -29,9 +29,11 @@ from agendaparse.utils.atomic import is_temporary_name, temporary_name
 
 _DRAFT_LOCK_FILE: Final = "lock"
 
+_File = tuple[str, Iterable[Iterable[Any]]]
 
-def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
-    """Write one UTF-8 CSV file for each table that has rows. Lists are JSON, and nulls are empty.
+
+def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False, tables: Sequence[str] = ()) -> list[Path]:
+    """Write one UTF-8 CSV file for each table that has rows. Lists are JSON, and a null is nothing at all.
 
     Each table printed in minutes or reports also gets a file of its own in the subfolder `printed`.
     An export that fails leaves the folder as it was.
@@ -41,6 +43,7 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
         folder: The output folder, which is created if necessary. An earlier export in it is replaced. If that
             has no checksums, each file that changes is kept as `NAME.csv.bak`.
         bom: Whether each file starts with a byte order mark, without which Excel misreads "£".
+        tables: The only tables to write, even if they have no rows.
 
     Returns:
         The files written.
@@ -53,7 +56,7 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
     try:
         folder.mkdir(parents=True, exist_ok=True)
         with draft_folder(folder) as drafts:
-            names = _write_drafts(rowset, drafts, "utf-8-sig" if bom else "utf-8")
+            names = _write_drafts(_files(rowset, tables), drafts, "utf-8-sig" if bom else "utf-8")
             earlier = _earlier_files(folder, drafts)
             _refuse_to_replace(folder, [name for name in names if name not in earlier])
             for name in names:
@@ -70,22 +73,21 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
     return [folder / name for name in names]
 
 
-def _files(rowset: Rowset) -> Iterator[tuple[str, Iterable[Iterable[Any]]]]:
+def _files(rowset: Rowset, chosen: Sequence[str]) -> Iterator[_File]:
     """The relative name and the rows of each file."""
-    for name, table in TABLES.items():
+    for name in chosen or TABLES:
         found = rows(rowset, name)
-        if (first := next(found, None)) is not None:
-            cells = ((row[column] for column in table.names) for row in chain([first], found))
-            yield f"{name}.csv", chain([table.names], cells)
-    for number, printed in enumerate(printed_tables(rowset), 1):
+        if (first := list(islice(found, 1))) or chosen:
+            yield f"{name}.csv", chain([TABLES[name].names], (row.values() for row in chain(first, found)))
+    for number, printed in enumerate(() if chosen else printed_tables(rowset), 1):
         header = [printed.table.columns] if printed.table.columns else []
         yield f"{PRINTED_FOLDER}/table-{number:03}.csv", chain(header, printed.table.rows)
 
 
-def _write_drafts(rowset: Rowset, drafts: Path, encoding: str) -> list[str]:
+def _write_drafts(files: Iterable[_File], drafts: Path, encoding: str) -> list[str]:
     (drafts / PRINTED_FOLDER).mkdir(parents=True)
     names = []
-    for name, lines in _files(rowset):
+    for name, lines in files:
         with (drafts / name).open("w", encoding=encoding, newline="") as file:
             write_rows(file, lines)
         names.append(name)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import tempfile
 import traceback
+from collections.abc import Sequence
 from contextlib import suppress
 from io import BytesIO
 from pathlib import Path
@@ -23,12 +24,15 @@ MAX_ROWS: Final = 1_048_576
 """Excel's limit for a sheet, including the header row."""
 
 
-def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS) -> list[Path]:
+def write_excel(
+    rowset: Rowset, target: Path, *, tables: Sequence[str] = (), rows_per_sheet: int = MAX_ROWS
+) -> list[Path]:
     """Write a contents sheet, a sheet for each table that has rows, and a sheet for each printed table.
 
     Args:
         rowset: What to write.
         target: The output file, which is replaced if it exists.
+        tables: The only tables to write, in this order, even if they have no rows.
         rows_per_sheet: Number of rows after which a table continues on another sheet.
 
     Returns:
@@ -47,7 +51,7 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS)
     book = Workbook(write_only=True)
     content = BytesIO()
     try:
-        write_sheets(book, rowset, rows_per_sheet)
+        write_sheets(book, rowset, tables, rows_per_sheet)
         book.save(content)
     except (OSError, SerialisationError) as error:  # openpyxl writes each sheet to a temporary file
         _abandon(book, error)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -14,6 +14,8 @@ from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sqlite import write_sqlite
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
+from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.paths import expand_home
 
 FORMS: Final[dict[str, tuple[str, Callable[..., list[Path]]]]] = {
@@ -28,14 +30,14 @@ FORMS: Final[dict[str, tuple[str, Callable[..., list[Path]]]]] = {
 _FORM_BY_SUFFIX: Final = {".xlsx": "excel", "": "csv", ".sqlite": "sqlite", ".db": "sqlite", ".jsonl": "jsonl"}
 
 
-def export(rowset: Rowset, form: str, target: Path, **options: int) -> list[Path]:
+def export(rowset: Rowset, form: str, target: Path, **options: object) -> list[Path]:
     """Write an archive or some packs in another format.
 
     Args:
         rowset: What to write.
         form: "sqlite", "csv", "jsonl", "chunks" or "excel".
         target: The output file, or the folder for "csv".
-        **options: `bom` for "csv", and `max_chars` for "chunks".
+        **options: `bom` for "csv", `max_chars` for "chunks", and `tables`, from `chosen_tables`, for the others.
 
     Returns:
         The files written: `target`, files inside it, or files beside it that start with its name.
@@ -43,7 +45,24 @@ def export(rowset: Rowset, form: str, target: Path, **options: int) -> list[Path
     return FORMS[form][1](rowset, target, **options)
 
 
-def exporter_for(path: str | os.PathLike[str], to: str | None, *, bom: bool) -> Callable[[Rowset], list[Path]]:
+def chosen_tables(names: str | Sequence[str] | None, form: str) -> list[str]:
+    """Check the tables that an export is limited to, and return each once. It is empty if there is no limit."""
+    if names is None:
+        return []
+    if form in ("jsonl", "chunks"):
+        raise UsageError(f"The format {form} has no tables to choose from.", remedy="Export to excel, csv or sqlite.")
+    tables = [TABLE_OF_FIELD.get(name, name) for name in ([names] if isinstance(names, str) else names)]
+    if not tables:
+        raise UsageError("No table was named.", remedy="Name some, or leave the option out to export them all.")
+    for name in tables:
+        if name not in TABLES:
+            raise UsageError(f"There is no table {name!r}.", remedy=suggest_tables(name, TABLES))
+    return list(dict.fromkeys(tables))
+
+
+def exporter_for(
+    path: str | os.PathLike[str], to: str | None, *, bom: bool, tables: str | Sequence[str] | None
+) -> Callable[[Rowset], list[Path]]:
     """Check the arguments of `Archive.export` before any rows are built, and return the function that writes them."""
     if not os.fspath(path) or "://" in os.fspath(path):
         raise UsageError(f"{path!r} is not a local path.", remedy='Give a file such as "tables.xlsx", or a folder.')
@@ -62,6 +81,6 @@ def exporter_for(path: str | os.PathLike[str], to: str | None, *, bom: bool) -> 
         )
     if bom and form != "csv":
         raise UsageError("`bom` applies only to CSV files.", remedy="Leave it out, or give a folder.")
+    options = {name: value for name, value in (("bom", bom), ("tables", chosen_tables(tables, form))) if value}
     check_output(target, "folder" if form == "csv" else form)
-    options = {"bom": bom} if bom else {}
     return lambda rowset: export(rowset, form, target, **options)

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
+from agendaparse.archive.identities import Aliases
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.people import Aliases
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
@@ -32,9 +32,6 @@ class Rowset(Protocol):
     def reader(self, table: str) -> TableReader:
         """A table by name."""
 
-    def batches(self, table: str) -> Iterator[pa.RecordBatch]:
-        """The rows of a table, batch by batch."""
-
     def packs(self) -> Iterator[AgendaPack]:
         """The full results, one pack at a time."""
 
@@ -51,10 +48,6 @@ class ArchiveRows:
     def reader(self, table: str) -> TableReader:
         """A table by name."""
         return self.archive.tables[table]
-
-    def batches(self, table: str) -> Iterator[pa.RecordBatch]:
-        """The rows of a table, batch by batch."""
-        return self.archive.tables[table].batches()
 
     def packs(self) -> Iterator[AgendaPack]:
         """The full results, one pack at a time, without the editions that were saved over."""
@@ -82,10 +75,6 @@ class PackRows:
     def reader(self, table: str) -> TableReader:
         """A table by name."""
         return self._tables[table]
-
-    def batches(self, table: str) -> Iterator[pa.RecordBatch]:
-        """The rows of a table."""
-        yield from self._tables[table].to_arrow().to_batches()
 
     def packs(self) -> Iterator[AgendaPack]:
         """The packs."""
@@ -130,5 +119,5 @@ def _stored(store: MemoryStore, pack: AgendaPack, path: str | None) -> Row:
 
 def rows(rowset: Rowset, table: str) -> Iterator[Row]:
     """The rows of a table as dictionaries, column → value."""
-    for batch in rowset.batches(table):
+    for batch in rowset.reader(table).batches():
         yield from batch.to_pylist()

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable
 from typing import Final
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.export.worksheet import SheetColumn
-from agendaparse.archive.query.row_names import is_internal, lookups_of
 from agendaparse.tabular.definitions.columns import ArchiveTable
 
 FILTER_BUTTON_CHARS: Final = 2
@@ -39,16 +36,15 @@ _REDUNDANT: Final = {
 """Columns that only count the rows, or repeat the other columns in a form for programs."""
 
 
-def sheet_columns(table: ArchiveTable, batches: Iterable[pa.Table]) -> list[SheetColumn]:
+def sheet_columns(table: ArchiveTable, rows: pa.Table) -> list[SheetColumn]:
     """Lay out the sheet of a table, given its rows with their names. Ids and empty columns are hidden."""
-    longest: Counter[str] = Counter()
-    for batch in batches:
-        longest |= Counter({name: _longest_chars(batch[name]) for name in batch.column_names})
-    hidden = {column.name for column in table.columns if is_internal(column)}.union(_REDUNDANT.get(table.name, ()))
+    longest = {name: _longest_chars(rows[name]) for name in rows.column_names}
+    hidden = {column.name for column in table.columns if column.is_internal}.union(_REDUNDANT.get(table.name, ()))
     columns = []
-    for name in (*table.names, *lookups_of(table)):
+    for name in filter("citation".__ne__, table.frame_columns):  # a sheet has the file and the page, to filter by
         chars = max(len(name) + FILTER_BUTTON_CHARS, _width(name, longest[name]))
-        columns.append(SheetColumn(name, chars, hidden=name in hidden or not longest[name]))
+        is_shown = longest[name] if len(rows) else name in table.brief_columns
+        columns.append(SheetColumn(name, chars, hidden=name in hidden or not is_shown))
     return columns
 
 

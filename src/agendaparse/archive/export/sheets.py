@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import chain, groupby, islice, zip_longest
+from itertools import groupby, islice, zip_longest
 from typing import Any, Final, NamedTuple
 
 import pyarrow as pa
@@ -14,7 +13,7 @@ from agendaparse.archive.export.printed import PrintedTable, printed_tables
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sheet_columns import FILTER_BUTTON_CHARS, MAX_PROSE_CHARS, sheet_columns
 from agendaparse.archive.export.worksheet import LINK_COLOUR, SheetColumn, Style, Styled, Worksheet
-from agendaparse.archive.query.row_names import RowNames, lookups_of
+from agendaparse.archive.query.row_names import with_lookups
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.display.wording import in_pounds
 from agendaparse.exporters.full_text.cells import cells_of
@@ -23,10 +22,10 @@ from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
 from agendaparse.grammar.tables.figures import FigureColumn, read_figures
 from agendaparse.models.common import Where, describe_lines, line_span
 from agendaparse.models.navigation import file_of
-from agendaparse.models.rag import RATING_PREFIX, rating_column
 from agendaparse.tabular.cells import safe_cell
 from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.rag_rows import RATING_PREFIX, aspect_columns
 
 MAX_CELL_CHARS: Final = 32_767
 """Excel's limit for a cell."""
@@ -74,14 +73,16 @@ class _Summary(NamedTuple):
     description: str
 
 
-def write_sheets(book: Any, rowset: Rowset, rows_per_sheet: int) -> None:
-    """Write all the sheets of a workbook. A table continues on another sheet after `rows_per_sheet` rows."""
+def write_sheets(book: Any, rowset: Rowset, chosen: Sequence[str], rows_per_sheet: int) -> None:
+    """Write the sheets of the chosen tables, or else all. One continues on another after `rows_per_sheet` rows."""
     contents = Worksheet(book, "contents", _CONTENTS)
-    for table in TABLES.values():
-        summary = _write_table(book, rowset, table, rows_per_sheet - 1)
-        if summary.rows:
-            contents.append(_contents_row(summary))
-    for number, printed in enumerate(printed_tables(rowset), 1):
+    for name in chosen or TABLES:
+        reader = rowset.reader(name)
+        stored = _in_date_order(reader.to_arrow())
+        if len(stored) or chosen:
+            named = with_lookups(stored, reader, reader.about.lookups)
+            contents.append(_contents_row(_write_table(book, reader.about, named, rows_per_sheet - 1)))
+    for number, printed in enumerate(() if chosen else printed_tables(rowset), 1):
         contents.append(_contents_row(_write_printed_table(book, f"printed {number}", printed)))
     contents.finish()
 
@@ -95,41 +96,23 @@ def _contents_row(summary: _Summary) -> list[Any]:
     return [*cells, Styled(guide, link, name) if guide else None]
 
 
-def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_sheet: int) -> _Summary:
-    """Write an archive table on as many sheets as it needs. It is read twice, because widths come before rows."""
-    names = RowNames(rowset.reader(table.name), lookups_of(table))
-    stored = _in_date_order(pa.Table.from_batches(rowset.batches(table.name), table.schema))
-
-    aspects = _aspect_columns(stored) if table.name == "rag_rows" else {}
-    for name, ratings in aspects.items():
+def _write_table(book: Any, table: ArchiveTable, stored: pa.Table, data_rows_per_sheet: int) -> _Summary:
+    """Write the rows of an archive's table on as many sheets as they need."""
+    columns = sheet_columns(table, stored)
+    rated = stored.select(["status", "ratings"]).to_pylist() if table.name == "rag_rows" else []
+    for name, ratings in {_CONTROL.sub("", name): ratings for name, ratings in aspect_columns(rated).items()}.items():
         stored = stored.append_column(name, pa.array(ratings, pa.string()))
-
-    def batches() -> Iterator[pa.Table]:
-        return (names.added_to(pa.Table.from_batches([batch])) for batch in stored.to_batches(_BATCH_ROWS))
-
-    columns = sheet_columns(table, batches())
-    columns += [SheetColumn(name, len(name) + FILTER_BUTTON_CHARS) for name in aspects]
-    rows = (row for batch in batches() for row in _rows_of_cells(table, batch, columns))
-    written = truncated = 0
-    for part, first_row in enumerate(rows, 1):
+        columns.append(SheetColumn(name, len(name) + FILTER_BUTTON_CHARS))
+    rows = (row for batch in stored.to_batches(_BATCH_ROWS) for row in _rows_of_cells(table, batch, columns))
+    truncated = 0
+    for part, _ in enumerate(range(0, len(stored) or 1, data_rows_per_sheet), 1):
         title = table.name if part == 1 else f"{table.name} ({part})"
         sheet = Worksheet(book, title, columns, tab_colour=LINK_COLOUR if table.name in _MAIN_SHEETS else None)
-        for row in chain([first_row], islice(rows, data_rows_per_sheet - 1)):
+        for row in islice(rows, data_rows_per_sheet):
             truncated += sum(cell.endswith(TRUNCATION_MARK) for cell in row if isinstance(cell, str))
             sheet.append(row)
-            written += 1
         sheet.finish()
-    return _Summary(table.name, written, truncated, table.meaning)
-
-
-def _aspect_columns(rows: pa.Table) -> dict[str, list[str | None]]:
-    """A column for each rating of the RAG rows that have no status, so that a dashboard can be read and filtered."""
-    columns: dict[str, list[str | None]] = defaultdict(lambda: [None] * len(rows))
-    for index, row in enumerate(rows.select(["status", "ratings"]).to_pylist()):
-        if row["status"] is None:
-            for rating in row["ratings"] or ():
-                columns[_CONTROL.sub("", rating_column(rating["column"]))][index] = rating["text"]
-    return columns
+    return _Summary(table.name, len(stored), truncated, table.meaning)
 
 
 def _in_date_order(rows: pa.Table) -> pa.Table:
@@ -142,7 +125,9 @@ def _in_date_order(rows: pa.Table) -> pa.Table:
     return rows.sort_by("meeting_date")
 
 
-def _rows_of_cells(table: ArchiveTable, batch: pa.Table, columns: Sequence[SheetColumn]) -> Iterator[tuple[Any, ...]]:
+def _rows_of_cells(
+    table: ArchiveTable, batch: pa.RecordBatch, columns: Sequence[SheetColumn]
+) -> Iterator[tuple[Any, ...]]:
     """Convert a batch by column, so that a run of equal values is converted once."""
     cells_by_column = []
     for column in columns:
@@ -240,8 +225,8 @@ def _cell(column: str, value: Any) -> Any:
     if column == "pounds":
         return _pounds_cell(value)
     if isinstance(value, str):
-        value = _CONTROL.sub("", value)
-        if column in _NUMERIC_COLUMNS and _NUMBER.fullmatch(value):
+        value = _CONTROL.sub("", value) or None  # an empty text would not count as blank
+        if column in _NUMERIC_COLUMNS and _NUMBER.fullmatch(value or ""):
             return float(value)
     cell = safe_cell(value)
     if isinstance(cell, str) and len(cell) > MAX_CELL_CHARS:

@@ -5,12 +5,10 @@ from __future__ import annotations
 import json
 import shutil
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Sequence
 from contextlib import closing
 from pathlib import Path
 from typing import Any, Final
-
-import pyarrow as pa
 
 from agendaparse.archive.export.ownership import database_checksum, is_users_database, journals_of
 from agendaparse.archive.export.rowsets import Rowset, rows
@@ -18,7 +16,14 @@ from agendaparse.errors import SourceError
 from agendaparse.exporters.output_files.backups import backup_path
 from agendaparse.exporters.output_files.writing import is_stream, link_target, writing_output
 from agendaparse.tabular.cells import flat
-from agendaparse.tabular.definitions.columns import ArchiveColumn, ArchiveTable
+from agendaparse.tabular.definitions.columns import (
+    BOOLEAN,
+    DECIMAL,
+    INTEGER,
+    LARGE_INTEGER,
+    ArchiveColumn,
+    ArchiveTable,
+)
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.grouping import batched
@@ -45,17 +50,19 @@ LABELS: Final = {
 }
 """Table → SQL expression for its generated column `title`."""
 
+_TYPES: Final = {INTEGER: "integer", LARGE_INTEGER: "integer", BOOLEAN: "integer", DECIMAL: "real"}
 _INDEXED: Final = ("pack", "meeting_key", "meeting_date", "person_key", "ref", "code", "kind")
 _TOKENIZER: Final = "porter unicode61 remove_diacritics 2"
 
 
-def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
-    """Write all tables to a SQLite file, and Datasette's metadata beside it.
+def write_sqlite(rowset: Rowset, target: Path, *, tables: Sequence[str] = ()) -> list[Path]:
+    """Write the tables to a SQLite file, and Datasette's metadata beside it.
 
     Args:
         rowset: What to write.
         target: The output file, which is replaced if it exists. A database that is not an unchanged export is kept as
             `NAME.bak`, with a warning.
+        tables: The only tables to write. `packs` is written with `files`.
 
     Returns:
         The database and `NAME.metadata.json`. If the user has their own file of that name, it is kept and not listed.
@@ -64,45 +71,48 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
         SourceError: A file cannot be written, or a program is using the journal of the database.
     """
     database = link_target(target)
+    chosen = [TABLES[name] for name in tables or TABLES]
     try:
         with writing_output(target) as temporary:
-            _fill_database(rowset, temporary)
+            _fill_database(rowset, chosen, temporary)
             _remove_journals(database)
             backup = shutil.copy2(database, backup_path(database)) if is_users_database(database) else None
     except sqlite3.OperationalError as error:
         raise SourceError.for_writing(target, error) from error
-    written = [target, *_write_metadata(target)]
+    written = [target, *_write_metadata(target, chosen)]
     if backup:
         message = f"{str(target)!r} had tables or changes that no export wrote, so it was kept as {str(backup)!r}."
         warn_caller(message)
     return written
 
 
-def _write_metadata(target: Path) -> list[Path]:
+def _write_metadata(target: Path, tables: Sequence[ArchiveTable]) -> list[Path]:
     """Write Datasette's metadata for a database, unless the user has their own, and return the files written."""
     metadata = target.with_name(f"{target.stem}.metadata.json")
     if is_stream(target) or (metadata.exists() and not _is_generated(metadata)):
         return []
     with writing_output(metadata) as temporary:
-        temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
+        temporary.write_text(json.dumps(_metadata(target.stem, tables), indent=2, ensure_ascii=False) + "\n", "utf-8")
     return [metadata]
 
 
-def _fill_database(rowset: Rowset, temporary: Path) -> None:
+def _fill_database(rowset: Rowset, tables: Sequence[ArchiveTable], temporary: Path) -> None:
+    names = _table_names(tables)
     with closing(sqlite3.connect(temporary, isolation_level=None)) as db:
         db.execute("pragma journal_mode = off")  # the temporary file is discarded on failure
         db.execute("pragma synchronous = off")
         db.execute("begin")
-        db.execute(_PACKS)
-        for table in TABLES.values():
-            db.execute(_create(table))
+        for table in tables:
+            db.execute(_create(table, names))
             placeholders = ", ".join("?" * len(table.columns))
             columns = ", ".join(map(_quoted, table.names))
             insert = f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})"
             for batch in batched(rows(rowset, table.name), _INSERT_ROWS):
                 db.executemany(insert, ([_value(row[name]) for name in table.names] for row in batch))
-        db.execute(_FILL_PACKS)
-        for table in TABLES.values():
+        if "packs" in names:
+            db.execute(_PACKS.format(reference=_reference("meetings", names)))
+            db.execute(_FILL_PACKS)
+        for table in tables:
             for statement in _indexes(table):
                 db.execute(statement)
         db.execute("commit")
@@ -137,7 +147,7 @@ def _remove_journals(target: Path) -> None:
 
 def _is_generated(path: Path) -> bool:
     """Whether an export wrote a file of metadata, and no title, licence, query or other setting was added since."""
-    generated = _metadata("")
+    generated = _metadata("", ())
     try:
         stored = json.loads(path.read_bytes())
         (database,) = stored.pop("databases").values()
@@ -151,7 +161,7 @@ def _is_generated(path: Path) -> bool:
 _PACKS = """
 create table packs (
     id text primary key, name text, source text, pages integer, text_layer text, language text, producer text,
-    meeting text references meetings (id)
+    meeting text{reference}
 )
 """
 _FILL_PACKS = """
@@ -163,29 +173,29 @@ select pack, name, source, pages, text_layer, language, producer, meeting from (
 """
 
 
-def _create(table: ArchiveTable) -> str:
-    lines = [_column(column) for column in table.columns]
+def _table_names(tables: Sequence[ArchiveTable]) -> set[str]:
+    names = {table.name for table in tables}
+    return names | {"packs"} if "files" in names else names
+
+
+def _create(table: ArchiveTable, names: Container[str]) -> str:
+    lines = [_column(column, names) for column in table.columns]
     if table.name in LABELS:
         lines.append(f"title text generated always as ({LABELS[table.name]}) stored")
     return f"create table {_quoted(table.name)} (\n    {(',' + chr(10) + '    ').join(lines)}\n)"
 
 
-def _column(column: ArchiveColumn) -> str:
-    line = f"{_quoted(column.name)} {_type(column.type)}"
+def _column(column: ArchiveColumn, names: Container[str]) -> str:
+    line = f"{_quoted(column.name)} {_TYPES.get(column.type, 'text')}"
     if column.name == "id":
-        line += " primary key"
-    elif column.name in ("pack", "to_pack"):
-        line += " references packs (id)"
-    elif column.references:
-        owner, _, key = column.references.partition(".")
-        line += f" references {_quoted(owner)} ({key})"
-    return line
+        return f"{line} primary key"
+    owner = "packs" if column.name in ("pack", "to_pack") else (column.references or "").partition(".")[0]
+    return line + _reference(owner, names)
 
 
-def _type(kind: pa.DataType) -> str:
-    if pa.types.is_integer(kind) or pa.types.is_boolean(kind):
-        return "integer"
-    return "real" if pa.types.is_floating(kind) else "text"
+def _reference(table: str, names: Container[str]) -> str:
+    """The clause of a foreign key, unless its table is left out."""
+    return f" references {_quoted(table)} (id)" if table in names else ""
 
 
 def _indexes(table: ArchiveTable) -> Iterator[str]:
@@ -203,16 +213,17 @@ def _indexes(table: ArchiveTable) -> Iterator[str]:
         yield f"insert into {index} ({index}) values ('rebuild')"
 
 
-def _metadata(database: str) -> dict[str, Any]:
+def _metadata(database: str, chosen: Sequence[ArchiveTable]) -> dict[str, Any]:
     tables: dict[str, dict[str, Any]] = {
-        name: {
+        table.name: {
             "description": table.meaning,
-            "label_column": "title" if name in LABELS else table.label,
+            "label_column": "title" if table.name in LABELS else table.label,
             "columns": {column.name: column.meaning for column in table.columns},
         }
-        for name, table in TABLES.items()
+        for table in chosen
     }
-    tables["packs"] = {"description": "A document that was parsed.", "label_column": "name"}
+    if "files" in tables:
+        tables["packs"] = {"description": "A document that was parsed.", "label_column": "name"}
     return {
         "title": "Council agenda packs",
         "description": "Parsed by agendaparse from published council papers. Every row cites its page.",

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from agendaparse.archive.linking.files import StoredFile
 from agendaparse.archive.linking.rosters import MAX_TIME_APART, MIN_SHARE_PRESENT, Roster, read_rosters
-from agendaparse.archive.people import surname_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.grammar.meetings.names import is_local_council
+from agendaparse.grammar.names.keys import surname_of
 from agendaparse.matching.titles import same_body
 from agendaparse.utils.grouping import group_by, group_pairs
 

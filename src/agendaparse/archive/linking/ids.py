@@ -10,9 +10,9 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.councillors.listing import Councillors
-from agendaparse.archive.councillors.matching import seat_of
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
 from agendaparse.tabular.names import ID_HASH_CHARS
+from agendaparse.tabular.people.councillors import seat_of
 from agendaparse.tabular.rows import with_column
 
 _OWNER: Final = r"^([^/]+/(?:minutes/\d+/items/\d+|[^/]+/\d+|meeting)).*$"

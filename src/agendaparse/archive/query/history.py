@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Mapping
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
@@ -21,11 +21,12 @@ from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ref_key
 from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
-from agendaparse.models.lists import RecordList, RecordTuple
+from agendaparse.models.lists import RecordList
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.tabular.citation import Citation
-from agendaparse.tabular.tidy import tidy_frame
-from agendaparse.utils.extras import import_pandas
+from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.field_frames import field_rows, frame_columns
+from agendaparse.tabular.frames import frame_of_rows
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -118,24 +119,9 @@ class RagHistory(ArchiveResult):
         pairs = zip(self.points, self.points[1:], strict=False)
         return tuple((before, after) for before, after in pairs if before.status != after.status)
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Return a data frame with one row for each point.
-
-        With `tidy`, the dates have pandas' own type. `brief` also leaves out all but the main columns.
-        """
-        if brief:
-            return RecordTuple.of(RagPoint, self.points).to_frame(brief=True).assign(committee=self.committee)
-        names = [member.name for member in fields(RagPoint) if member.name != "cells"] + ["due_date"]
-        records = [
-            {name: getattr(point, name) for name in names}
-            | {"citation": str(point.citation)}
-            | figure_columns(point.target_value, point.actual_value)
-            for point in self.points
-        ]
-        frame = import_pandas().DataFrame(records, columns=[*names, *FIGURE_COLUMNS]).astype(FIGURE_COLUMNS)
-        if tidy:
-            frame = tidy_frame(frame, dates=["date", "as_at", "due_date"])
-        return frame
+    def to_frame(self, *, brief: bool = True) -> pd.DataFrame:
+        """Return a data frame with one row for each point. `brief=False` adds the figures as numbers, and the rest."""
+        return RagHistories([self]).to_frame(brief=brief)
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Draw its results against its target, on `ax` or a new figure; see `display.plots.plot_indicator`."""
@@ -150,19 +136,17 @@ class RagHistories(RecordList[RagHistory]):
         found = super().__getitem__(index)
         return RagHistories(found) if isinstance(index, slice) else found
 
-    def to_frame(self, *, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Return the points of all the histories as one data frame, with their `ref`, `committee` and `council`.
-
-        With `brief`, it has the columns of one history's brief frame.
-        """
-        histories = self or [RagHistory(None, None, None, ())]
-        if brief:
-            return import_pandas().concat([history.to_frame(brief=True) for history in histories], ignore_index=True)
-        frames = [
-            history.to_frame(tidy=tidy).assign(ref=history.ref, committee=history.committee, council=history.council)
-            for history in histories
-        ]
-        return import_pandas().concat(frames, ignore_index=True)
+    def to_frame(self, *, brief: bool = True) -> pd.DataFrame:  # type: ignore[override]
+        """Return the points of all the histories as one data frame; see `RagHistory.to_frame`."""
+        points = [(history, point) for history in self for point in history.points]
+        columns, rows = field_rows(RagPoint, [point for _, point in points])
+        for row, (history, point) in zip(rows, points, strict=True):
+            row.update(ref=history.ref, committee=history.committee, council=history.council)
+            row.update({} if brief else figure_columns(point.target_value, point.actual_value))
+        further = {
+            name: TABLES["rag_rows"].frame_columns[name] for name in ("ref", "committee", "council", *FIGURE_COLUMNS)
+        }
+        return frame_of_rows(rows, frame_columns(RagPoint, columns | further, brief=brief))
 
 
 def find_histories(

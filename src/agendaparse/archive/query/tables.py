@@ -15,10 +15,10 @@ import pyarrow.dataset as ds
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.query.agenda_applications import distinct_applications
-from agendaparse.archive.query.brief import brief_table
 from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.editions import withdrawn_packs
+from agendaparse.archive.query.frames import table_frame
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.person_names import name_sources, with_person_names
@@ -27,7 +27,6 @@ from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.table_notes import warn_about_table
-from agendaparse.archive.query.tidy import frame_of, tidy_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
@@ -41,7 +40,6 @@ from agendaparse.tabular.rows import with_column
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -126,12 +124,12 @@ class TableReader(ArchiveResult):
         """Whether the names of people are filled in as the rows are read."""
         return self.name in PERSON_NAMES and self.compute is None and not self.keeps_spellings
 
-    def _read(self, columns: Sequence[str], read: Callable[[list[str]], pa.Table]) -> pa.Table:
+    def _read(self, columns: Sequence[str], read: Callable[..., pa.Table]) -> pa.Table:
         """Read some columns, or all, with a function that returns stored ones."""
         columns = columns or self.columns
         if not (self._names_people and (sources := name_sources(self.name, columns))):
-            return read(list(columns))
-        stored = read(list(dict.fromkeys([*columns, *sources])))
+            return read(columns=list(columns))
+        stored = read(columns=list(dict.fromkeys([*columns, *sources])))
         return with_person_names(stored, self.name, self.catalogue).select(columns)
 
     @checks_types()
@@ -217,6 +215,12 @@ class TableReader(ArchiveResult):
             narrowed = narrowed.filter(pc.match_substring_regex(pc.field(column), pattern, ignore_case=True))
         return narrowed
 
+    def head(self, count: int) -> TableReader:
+        """Return a view of the first rows, without reading the others."""
+        with self.catalogue.scanning(self.name):
+            first = self._read((), partial(self.dataset.head, count, filter=self.condition))
+        return replace(self, condition=None, compute=lambda: first)
+
     @checks_types()
     def to_arrow(self, *columns: str) -> pa.Table:
         """Read the given columns, or all of them, as an Arrow table."""
@@ -233,29 +237,17 @@ class TableReader(ArchiveResult):
                 raise
 
     @checks_types()
-    def to_frame(self, *columns: str, tidy: bool = False, brief: bool = False) -> pd.DataFrame:
-        """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`.
+    def to_frame(self, *columns: str, brief: bool = True) -> pd.DataFrame:
+        """Read the rows as a pandas data frame, in the order of their meetings' dates, with undated ones last.
 
         Args:
-            *columns: The columns, in the order wanted.
-            tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, and pandas' own
-                types, so that dates compare with text and resample. It ends with names for the ids, such as `file`,
-                `minute_number` and `person_name`. Its rows are in the order of their meetings' dates, undated last.
-            brief: Whether to return a tidy frame of at most fourteen columns: the main content, `meeting_date`,
-                `committee` and `citation`.
-
-        Raises:
-            UsageError: Columns are named for a brief frame.
+            *columns: Any columns of the whole frame, in the order wanted. The default is the main content, the meeting
+                and a citation.
+            brief: False adds all the other columns to that default, such as ids and boxes.
         """
         if self.name == "applications":  # not in `to_arrow`, which the views also read it with
             warn_about_table(self.name, self.catalogue, stacklevel=3)
-        if brief and columns:
-            raise UsageError("A brief frame has fixed columns.", remedy="To choose your own, pass tidy=True instead.")
-        if brief:
-            return brief_table(self, by_date=True)
-        if tidy:
-            return tidy_table(self, columns, by_date=True)
-        return frame_of(self.to_arrow(*columns), types_mapper=import_pandas().ArrowDtype)
+        return table_frame(self, columns, brief=brief, by_date=True)
 
     @checks_types()
     def to_polars(self, *columns: str) -> pl.DataFrame:

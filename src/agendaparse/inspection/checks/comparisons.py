@@ -17,11 +17,11 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import LINK_WARNINGS
-from agendaparse.archive.people import surname_of
 from agendaparse.archive.query.rows import Row
 from agendaparse.exporters.full_text.passages import passages_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.text import fold, folded_words

@@ -48,7 +48,7 @@ def show_evidence(
         source: The PDF, text or Markdown file that was parsed, as a path, bytes or a binary file; or a list of the
             files of a merged pack. For a result from an archive, pass the archive, which finds the files.
         record: Any record that has `where`, or one `Where`; a hit, row, person, meeting or history from an archive;
-            a row of a table's data frame, unless that is tidy; or a list of these.
+            a row of a data frame with `brief=False`; or a list of these.
         password: The password of an encrypted document.
         pack: The pack that the record is from, which identifies its file by the hash. Without it, a file is accepted
             if the record's words or votes are in the cited place, or if it has none to look for, as a `Where` has none.

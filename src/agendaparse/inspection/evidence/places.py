@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -64,14 +63,12 @@ def _places(record: Any) -> Iterator[CitedPlace]:
 
 
 def _frame_row(row: dict[str, Any]) -> dict[str, Any]:
-    """Convert the values of a frame's row to those of a table's."""
+    """Return the values of a frame's row, if they have its place."""
     if row.keys().isdisjoint({"pack", "bbox"}):
         raise UsageError(
-            "This row has no `pack` or `bbox`, because a tidy frame and the frame of a list leave them out.",
-            remedy="Give the record, or the same row of the table's frame without `tidy`: frame.loc[row.name].",
+            "This row has no `pack` or `bbox`, because a brief frame leaves them out.",
+            remedy="Give the record, or the same row of the frame with brief=False: frame.loc[row.name].",
         )
-    if isinstance(row.get("bbox"), str):  # `AgendaPack.to_frame` has lists as JSON
-        row["bbox"] = json.loads(row["bbox"])
     return row
 
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import repeat
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.context.mentions import mentions_by_record
 from agendaparse.models.context.paper_text import PaperText
 from agendaparse.models.context.parents import (
+    Mentions,
     Origin,
     ParentMinute,
     ParentMotion,
@@ -99,23 +101,27 @@ def pass_on_origins(pack: AgendaPack) -> None:
     has_sections = bool(_records(pack, "sections"))
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
+
+    def origin_of_paper(paper: object) -> Origin:
+        return _for_paper(paper, later if has_later_pack and _is_in_later_pack(paper, sections) else own)
+
+    mentions = mentions_by_record(pack, origin_of_paper)
     for name in _LISTS_OF_PACK:
         placed = []
         for index, record in enumerate(_records(pack, name)):
-            origin = later if has_later_pack and _is_in_later_pack(record, sections) else own
-            origin = _for_paper(record, origin)
+            origin = origin_of_paper(record)
             if name == "minutes":
                 origin = origin._replace(diagnostics=tuple(by_minutes[index]))
             paper = None
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
                 paper = PaperText(section.blocks or ())
-            placed.append(_with_origin(record, origin, paper))
+            placed.append(_with_origin(record, origin, paper, mentions))
         _set_if_changed(pack, name, placed)
 
 
 def renew_origins(record: WithParent) -> None:
     """Make the origins in a new, edited copy of a record agree with its values."""
-    origin = origin_of(record)
+    origin = origin_of(record)._replace(mentions=())  # the edit may have removed a name
     if isinstance(record, Minutes):  # items may have been removed or reordered
         of_items = [origin_of(item).diagnostics for item in _records(record, "items")]
         diagnostics = tuple(found for index, own in enumerate(of_items) for found in in_item(index, own))
@@ -127,7 +133,7 @@ def renew_origins(record: WithParent) -> None:
         origin = origin._replace(diagnostics=diagnostics)
     if isinstance(record, Motion) and record.text and origin.minute and origin.minute.wording:
         origin = origin._replace(minute=origin.minute._replace(worded_as=None, wording=None))
-    _with_origin(set_origin(record, origin), origin)
+    vars(record).update(vars(_with_origin(set_origin(record, origin), origin)))
 
 
 def _without_quotations(diagnostic: Diagnostic) -> Diagnostic:
@@ -189,31 +195,42 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
     return origin
 
 
-def _with_origin(record: R, origin: Origin, paper: PaperText | None = None) -> R:
+def _with_origin(record: R, origin: Origin, paper: PaperText | None = None, mentions: Mapping[int, Mentions] = {}) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
     own = origin_of(record)
     if own.minute != origin.minute:  # a minute gives that to its records itself
         origin = origin._replace(minute=own.minute)
-    if own.is_in_pack and own != origin:
+    placed = origin._replace(mentions=mentions[id(record)]) if id(record) in mentions else origin
+    lists = _placed_lists(record, origin, paper, mentions)
+    if own.is_in_pack and (own != placed or lists):
         record = record.model_copy()
-    set_origin(record, origin)
+    vars(set_origin(record, placed)).update(lists)
     if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
         add_line_starts(record, paper.line_starts(texts(record)))
-    inner = None
-    values = vars(record)
-    for name in _INNER_LISTS.get(type(record), ()):
-        if values[name] and (children := _records(record, name)):
-            inner = inner or _inside(record, origin)
-            origins = _for_children(inner, name, len(children))
-            _set_if_changed(record, name, list(map(_with_origin, children, origins, repeat(paper))))
     if paper and isinstance(record, MinuteItem) and record.tables:
         _add_starts_of_rows(record, paper)
-    if values.get("vote") and isinstance(record, Motion) and isinstance(record.vote, Vote):
+    if isinstance(record, Motion) and isinstance(record.vote, Vote):
         vote = in_minute(record.vote, origin.minute)
         motion = ParentMotion(record.text, record.kind, record.outcome)
         inner = origin._replace(motion=motion, parent_where=record.where or origin.parent_where)
         object.__setattr__(record, "vote", _with_origin(vote, inner, paper))
     return record
+
+
+def _placed_lists(
+    record: WithParent, origin: Origin, paper: PaperText | None, mentions: Mapping[int, Mentions]
+) -> dict[str, RecordTuple[Any]]:
+    """Give the records in the lists of another their origins, and return the lists in which one was copied."""
+    lists = {}
+    inner = None
+    for name in _INNER_LISTS.get(type(record), ()):
+        if vars(record)[name] and (children := _records(record, name)):
+            inner = inner or _inside(record, origin)
+            origins = _for_children(inner, name, len(children))
+            placed = list(map(_with_origin, children, origins, repeat(paper), repeat(mentions)))
+            if not all(map(is_, placed, children)):
+                lists[name] = RecordTuple(placed)
+    return lists
 
 
 def _add_starts_of_rows(item: MinuteItem, paper: PaperText) -> None:

@@ -54,6 +54,21 @@ class ParentMotion(NamedTuple):
     outcome: str | None = None
 
 
+class PackMention(NamedTuple):
+    """A row of the table `people`, with the origin of its paper."""
+
+    name: str
+    office: str | None
+    part: str
+    table: str
+    path: str
+    origin: Origin
+
+
+Mentions = tuple[tuple[tuple[PackMention, ...], int], ...]
+"""For each person in a record, all the mentions of their surname and the position of their own."""
+
+
 class Origin(NamedTuple):
     """Where a record is from.
 
@@ -73,6 +88,7 @@ class Origin(NamedTuple):
         minute: Its minute, if it is in one.
         motion: For a vote, its motion.
         namesakes: For a person, the names with their surname in the attendance or the membership, if there are several.
+        mentions: For a record that names people, those of each surname that its pack spells in several ways.
     """
 
     sha256: str | None = None
@@ -90,6 +106,7 @@ class Origin(NamedTuple):
     minute: ParentMinute | None = None
     motion: ParentMotion | None = None
     namesakes: tuple[str, ...] = ()
+    mentions: Mentions = ()
 
     @property
     def is_in_pack(self) -> bool:

@@ -20,6 +20,7 @@ from agendaparse.tabular.definitions.columns import (
     WARNING_CODES,
     define_record_table,
     define_table,
+    minute_heading,
 )
 
 _SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if parsing the row's files gave a warning."))
@@ -60,6 +61,7 @@ MEMBER_VOTES: Final = define_record_table(
         ITEM_ID,
         MATTER_ID,
     ],
+    brief="name party ward vote title motion_text motion_kind outcome motion warning_codes",
     label="name",
 )
 
@@ -81,6 +83,7 @@ ATTENDANCE_RATES: Final = define_table(
         ("id", TEXT, "Primary key: the person, committee and year."),
         ("pack", TEXT, "SHA-256 of the latest minutes."),
     ],
+    brief="name party ward year attended expected not_listed not_read to_review",
     label="name",
 )
 
@@ -96,6 +99,7 @@ RECOMMENDATION_OUTCOMES: Final = define_record_table(
         PAPER_NEEDS_REVIEW,
         ("report", TEXT, "The report it is in.", "reports.id"),
     ],
+    brief="title recommendation decision state",
 )
 
 PLAN_OUTCOMES: Final = define_record_table(
@@ -112,6 +116,7 @@ PLAN_OUTCOMES: Final = define_record_table(
         *_SOURCE,
         PAPER_NEEDS_REVIEW,
     ],
+    brief="title planned_date taken_on decision state",
 )
 
 PAYMENTS: Final = define_record_table(
@@ -131,6 +136,8 @@ PAYMENTS: Final = define_record_table(
         PAPER_NEEDS_REVIEW,
         ITEM_ID,
     ],
+    brief="payee pounds row_text complete table_title",
+    lookups=minute_heading("id"),
     label="row_text",
 )
 

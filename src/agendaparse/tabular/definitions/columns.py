@@ -2,31 +2,62 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum
 from functools import cached_property
-from typing import Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-import pyarrow as pa
+if TYPE_CHECKING:
+    import pyarrow as pa
 
 SCHEMA_VERSION: Final = 2
 """Format of the archive. Older formats are read through `storage.migrations`, and later ones are refused.
 Columns and tables that a later version added to this format are ignored."""
 
-TEXT = pa.string()
-INTEGER = pa.int32()
-BOOLEAN = pa.bool_()
-DATE = pa.date32()
-TIMESTAMP = pa.timestamp("us", tz="UTC")
-SECONDS = pa.float64()
-DECIMAL = pa.float64()
-TEXTS = pa.list_(pa.string())
-DECIMALS = BOX = pa.list_(pa.float64())
-CLAUSES = pa.list_(pa.struct([("label", TEXT), ("text", TEXT)]))
-CELLS = pa.list_(pa.struct([("column", TEXT), ("text", TEXT)]))
-LOCATIONS = pa.list_(pa.struct([("offset", INTEGER), ("page", INTEGER), ("label", TEXT), ("bbox", BOX)]))
-ROW_LINES = pa.list_(pa.struct([("offset", INTEGER), ("first_line", INTEGER), ("last_line", INTEGER)]))
-DOCUMENTS = pa.list_(pa.struct([("title", TEXT), ("url", TEXT)]))
+CONTEXT: Final = ("meeting_date", "committee", "council", "citation")
+"""The columns that follow the content in a brief frame."""
+
+_INTERNAL: Final = frozenset(
+    """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as text_hash
+    minute records json bbox locations row_lines""".split()
+)
+_INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
+
+
+class ColumnType(Enum):
+    """The type of a column, with its name in the manual."""
+
+    TEXT = "text"
+    INTEGER = "integer"
+    LARGE_INTEGER = "large integer"
+    DECIMAL = "number"
+    BOOLEAN = "boolean"
+    DATE = "date"
+    TIMESTAMP = "timestamp"
+    TEXTS = "list of text"
+    DECIMALS = "list of numbers"
+    CLAUSES = "label, text pairs"
+    CELLS = "column, text pairs"
+    DOCUMENTS = "title, url pairs"
+    LOCATIONS = "offset, page, label, bbox groups"
+    ROW_LINES = "offset, first_line, last_line groups"
+
+
+TEXT: Final = ColumnType.TEXT
+INTEGER: Final = ColumnType.INTEGER
+LARGE_INTEGER: Final = ColumnType.LARGE_INTEGER
+DECIMAL: Final = ColumnType.DECIMAL
+BOOLEAN: Final = ColumnType.BOOLEAN
+DATE: Final = ColumnType.DATE
+TIMESTAMP: Final = ColumnType.TIMESTAMP
+TEXTS: Final = ColumnType.TEXTS
+DECIMALS: Final = ColumnType.DECIMALS
+CLAUSES: Final = ColumnType.CLAUSES
+CELLS: Final = ColumnType.CELLS
+DOCUMENTS: Final = ColumnType.DOCUMENTS
+LOCATIONS: Final = ColumnType.LOCATIONS
+ROW_LINES: Final = ColumnType.ROW_LINES
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,20 +66,42 @@ class ArchiveColumn:
 
     Attributes:
         name: Its name.
-        type: Its Arrow type.
+        type: Its type.
         meaning: Its description.
         references: "table.id" if it is a foreign key.
     """
 
     name: str
-    type: pa.DataType
+    type: ColumnType
     meaning: str
     references: str | None = None
 
-    def field(self) -> pa.Field:
-        """Make the Arrow field; its metadata carries `description` and `references`."""
-        metadata = {"description": self.meaning} | ({"references": self.references} if self.references else {})
-        return pa.field(self.name, self.type, nullable=self.name != "id", metadata=metadata)
+    @property
+    def is_internal(self) -> bool:
+        """Whether it has hashes, ids or coordinates, which mean nothing to a reader."""
+        return self.references is not None or self.name in _INTERNAL or self.name.endswith(_INTERNAL_SUFFIXES)
+
+
+class Lookup(NamedTuple):
+    """A column that frames and sheets take from another table, so that a row can be understood alone.
+
+    Attributes:
+        key: The row's column that has the id.
+        table: The table that the id refers to.
+        column: The column of that table that has the value.
+    """
+
+    key: str
+    table: str
+    column: str
+
+
+FILE_NAME: Final = Lookup("pack", "files", "name")
+
+
+def minute_heading(key: str) -> dict[str, Lookup]:
+    """The lookups for the minute of a row, given a column with the id of that minute or of anything in it."""
+    return {"minute_number": Lookup(key, "minutes", "number"), "minute_title": Lookup(key, "minutes", "title")}
 
 
 @dataclass(frozen=True)
@@ -59,26 +112,41 @@ class ArchiveTable:
         name: Its name, which is also its folder.
         meaning: What a row is, in a sentence.
         columns: Its columns, in the order in which a person reads them.
+        brief: The content of its brief frame.
         label: The column to display as a row's name.
+        lookups: The further columns of its frame and its sheet.
     """
 
     name: str
     meaning: str
     columns: tuple[ArchiveColumn, ...]
+    brief: tuple[str, ...]
     label: str = "id"
+    lookups: Mapping[str, Lookup] = field(default_factory=dict, hash=False)
 
     @cached_property
     def schema(self) -> pa.Schema:
-        """The Arrow schema, with the table's meaning, key and schema version in its metadata."""
-        return pa.schema(
-            [column.field() for column in self.columns],
-            metadata={"description": self.meaning, "key": "id", "schema_version": str(SCHEMA_VERSION)},
-        )
+        """The Arrow schema."""
+        from agendaparse.tabular.definitions.arrow import schema_of  # it needs pyarrow
+
+        return schema_of(self)
 
     @cached_property
     def names(self) -> tuple[str, ...]:
         """Names of the columns, in order."""
         return tuple(column.name for column in self.columns)
+
+    @cached_property
+    def frame_columns(self) -> dict[str, ColumnType]:
+        """The columns of its whole frame, the brief ones first. A row that has a file has a `citation`."""
+        kinds = {column.name: column.type for column in self.columns} | dict.fromkeys(self.lookups, TEXT)
+        kinds |= {"citation": TEXT} if "file" in kinds else {}
+        return {name: kinds[name] for name in (*self.brief, *filter(kinds.__contains__, CONTEXT), *kinds)}
+
+    @cached_property
+    def brief_columns(self) -> dict[str, ColumnType]:
+        """The columns of its brief frame."""
+        return {name: kind for name, kind in self.frame_columns.items() if name in (*self.brief, *CONTEXT)}
 
     @cached_property
     def foreign_keys(self) -> dict[str, tuple[str, str]]:
@@ -91,13 +159,16 @@ class ArchiveTable:
         return keys
 
 
-ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
+ColumnSpec = tuple[str, ColumnType, str] | tuple[str, ColumnType, str, str]
 """The specification of a column: name, type, description and, for a foreign key, its target."""
 
 
-def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "id") -> ArchiveTable:
-    """Build a table from the specifications of its columns."""
-    return ArchiveTable(name, meaning, tuple(ArchiveColumn(*column) for column in columns), label)
+def define_table(
+    name: str, meaning: str, columns: Iterable[ColumnSpec], *, brief: str, label: str = "id", **lookups: Lookup
+) -> ArchiveTable:
+    """Build a table from the specifications of its columns. `brief` has names that are separated by spaces."""
+    declared = tuple(ArchiveColumn(*column) for column in columns)
+    return ArchiveTable(name, meaning, declared, tuple(brief.split()), label, lookups)
 
 
 _ID = ("id", TEXT, "Primary key: the prefix of the pack's hash and the record's path in its JSON.")
@@ -108,10 +179,10 @@ _MEETING = (
     ("council", TEXT, "Council of the meeting, under one name whatever its capitals and punctuation."),
     ("meeting_key", TEXT, "Normalised council, committee and date (and time, for a second meeting), or null."),
 )
-_EVIDENCE = (
+EVIDENCE: Final = (
     ("page", INTEGER, "PDF page on which the record starts, from 1."),
     ("label", TEXT, "Printed page number of that page."),
-    ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
+    ("bbox", DECIMALS, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
     ("first_line", INTEGER, "In a text or Markdown file, the line on which the record starts, from 1."),
     ("last_line", INTEGER, "The line on which it ends."),
     ("page_file", TEXT, "In an e-mail or a merged pack, the file that has this page or these lines; else null."),
@@ -147,9 +218,15 @@ WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they 
 def define_record_table(
     name: str,
     meaning: str,
-    columns: Iterable[ColumnSpec],
+    columns: Sequence[ColumnSpec],
+    *,
+    brief: str,
     label: str = "title",
     key: ColumnSpec = _ID,
+    lookups: Mapping[str, Lookup] = {},
 ) -> ArchiveTable:
     """Build a table of records: the given columns, the meeting, the evidence and the keys."""
-    return define_table(name, meaning, (*columns, *_MEETING, *_EVIDENCE, key, _PACK), label)
+    lookups = {**lookups} if FILE in columns else {**lookups, "file": FILE_NAME}
+    return define_table(
+        name, meaning, (*columns, *_MEETING, *EVIDENCE, key, _PACK), brief=brief, label=label, **lookups
+    )

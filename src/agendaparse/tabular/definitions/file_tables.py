@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-import pyarrow as pa
-
 from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     DATE,
     DECIMAL,
+    FILE_NAME,
     INTEGER,
     ITEM_EVIDENCE,
-    SECONDS,
+    LARGE_INTEGER,
     TEXT,
     TEXTS,
     TIMESTAMP,
+    Lookup,
     define_table,
 )
+
+_COUNCIL = Lookup("pack", "files", "council")
 
 FILES = define_table(
     "files",
@@ -39,7 +41,7 @@ FILES = define_table(
         ),
         ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
         ("source", TEXT, "Where it was found: a path or URL; `zip://member::file.zip` inside a zip file."),
-        ("size", pa.int64(), "Size in bytes."),
+        ("size", LARGE_INTEGER, "Size in bytes."),
         ("modified", TEXT, "Modification time or entity tag, used to skip unchanged files."),
         (
             "form",
@@ -48,7 +50,7 @@ FILES = define_table(
             "`pdf2xml`; for a file that is not a paper, its kind, such as `spreadsheet` or `picture`.",
         ),
         ("attempts", INTEGER, "Number of attempts."),
-        ("seconds", SECONDS, "How long the parse took."),
+        ("seconds", DECIMAL, "How long the parse took."),
         ("peak_mb", INTEGER, "Peak memory of its process, in megabytes."),
         ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1. It is not accuracy."),
         ("text_layer", TEXT, "`native`, `ocr`, `mixed` or `none`."),
@@ -86,6 +88,7 @@ FILES = define_table(
         ITEM_EVIDENCE,
         ("text_hash", TEXT, "SHA-256 of its text without spaces; null for a duplicate, or if it has almost no text."),
     ),
+    brief="name status reason pages needs_review",
     label="name",
 )
 
@@ -105,6 +108,9 @@ LINKS = define_table(
         ("to_pack", TEXT, "SHA-256 of the document it follows."),
         ("meeting_key", TEXT, "The meeting that both belong to."),
     ),
+    brief="kind evidence",
+    file=FILE_NAME,
+    council=_COUNCIL,
 )
 
 COPIES = define_table(
@@ -120,4 +126,7 @@ COPIES = define_table(
         ("same_as", TEXT, "Id of the preferred record."),
         ("meeting_key", TEXT, "The meeting both belong to; null if that is not known."),
     ),
+    brief="differs whole_file",
+    file=FILE_NAME,
+    council=_COUNCIL,
 )

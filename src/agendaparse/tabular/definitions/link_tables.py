@@ -7,6 +7,7 @@ from agendaparse.tabular.definitions.columns import (
     DATE,
     DECIMALS,
     FILE,
+    FILE_NAME,
     INTEGER,
     INTEREST_KIND,
     ITEM_ID,
@@ -51,6 +52,7 @@ ITEMS: Final = define_record_table(
         MATTER_ID,
         ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
     ],
+    brief="number title reference decided deferred warning_codes",
     key=("id", TEXT, "Primary key: the `item_id`, which is the meeting's id and the item's number or title."),
 )
 
@@ -83,6 +85,7 @@ DECISIONS: Final = define_record_table(
         ITEM_ID,
         MATTER_ID,
     ],
+    brief="number title text kind basis warning_codes",
     label="text",
 )
 
@@ -112,6 +115,7 @@ INTERESTS: Final = define_record_table(
         MATTER_ID,
         ("motion", TEXT, "The motion of the decision or, without a decision, the one voted on.", "motions.id"),
     ],
+    brief="name interest kind withdrew number title decision vote",
     label="interest",
 )
 
@@ -131,5 +135,7 @@ PERSONS: Final = define_table(
         ("id", TEXT, "Primary key: the `person_id`, a hash of the council and the fullest spelling."),
         ("pack", TEXT, "SHA-256 of the document that first names them."),
     ),
+    brief="name party ward spellings first_date last_date",
+    file=FILE_NAME,
     label="name",
 )

@@ -51,6 +51,7 @@ MEETING_TABLES: Final = (
                 "SHA-256 of each of its documents, in order of preference: minutes, agendas, reports.",
             ),
         ],
+        brief="council time venue kind not_held",
         label="committee",
         key=("id", TEXT, "Primary key: the `meeting_key`; without one, and in `all_meetings`, the record's path."),
     ),
@@ -69,6 +70,7 @@ MEETING_TABLES: Final = (
             ("person_key", TEXT, "Normalised name, for grouping; not proof that two are one person."),
             PERSON_ID,
         ],
+        brief="name role party ward",
         label="name",
     ),
     define_record_table(
@@ -92,6 +94,7 @@ MEETING_TABLES: Final = (
             ITEM_ID,
             MATTER_ID,
         ],
+        brief="number title description exempt withdrawn",
     ),
     define_record_table(
         "agenda_applications",
@@ -108,6 +111,7 @@ MEETING_TABLES: Final = (
             ("agenda_item", TEXT, "The item that lists it.", "agenda_items.id"),
             ITEM_ID,
         ],
+        brief="reference site proposal applicant item_title outcome_raw",
         label="site",
     ),
 )

@@ -21,7 +21,9 @@ from agendaparse.tabular.definitions.columns import (
     WARD,
     WARNING_CODES,
     WITHDREW,
+    Lookup,
     define_record_table,
+    minute_heading,
 )
 
 ATTENDING: Final = ("present", "virtual")
@@ -50,6 +52,7 @@ MINUTES_TABLES: Final = (
             ITEM_EVIDENCE,
             MATTER_ID,
         ],
+        brief="number title text exempt deferred warning_codes",
     ),
     define_record_table(
         "attendance",
@@ -71,6 +74,7 @@ MINUTES_TABLES: Final = (
             PERSON_ID,
             ("substituting_for_id", TEXT, "The member they substituted for.", "persons.id"),
         ],
+        brief="name status role position substituting_for party ward",
         label="name",
     ),
     define_record_table(
@@ -90,6 +94,8 @@ MINUTES_TABLES: Final = (
             PERSON_ID,
             ("concerns", TEXTS, "The `id` of each minute that it certainly concerns; `interests` joins them."),
         ],
+        brief="name who interest kind withdrew minute_number minute_title",
+        lookups=minute_heading("minute"),
         label="interest",
     ),
     define_record_table(
@@ -106,6 +112,8 @@ MINUTES_TABLES: Final = (
             ITEM_ID,
             ("motion", TEXT, "The motion that it records; null if there is none, or if uncertain.", "motions.id"),
         ],
+        brief="number title text kind basis warning_codes",
+        lookups={name: Lookup("minute", "minutes", name) for name in ("number", "title")},
         label="text",
     ),
     define_record_table(
@@ -127,6 +135,8 @@ MINUTES_TABLES: Final = (
             ("proposer_id", TEXT, "The proposer.", "persons.id"),
             ("seconder_id", TEXT, "The seconder.", "persons.id"),
         ],
+        brief="text kind proposer seconder outcome minute_number minute_title warning_codes",
+        lookups=minute_heading("minute"),
         label="text",
     ),
     define_record_table(
@@ -144,6 +154,14 @@ MINUTES_TABLES: Final = (
             ("motion", TEXT, "The motion voted on.", "motions.id"),
             ITEM_ID,
         ],
+        brief="motion_text ayes noes abstentions unanimous minute_number minute_title motion_kind outcome "
+        "warning_codes",
+        lookups={
+            **minute_heading("motion"),
+            "motion_text": Lookup("motion", "motions", "text"),
+            "motion_kind": Lookup("motion", "motions", "kind"),
+            "outcome": Lookup("motion", "motions", "outcome"),
+        },
         label="id",
     ),
     define_record_table(
@@ -159,6 +177,8 @@ MINUTES_TABLES: Final = (
             ("minute", TEXT, "The minute it is in.", "minutes.id"),
             ITEM_ID,
         ],
+        brief="text owner due due_date minute_number minute_title warning_codes",
+        lookups=minute_heading("minute"),
         label="text",
     ),
 )

@@ -16,7 +16,9 @@ from agendaparse.tabular.definitions.columns import (
     TEXT,
     TEXTS,
     WARNING_CODES,
+    Lookup,
     define_record_table,
+    minute_heading,
 )
 
 _PERIOD_END: Final = ("period_end", DATE, "Last day of `period` by its own words; null if it has no year.")
@@ -62,6 +64,7 @@ REPORT_TABLES: Final = (
             ITEM_EVIDENCE,
             MATTER_ID,
         ],
+        brief="title author status key_decision wards agenda_item",
     ),
     define_record_table(
         "recommendations",
@@ -74,6 +77,8 @@ REPORT_TABLES: Final = (
             ("report", TEXT, "The report it is in.", "reports.id"),
             ITEM_ID,
         ],
+        brief="lead_in text addressed_to report_title",
+        lookups={"report_title": Lookup("report", "reports", "title")},
         label="text",
     ),
     define_record_table(
@@ -115,6 +120,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
             ("indicator_id", TEXT, "Shared by the rows of one indicator's history, even if renumbered or reworded."),
         ],
+        brief="ref title status target actual due lead commentary table_title ratings",
     ),
     define_record_table(
         "rag_periods",
@@ -130,6 +136,8 @@ REPORT_TABLES: Final = (
             ("rag_row", TEXT, "The row it belongs to.", "rag_rows.id"),
             ITEM_ID,
         ],
+        brief="rag_row_title period status target actual",
+        lookups={"rag_row_title": Lookup("rag_row", "rag_rows", "title")},
         label="period",
     ),
     define_record_table(
@@ -149,6 +157,8 @@ REPORT_TABLES: Final = (
             ("record", TEXT, "`id` of that record."),
             ITEM_ID,
         ],
+        brief="reference site proposal applicant outcome recommendation record_title outcome_raw warning_codes",
+        lookups={"minute_number": Lookup("record", "minutes", "number")},
         label="site",
     ),
     define_record_table(
@@ -171,6 +181,8 @@ REPORT_TABLES: Final = (
             ("record", TEXT, "`id` of that record."),
             ITEM_ID,
         ],
+        brief="text header pounds is_total row column table_title",
+        lookups=minute_heading("record") | {"report_title": Lookup("record", "reports", "title")},
         label="text",
     ),
     define_record_table(
@@ -191,5 +203,6 @@ REPORT_TABLES: Final = (
             ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ITEM_ID,
         ],
+        brief="title planned_date planned_date_raw decision_taker lead_officer plan_title",
     ),
 )

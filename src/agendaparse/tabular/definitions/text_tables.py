@@ -13,7 +13,9 @@ from agendaparse.tabular.definitions.columns import (
     ROW_LINES,
     TEXT,
     TEXTS,
+    Lookup,
     define_record_table,
+    minute_heading,
 )
 
 TEXT_KINDS: Final = (
@@ -45,6 +47,7 @@ TEXT_TABLES: Final = (
             ITEM_ID,
             ("records", TEXTS, "The ids of the minutes, reports, plans and agenda items that were read from it."),
         ],
+        brief="title kind agenda_item first_page last_page",
     ),
     define_record_table(
         "diagnostics",
@@ -60,6 +63,8 @@ TEXT_TABLES: Final = (
                 "The `id` in `all_minutes` of the minute it is about. Null if none, or if parsed before 0.19.",
             ),
         ],
+        brief="code severity message minute_number minute_title",
+        lookups=minute_heading("minute"),
         label="message",
     ),
     define_record_table(
@@ -84,6 +89,8 @@ TEXT_TABLES: Final = (
             ITEM_ID,
             PERSON_ID,
         ],
+        brief="name part party position",
+        lookups=minute_heading("record") | {"report_title": Lookup("record", "reports", "title")},
         label="name",
     ),
     define_record_table(
@@ -102,6 +109,7 @@ TEXT_TABLES: Final = (
             ("locations", LOCATIONS, "Where `text` is printed from each `offset` on; without one, the heading."),
             ("row_lines", ROW_LINES, "For a table in a text file, the lines of the row at each `offset` in `text`."),
         ],
+        brief="number title text kind agenda_item",
         label="text",
     ),
 )

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from agendaparse.archive.councillors.listing import councillors_of
-from agendaparse.archive.councillors.matching import seat_of
-from agendaparse.archive.posts import may_be_member
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.tabular.definitions.minutes_tables import IN_ATTENDANCE
 from agendaparse.tabular.names import is_meeting_of_electors
+from agendaparse.tabular.people.councillors import seat_of
+from agendaparse.tabular.people.posts import may_be_member
 
 _ATTENDANCE_COLUMNS: Final = (
     "pack", "council", "committee", "meeting_date", "meeting", "name", "person_key", "person_id", "status",

@@ -6,11 +6,11 @@ import datetime as dt
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from agendaparse.archive.posts import has_outside_post, is_staff
-from agendaparse.archive.query.persons import Mention
 from agendaparse.grammar.names.spellings import names_agree
 from agendaparse.grammar.names.words import GENDERED
 from agendaparse.grammar.text import folded_words
+from agendaparse.tabular.people.mentions import Mention
+from agendaparse.tabular.people.posts import has_outside_post, is_staff
 
 
 class Term(NamedTuple):

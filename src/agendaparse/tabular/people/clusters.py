@@ -8,24 +8,20 @@ stay separate and are reported. The user's list of councillors adds people whom 
 from __future__ import annotations
 
 import datetime as dt
-import hashlib
-from collections import ChainMap, Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
-from typing import Any, Final
+from typing import Final
 
-from agendaparse.archive.councillors.matching import Councillor, candidates_for, seat_of, stated_name
-from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
+from agendaparse.grammar.names.keys import person_key
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.spellings import names_agree, spellings_agree
 from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
-from agendaparse.tabular.names import ID_HASH_CHARS, canonical_name, person_key
+from agendaparse.tabular.people.councillors import Councillor, candidates_for, stated_name
+from agendaparse.tabular.people.mentions import Mention, MergeEvidence
 from agendaparse.utils.grouping import group_pairs
-
-Aliases = Mapping[str, Mapping[str, str]]
-"""Council, or "" for any → a spelling → the name of the person that a profile says it is."""
 
 _Forms = Mapping[str, Sequence[str]]
 
@@ -40,53 +36,12 @@ _OFFICER_ROLES: Final = frozenset({"officer", "contact"})
 _AWAY: Final = frozenset({"apologies", "absent"})
 _ROSTER_TABLES: Final = frozenset({"attendance", "members"})
 _MINUTED_TABLES: Final = frozenset({"motions", "votes", "declarations"})
-_FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
+FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
 
 
-def namesakes_key(row: Mapping[str, Any], aliases: Aliases, unnamed: Mapping[str, str]) -> tuple[str, str]:
-    """Return the council and surname of a row that names a person. People are resolved among the rows that share these.
-
-    A document without a council has the one that `unnamed` gives its pack, or else is a council of its own.
-    Surnames that a profile joins count as one.
-    """
-    surname = surname_of(row["name"])
-    if aliases:
-        surname = _joined_surnames(tuple(stated_names(row["council"], aliases).items())).get(surname, surname)
-    return scope_of(row["council"], unnamed.get(row["pack"], row["pack"])), surname
-
-
-@lru_cache(maxsize=64)
-def _joined_surnames(stated: tuple[tuple[str, str], ...]) -> dict[str, str]:
-    """Map each surname in a profile to the first of those that the profile connects it with."""
-    groups: dict[str, set[str]] = {}
-    for pair in stated:
-        joined = {surname for name in pair for surname in groups.get(surname_of(name), {surname_of(name)})}
-        groups |= dict.fromkeys(joined, joined)
-    return {surname: min(group) for surname, group in groups.items()}
-
-
-def stated_names(council: str | None, aliases: Aliases) -> Mapping[str, str]:
-    """Return what profiles say about the people of a council."""
-    return ChainMap(aliases.get(council or "", {}), aliases.get("", {}))  # type: ignore[arg-type]
-
-
-def aliases_of(council: str | None, people: Mapping[str, Iterable[str]]) -> Aliases:
-    """Convert the table `people` of a profile, which has the other spellings of each name."""
-    names = {plain_name(spelling): name for name, spellings in people.items() for spelling in (name, *spellings)}
-    return {canonical_name(council) or "": names}
-
-
-@lru_cache(maxsize=8192)
-def surname_of(name: str) -> str:
-    """Return the last word of a surname, in lower case: "ash" for "Mr T Ash" and for "Ash, T"."""
-    words = fold(name).partition(",")[0].partition(" (")[0].split()
-    last = "".join(words[-1:])  # alone, because `person_key` would take the "Lord" of "Ed Lord" for a title
-    return "".join(person_key(last).split()[-1:])
-
-
-def resolve_people(
+def cluster_mentions(
     mentions: Iterable[Mention], stated: Mapping[str, str] | None = None, councillors: Sequence[Councillor] = ()
-) -> list[ArchivedPerson]:
+) -> list[Cluster]:
     """Cluster the mentions of one surname in one council into people, starting with the fullest spellings.
 
     Args:
@@ -97,7 +52,7 @@ def resolve_people(
     spellings = sorted(
         _spellings(list(mentions), stated or {}, councillors),
         key=lambda spelling: (
-            -_FULLNESS[spelling.fullness],
+            -FULLNESS[spelling.fullness],
             -len(spelling.mentions),
             -len(_initials(spelling.name)),
             spelling.name,
@@ -105,7 +60,7 @@ def resolve_people(
     )
     for spelling in [spelling for spelling in spellings if any(map(spelling.is_contested_by, spellings))]:
         spelling.candidates = ()
-    people = [_Cluster([], councillor=councillor) for councillor in councillors]
+    people = [Cluster([], councillor=councillor) for councillor in councillors]
     for spelling in spellings:
         possible = [person for person in people if person.is_compatible(spelling)]
         joined = [(person, evidence) for person in possible if (evidence := person.evidence_for(spelling)) is not None]
@@ -120,19 +75,18 @@ def resolve_people(
             is_new = spelling.name != person.name or not person.councillor
             person.evidence += [evidence, *spelling.evidence] if is_new else spelling.evidence
             continue
-        cluster = _Cluster([spelling], list(spelling.evidence), is_ambiguous=bool(joined))
+        cluster = Cluster([spelling], list(spelling.evidence), is_ambiguous=bool(joined))
         for other in possible:
             why = "it matches several people" if joined or listed else "they share no committee in one term of office"
             cluster.warnings.append(f"{spelling.name!r} may be {other.name!r}: the names agree, but {why}.")
             other.warnings.append(f"{spelling.name!r} may be this person: the names agree, but {why}.")
         people.append(cluster)
-    ids = _person_ids([person for person in people if not person.is_ambiguous and not person.councillor])
-    return [person.to_person(ids.get(person)) for person in people if person.spellings]
+    return [person for person in people if person.spellings]
 
 
 def _with_same_initials(
-    joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling
-) -> list[tuple[_Cluster, MergeEvidence]]:
+    joined: list[tuple[Cluster, MergeEvidence]], spelling: _Spelling
+) -> list[tuple[Cluster, MergeEvidence]]:
     """Narrow several people to those who have all the initials: "G M Ash" is Gwen Mai Ash, and not Glyn Ash."""
     initials = _initials(spelling.name)
     exact = [(person, evidence) for person, evidence in joined if _initials(person.name) == initials]
@@ -143,7 +97,7 @@ def _initials(name: str) -> list[str]:
     return [word[0] for word in person_key(name).split()[:-1]]
 
 
-def _serving(joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling) -> list[tuple[_Cluster, MergeEvidence]]:
+def _serving(joined: list[tuple[Cluster, MergeEvidence]], spelling: _Spelling) -> list[tuple[Cluster, MergeEvidence]]:
     """Narrow several people to one who is named before and after a spelling, if no other is named in between."""
     if not spelling.dates:
         return joined
@@ -155,28 +109,6 @@ def _serving(joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling) 
     if len(overlapping) == 1 and overlapping[0][1][0] < first and last < overlapping[0][1][1]:
         return [overlapping[0][0]]
     return joined
-
-
-def _person_ids(people: Sequence[_Cluster]) -> dict[_Cluster, str]:
-    """An id is a hash of the council and the fullest spelling, so more mentions of a known person do not change it."""
-    ids: dict[_Cluster, str] = {}
-    seen: Counter[tuple[str, str]] = Counter()
-    for person in sorted(
-        people, key=lambda cluster: min(_order(spelling.mentions[0]) for spelling in cluster.spellings)
-    ):
-        fullest = max(
-            person.spellings, key=lambda spelling: (_FULLNESS[spelling.fullness], len(spelling.name), spelling.name)
-        )
-        mention = fullest.mentions[0]
-        key = scope_of(mention.council, mention.citation.pack), plain_name(fullest.name)
-        seen[key] += 1
-        ids[person] = id_of_person(*key, seen[key])
-    return ids
-
-
-def id_of_person(scope: str, name: str, number: int = 0) -> str:
-    """Return the id of one of the people of a name. Number 0 is the one on the list of councillors."""
-    return hashlib.sha256(f"{scope}|{name}|{number}".encode()).hexdigest()[:ID_HASH_CHARS]
 
 
 @dataclass
@@ -251,7 +183,7 @@ class _Spelling:
 
 
 @dataclass(slots=True, eq=False)
-class _Cluster:
+class Cluster:
     """The spellings that have been merged into one person so far. An ambiguous one may be any of several people."""
 
     spellings: list[_Spelling]
@@ -262,10 +194,12 @@ class _Cluster:
 
     @property
     def name(self) -> str:
+        """The one name."""
         return (self.councillor or self.spellings[0]).name
 
     @property
     def dates(self) -> set[dt.date]:
+        """The dates of the meetings that name them."""
         return {date for spelling in self.spellings for date in spelling.dates}
 
     def is_compatible(self, spelling: _Spelling) -> bool:
@@ -281,7 +215,7 @@ class _Cluster:
                 return False
         return True
 
-    def is_rival(self, listed: _Cluster, spelling: _Spelling) -> bool:
+    def is_rival(self, listed: Cluster, spelling: _Spelling) -> bool:
         """Whether this is a member whom the list lacks, and who sat with one that it has. Lists go out of date."""
         if self.councillor or not listed.councillor:
             return False
@@ -318,26 +252,6 @@ class _Cluster:
             return MergeEvidence((own.name, spelling.name), kind, tuple(sorted(shared)), meetings, text)
         return None
 
-    def to_person(self, person_id: str | None) -> ArchivedPerson:
-        if {"councillor", "officer"} <= {capacity for spelling in self.spellings for capacity in spelling.capacities}:
-            self.warnings.append(f"{self.name!r} is named as councillor and as officer.")
-        mentions = [mention for spelling in self.spellings for mention in spelling.mentions]
-        mentions.sort(key=_order)
-        names = [self.name, *(spelling.name for spelling in self.spellings), *(mention.name for mention in mentions)]
-        served = filter(self.councillor.may_serve, self.dates) if self.councillor else ()
-        seat = seat_of(self.councillor, max(served, default=None))
-        return ArchivedPerson(
-            self.name,
-            next((mention.council for mention in mentions if mention.council), None),
-            tuple(dict.fromkeys(names)),
-            tuple(dict.fromkeys(self.evidence)),
-            tuple(dict.fromkeys(self.warnings)),
-            tuple(mentions),
-            self.councillor.id if self.councillor else person_id,
-            party=seat["party"],
-            ward=seat["ward"],
-        )
-
 
 def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> bool:
     """Whether two spellings that agree are one councillor, although they share no committee.
@@ -352,7 +266,7 @@ def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> b
 
 
 def _spellings(mentions: list[Mention], stated: Mapping[str, str], listed: Sequence[Councillor]) -> Iterator[_Spelling]:
-    mentions.sort(key=_order)
+    mentions.sort(key=mention_order)
     groups: dict[tuple[str, bool, Sequence[Councillor]], _Spelling] = {}
     given = [stated.get(plain_name(mention.name)) or stated_name(mention, listed) for mention in mentions]
     pairs = {(name, mention.name) for name, mention in zip(given, mentions, strict=True) if name}
@@ -413,7 +327,7 @@ def _names_in_meeting(mentions: Sequence[Mention], names: Sequence[str], forms: 
 def _only_match(name: str, listed: Iterable[str], forms: _Forms) -> str | None:
     """The only name on a list that agrees with a name, unless it says less."""
     found = [other for other in listed if any(spellings_agree(form, name) for form in (other, *forms.get(other, ())))]
-    return found[0] if len(found) == 1 and _FULLNESS[_fullness(found[0])] >= _FULLNESS[_fullness(name)] else None
+    return found[0] if len(found) == 1 and FULLNESS[_fullness(found[0])] >= FULLNESS[_fullness(name)] else None
 
 
 def _minutes_id(mention: Mention) -> str:
@@ -444,13 +358,9 @@ def _with_evidence(spelling: _Spelling, stated: Mapping[str, str]) -> _Spelling:
     return spelling
 
 
-def _order(mention: Mention) -> tuple[dt.date, str, str, str, str]:
+def mention_order(mention: Mention) -> tuple[dt.date, str, str, str, str]:
+    """The key by which mentions are sorted, whatever the order of the papers."""
     return mention.date or dt.date.min, mention.record, mention.name, mention.part, mention.citation.pack
-
-
-def scope_of(council: str | None, pack: str) -> str:
-    """Return what identifies a council: its name, or else a pack that stands for it."""
-    return plain_name(council) if council else pack
 
 
 @lru_cache(maxsize=8192)

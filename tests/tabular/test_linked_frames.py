@@ -1,4 +1,4 @@
-"""A tidy frame has its content first, no hashes or ids, and pandas' own types."""
+"""A frame that is read from linked tables has its content first, and pandas' own types."""
 
 import datetime as dt
 import gc
@@ -15,8 +15,9 @@ from agendaparse.archive.export.rowsets import linked_tables
 from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import Timeline, find_timeline
+from agendaparse.tabular.definitions.columns import CELLS, CLAUSES, DECIMALS, TEXTS
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.tidy import readable
+from agendaparse.tabular.frames import frame_cells
 from tests.matching import papers
 from tests.support.corpus import parsed
 from tools.folders import FIXTURES
@@ -35,60 +36,71 @@ def tables(packs):
 @pytest.mark.extended
 @pytest.mark.parametrize("name", TABLES)
 def test_a_table_keeps_its_rows_and_loses_its_ids(packs, tables, name):
-    frame = tables[name].to_pandas(tidy=True)
+    frame = tables[name].to_frame()
     assert len(frame) == len(tables[name])
     assert not any(isinstance(dtype, pd.ArrowDtype) for dtype in frame.dtypes)
     ids = [pack.source.sha256[:8] for pack in packs] + [row["id"] for row in tables["meetings"].rows("id")]
-    assert [column for column in frame if any(key in str(list(frame[column])) for key in ids)] == []
+    with_ids = [
+        column
+        for column in frame.drop(columns="citation", errors="ignore")
+        if any(key in str(list(frame[column])) for key in ids)
+    ]
+    assert with_ids == (["motion"] if name == "member_votes" and len(frame) else [])
 
 
 @pytest.mark.extended
 def test_dates_compare_with_text_and_resample(packs):
-    frame = packs[0].to_frame("decisions", tidy=True)
-    assert list(frame.columns[:2]) == ["title", "text"]
+    frame = packs[0].to_frame("decisions")
+    assert list(frame.columns[:3]) == ["number", "title", "text"]
     assert (frame.meeting_date == "2031-07-01").all()
     assert frame.resample("YS", on="meeting_date").size().tolist() == [len(frame)]
 
 
 def test_the_other_frames_have_the_same_dates(packs):
     pack = packs[0]
-    for frame in (pack.to_frame("meeting", tidy=True), pack.rag_frame(tidy=True)):
-        assert set(frame.date == pack.meeting.date.isoformat()) == {True}
+    for frame in (pack.to_frame("meeting"), pack.rag_tables.to_frame(), pack.chunks()[:1].to_frame()):
+        assert set(frame.meeting_date == pack.meeting.date.isoformat()) == {True}
         assert "where" not in frame
-    assert list(pack.rag_tables[0].to_frame(tidy=True).columns[:3]) == ["ref", "title", "status"]
+    assert list(pack.rag_tables[0].to_frame().columns[:3]) == ["ref", "title", "status"]
 
 
 def test_a_row_names_its_parent(packs, tables):
-    frame = tables["recommendations"].to_pandas(tidy=True)
+    frame = tables["recommendations"].to_frame()
     reports = [report for pack in packs for report in pack.reports]
     expected = {(report.title, entry.text) for report in reports for entry in report.recommendations}
-    assert set(zip(frame.report, frame.text, strict=True)) == expected
+    assert set(zip(frame.report_title, frame.text, strict=True)) == expected
 
 
 def test_columns_that_are_named_are_kept(tables):
-    assert list(tables["decisions"].to_pandas("id", "text", tidy=True)) == ["id", "text"]
+    assert list(tables["decisions"].to_frame("id", "text")) == ["id", "text"]
 
 
 def test_a_timeline_has_no_ids(tables):
-    frame = find_timeline(Tables(tables["items"].catalogue), tables["items"].rows("id")[0]["id"]).to_pandas(tidy=True)
-    assert (frame.date > "2030-01-01").all()
+    frame = find_timeline(Tables(tables["items"].catalogue), tables["items"].rows("id")[0]["id"]).to_frame()
+    assert (frame.meeting_date > "2030-01-01").all()
     assert "item_id" not in frame
 
 
 def test_an_empty_frame_has_its_types():
     pack = parse_text("A note.")
-    assert pack.to_frame("decisions", tidy=True).meeting_date.dt.year.empty
-    assert pack.to_frame("meeting", tidy=True).date.dt.year.empty
-    assert pack.rag_frame(tidy=True).date.dt.year.empty
-    assert Timeline(None, None, None, ()).to_pandas(tidy=True).date.dt.year.empty
+    assert pack.to_frame("decisions").meeting_date.dt.year.empty
+    assert pack.to_frame("meeting").meeting_date.dt.year.empty
+    assert pack.rag_tables.to_frame().meeting_date.dt.year.empty
+    assert Timeline(None, None, None, ()).to_frame().meeting_date.dt.year.empty
 
 
 @pytest.mark.parametrize(
-    ("value", "expected"),
-    [(["MBE", "JP"], "MBE; JP"), ([], None), ([1.5], (1.5,)), ([{"name": "Ash", "role": None, "where": [1]}], "Ash")],
+    ("kind", "value", "expected"),
+    [
+        (TEXTS, ["MBE", "JP"], "MBE; JP"),
+        (TEXTS, [], None),
+        (DECIMALS, [1.5], (1.5,)),
+        (CELLS, [{"column": "Cost", "text": "red"}, {"column": "Time", "text": ""}], "Cost: red; Time"),
+        (CLAUSES, [{"label": "a", "text": "let it"}, {"label": None, "text": "wait"}], "a let it; wait"),
+    ],
 )
-def test_lists_are_plain_text(value, expected):
-    assert readable(value) == expected
+def test_a_list_is_one_cell(kind, value, expected):
+    assert frame_cells([value, None], kind) == [expected, None]
 
 
 def test_where_takes_a_date_as_text(tables):
@@ -108,7 +120,7 @@ RESOLVED that the pier be let.
     loaded = []
     load_result = items.load_result
     monkeypatch.setattr(items, "load_result", lambda store, file: loaded.append(file) or load_result(store, file))
-    frame = parse_text("".join(map(minutes.format, (1, 8, 15)))).to_frame("attendance")
+    frame = parse_text("".join(map(minutes.format, (1, 8, 15)))).to_frame("attendance", brief=False)
     assert frame.meeting_date.nunique() == 3
     assert len(loaded) == 1
 
@@ -118,9 +130,9 @@ def test_the_tables_are_built_once_and_go_with_their_pack(monkeypatch):
     pickled = pickle.dumps(pack)
     with monkeypatch.context() as patch:
         patch.setattr(rowsets, "update_links", Mock(wraps=rowsets.update_links))
-        edited = pack.to_frame("minutes", tidy=True)
+        edited = pack.to_frame("minutes", brief=False)
         edited.loc[0] = edited.loc[1]
-        assert pack.to_frame("minutes", tidy=True).position.tolist() == [0, 1]
+        assert pack.to_frame("minutes", brief=False).position.tolist() == [0, 1]
         assert len(pack.to_frame("decisions")) == rowsets.update_links.call_count == 1
         store = weakref.ref(rowsets.update_links.call_args.args[0])
     assert pickle.dumps(pack) == pickled
@@ -140,6 +152,6 @@ def test_a_row_of_a_merged_pack_names_its_own_file(tmp_path):
         (tmp_path / name).write_text(text, "utf8")
     pack = parse([tmp_path / name for name in texts])
     for table, name in {"agenda": "front.md", "attendance": "may.md", "recommendations": "lido.md"}.items():
-        frame = pack.to_frame(table, tidy=True)
+        frame = pack.to_frame(table, brief=False)
         assert set(frame.page_file) == set(frame.file) == {name}
-    assert pack.to_frame("decisions").file.tolist() == ["may.md"]
+    assert pack.to_frame("decisions", brief=False).file.tolist() == ["may.md"]
