@@ -17,6 +17,9 @@ LONG = "that the Clerk ask the county to mend the {} gate, fence, steps and rail
         ("that the precept be set at £20,000", "to set a precept of £20,000"),
         ("that a grant of £200 be made to the choir", "to award the choir £200"),
         ("that the pier not be let", "not to let the pier"),
+        ("that the minutes be approved", "that the minutes be signed as a correct record"),
+        ("that the report be noted", "that the report be received and noted"),
+        ("fod y cofnodion yn gywir", "Derbyn y cofnodion"),
         ("that the application not be approved", "that the application be refused"),
         ("that the pier be let and the shed be sold", "that the shed be sold"),
         ("that the pier be let", "that the pier be let and the shed be sold"),
@@ -27,6 +30,7 @@ LONG = "that the Clerk ask the county to mend the {} gate, fence, steps and rail
         # One refers to the other
         ("that the recommendations be approved", "that the pier be let"),
         ("that the pier be let", "that the motion be agreed"),
+        ("that the recommendations be adopted", "that the plans be noted"),
         ("that the pier be let", "accordingly"),
         ("that the pier be let", "to proceed"),
     ],
@@ -53,6 +57,7 @@ def test_the_same_act_in_other_words(motion, decision):
         ("that the application be refused", "that the application not be refused"),
         ("that the application be refused", "to proceed"),
         # Another thing
+        ("that the sign be removed", "that the bench be removed"),
         ("that the pier be painted blue", "that the pier be painted green"),
         ("that the pier be let to Ash Ltd", "that the pier be let to Oak Ltd"),
         (LONG.format("north"), LONG.format("south")),

@@ -13,11 +13,11 @@ from agendaparse.grammar.text import folded_words
 MAX_CLAUSES = 50  # of each text that are compared, so that time is linear
 
 _Clause = tuple[set[str], set[str]]  # its terms, and its acts: the terms that are its main verbs or deny them
-
 _ASSENT = "grant"
+_WHOLE_WORDS = {"not": "no", "never": "no", "signed": _ASSENT}  # unlike "noted" and "signs", which have their roots
 _FORMS = {  # the words that are one term, besides those with the same stem
-    _ASSENT: "accept adopt agree ahead appoint award carried chosen confirm elect endorse follow nominate proceed",
-    "buy": "bought purchase", "raise": "increase rise", "let": "lease", "not": "no never", "build": "built",
+    _ASSENT: "accept adopt agree ahead appoint award chosen confirm derbyn elect endorse follow nominate proceed",
+    "buy": "bought purchase", "raise": "increase rise", "let": "lease", "note": "receive", "build": "built",
     "freeze": "frozen", "give": "given", "hold": "held", "keep": "kept retain", "pay": "paid payment",
     "sell": "sold sale", "send": "sent", "spend": "spent", "write": "written",
 }  # fmt: skip
@@ -43,7 +43,7 @@ def does_the_same(motion: str, decision: str) -> bool:
     moved, decided = _clauses(motion), _clauses(decision)
     reference = _BY_REFERENCE.search(motion)
     if reference and reference[0] not in decision and all(acts <= {_ASSENT} for _, acts in moved):
-        return all(acts.isdisjoint({"not", "defer"}) for _, acts in decided[:1])  # it sets out what was referred to
+        return all(acts.isdisjoint({"no", "defer"}) for _, acts in decided[:1])  # it sets out what was referred to
     matches = [[_is_same(own, other) for other in decided] for own in moved]
     return all(map(any, matches)) or all(map(any, zip(*matches, strict=True)))
 
@@ -52,8 +52,8 @@ def _is_same(motion: _Clause, decision: _Clause) -> bool:
     (moved, moved_acts), (decided, decided_acts) = motion, decision
     lacking, added = moved - decided - {_ASSENT}, decided - moved - {_ASSENT}
     if decided == {_ASSENT} or not (decided_acts or added):  # "to proceed", "that the toll be £3"
-        return lacking.isdisjoint({"not", "refus", "defer"})
-    has_other_act = moved_acts & lacking or "not" in added or (decided_acts and decided_acts <= added)
+        return lacking.isdisjoint({"no", "refus", "defer"})
+    has_other_act = moved_acts & lacking or "no" in added or (decided_acts and decided_acts <= added)
     return not (has_other_act or (lacking and added) or moved.isdisjoint(decided))
 
 
@@ -64,12 +64,12 @@ def _clauses(text: str) -> list[_Clause]:
         words = with_aims_named(_NOT_COMPARED.sub(" ", part))
         verbs = [first] if (first := _FIRST_VERB.match(words)) else own_subjunctives(words)
         if terms := _terms(words):
-            clauses.append((terms, _terms(" ".join(found["verb"] for found in verbs)) | (terms & {"not"})))
+            clauses.append((terms, _terms(" ".join(found["verb"] for found in verbs)) | (terms & {"no"})))
     return clauses
 
 
 def _terms(text: str) -> set[str]:
-    stems = (root_of(word) for word in folded_words(text) if word not in _EMPTY_WORDS)
+    stems = (_WHOLE_WORDS.get(word) or root_of(word) for word in folded_words(text) if word not in _EMPTY_WORDS)
     return {_TERM_OF_STEM.get(stem, stem) for stem in stems}
 
 
