@@ -38,6 +38,10 @@ def surnames(members, month, postcode=None):
     return held(members, "Parish Council", month, postcode, by_surname=True)
 
 
+def parish(members, month, hall=None):
+    return held(members, "Parish Council", month, hall).replace("Town Hall, ", "")
+
+
 def renamed(*given_names):
     """A later meeting, at which Ash, Elm and Oak have other given names."""
     return held("abc", month="July").replace("Ann Ash, Bo Elm, Cy Oak", "{} Ash, {} Elm, {} Oak".format(*given_names))
@@ -83,7 +87,41 @@ CASES = {
         "0 1",
     ),
     "most members at another address": ([held("abcde", postcode=HALL), held("abcf", PLANNING, "July", ANNEXE)], "0 1"),
-    "all members at another address": ([held("abcde", postcode=HALL), held("abc", PLANNING, "July", ANNEXE)], "01"),
+    "a few members at another address": ([held("abcde", postcode=HALL), held("abc", PLANNING, "July", ANNEXE)], "0 1"),
+    "a standing committee elsewhere": ([held("abcdefg", postcode=HALL), held("abcde", PLANNING, "July", ANNEXE)], "01"),
+    "most of one elsewhere": ([held("abcdefg", postcode=HALL), held("abcdeh", PLANNING, "July", ANNEXE)], "0 1"),
+    "a body changes its hall": ([held("abcdef", postcode=HALL), held("abcdeg", "Cabinet", "July", ANNEXE)], "01"),
+    "a small body changes its hall": ([held("abc", postcode=HALL), held("abc", "Cabinet", "July", ANNEXE)], "01"),
+    "two small meetings in two halls": (
+        [parish("abcd", "June", "Elm Hall"), parish("abce", "July", "Oak Hall")],
+        "0 1",
+    ),
+    "two small meetings in one hall": (
+        [parish("abcd", "June", "Council Chamber, Elm Hall"), parish("abce", "July", "Committee Room 2, Elm Hall")],
+        "01",
+    ),
+    "one small meeting": ([parish("abcd", "June"), parish("abchijkl", "July"), parish("abcdefg", "August")], "02 1"),
+    "a town and a Cabinet": ([held("abcd", postcode=HALL), held("abcfg", "Town Council", "July", HALL)], "0 1"),
+    "a town and its district": ([held("abcd", "Town Council"), held("abcdf", "Borough Council", "July")], "0 1"),
+    "a district and its county": ([held("abcd", "County Council"), held("abcdf", "Borough Council", "July")], "0 1"),
+    "a district and its Cabinet": ([held("abcd"), held("abcdf", "District Council", "July")], "01"),
+    "a committee that is named after the town": ([held("abcd"), held("abcf", "Town Centre Committee", "July")], "01"),
+    "a committee that is named after the county": (
+        [held("abcd", "Town Council"), held("abcf", "County Show Committee", "July")],
+        "01",
+    ),
+    "a Cabinet and a town clerk's committee": (
+        [held("abcd"), held("abcf", PLANNING, "July").replace("Flo Box", "Flo Box\n\nOfficers: Vi Teak (Town Clerk)")],
+        "0 1",
+    ),
+    "two members of a whole council": (
+        [held("abcdefg", "Full Council", postcode=HALL), held("abhij", PLANNING, "July", HALL)],
+        "0 1",
+    ),
+    "a town's committee shares two members with a Cabinet": (
+        [held("abhij", postcode=HALL), held("abcd", PLANNING, "July", HALL), held("abcdef", "Council", "August", HALL)],
+        "0 12",
+    ),
     "a joint committee": ([held("abcde"), held("abcf", "Joint Waste Committee", "July")], "0 1"),
     "half from each of two councils": ([*TWO_SIDES, held("abcfgh", WASTE, "March", HALL)], "0 1 2"),
     "two such committees": (
@@ -108,6 +146,14 @@ CASES = {
         [TWO_SIDES[0], held("fghij", postcode=HALL, year=2031), held("abfg", WASTE, "March", HALL)],
         "012",
     ),
+    "two Cabinets on either side of New Year": (
+        [TWO_SIDES[0], held("fghij", "Cabinet", "April", HALL, year=2031), held("abfg", WASTE, "March", HALL)],
+        "0 1 2",
+    ),
+    "a new Cabinet in the same calendar year": (
+        [TWO_SIDES[0], held("fghij", "Cabinet", "April", HALL), held("abfg", WASTE, "March", HALL)],
+        "012",
+    ),
     "a new Cabinet in May": (
         [TWO_SIDES[0], held("fghij", month="May", postcode=HALL), held("abfg", WASTE, "March", HALL)],
         "012",
@@ -123,6 +169,46 @@ CASES = {
 def test_which_meetings_are_of_one_council(tmp_path, case):
     papers, expected = CASES[case]
     assert councils(linked(tmp_path, numbered(papers))) == expected
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("town", "district", "0 1"),
+        ("elm/cabinet", "oak/planning", "0 1"),
+        ("cabinet/2030-06-04", "planning/2030-07-04", "01"),
+        ("minutes/june_2030", "draft/july_2030", "01"),
+    ],
+)
+def test_another_folder_counts_against_unless_it_is_for_a_committee_or_date(tmp_path, first, second, expected):
+    papers = {
+        f"/papers/{first}/0.md": held("abcde", WASTE if first == "town" else "Cabinet", postcode=HALL),
+        f"/papers/{second}/1.md": held("abfgh", PLANNING, "July", HALL),
+    }
+    assert councils(linked(tmp_path, papers)) == expected
+
+
+@pytest.mark.parametrize(
+    ("members", "by_surname", "hall", "folder", "joins"),
+    [
+        ("abcdg", True, "Elm Hall", "elm", True),
+        ("abcdg", True, "Oak Hall", "elm", False),
+        ("abcd", True, "Elm Hall", "oak", False),
+        ("abcdeg", True, "Elm Hall", "oak", False),
+        ("abcde", True, "Oak Hall", "elm", True),
+        ("abcde", True, "Oak Hall", "oak", False),
+        ("abcdg", False, "Elm Hall", "oak", True),
+        ("abcdg", False, "Oak Hall", "oak", False),
+        ("abcdeg", False, "Oak Hall", "oak", True),
+    ],
+)
+def test_joining_a_named_council_from_elsewhere_takes_more(tmp_path, members, by_surname, hall, folder, joins):
+    papers = {
+        "/papers/elm/0.md": held("abcdef", "Council", "June", "Elm Hall", council=ELMBURY, by_surname=by_surname),
+        f"/papers/{folder}/1.md": held(members, "Council", "July", hall, by_surname=by_surname),
+    }
+    (row,) = linked(tmp_path, papers).tables.files.where(name="1.md").rows("council")
+    assert row["council"] == (ELMBURY if joins else None)
 
 
 AGENDA = (

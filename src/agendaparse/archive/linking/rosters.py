@@ -10,13 +10,13 @@ from typing import Final
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import NamedMeeting, StoredFile
+from agendaparse.archive.linking.places import Place
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.person import is_clerk
-from agendaparse.grammar.text import folded_words
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.minutes_tables import ATTENDING
 from agendaparse.tabular.names import committee_name, is_whole_council
@@ -24,6 +24,7 @@ from agendaparse.tabular.people.posts import is_principal_councillor, is_staff, 
 from agendaparse.utils.grouping import group_by
 
 MIN_SHARED_MEMBERS: Final = 3  # the smallest quorum
+MIN_STANDING_MEMBERS: Final = 5  # a shorter list may be of a panel, or of members who also sit on another council
 MIN_SHARE_PRESENT: Final = 2 / 3  # of those present at a meeting, whom another list of their council also has
 MAX_TIME_APART: Final = dt.timedelta(days=2 * 366)  # of two lists that are compared
 
@@ -61,6 +62,12 @@ class Roster:
         committee = committee_name(self.meeting.committee, self.meeting.council)
         return committee is not None and committee != self.meeting.council and not is_whole_council(committee)
 
+    @cached_property
+    def place(self) -> Place:
+        """Its venue and folder."""
+        committee = self.meeting.committee if self.is_of_committee else None
+        return Place.of(self.meeting.venue or "", self.file.folder, committee or "")
+
     def is_near(self, other: Roster) -> bool:
         """Whether two lists may be close enough in time to have the same members."""
         date, other_date = self.meeting.date, other.meeting.date
@@ -70,16 +77,21 @@ class Roster:
         """Whether the members show that this is a meeting of the same council as another.
 
         Each list must have most of those present in the other. A committee may be a small part of a longer list,
-        but then surnames alone could agree by chance.
+        but then surnames alone could agree by chance. Another hall or folder takes more members or the same clerk.
         """
         if self.by_surname.keys().isdisjoint(other.by_surname) or not self.is_near(other):
             return False
         if len(other.matches(self.present)) < MIN_SHARE_PRESENT * len(self.present):
             return False
-        if self.is_of_committee and self.shares_full_names(other):
-            return True
-        shared = other.matches(self.names)
-        return len(shared) >= MIN_SHARED_MEMBERS and 2 * len(self.matches(other.present)) > len(other.present)
+        shared = len(other.matches(self.names))
+        distance = self.place.distance(other.place) - bool(self.clerks & other.clerks)
+        if has_full_names := self.shares_full_names(other):
+            if distance > 1 and shared < MIN_STANDING_MEMBERS:
+                return False
+        elif distance > 1 or (distance == 1 and not (shared >= MIN_STANDING_MEMBERS and other.has_all_of(self))):
+            return False
+        has_most_of_other = shared >= MIN_SHARED_MEMBERS and 2 * len(self.matches(other.present)) > len(other.present)
+        return has_most_of_other or (self.is_of_committee and has_full_names)
 
     def is_of_neighbour(self, other: Roster) -> bool:
         """Whether the chair, the clerk and the venue show that lists with members in common are of two councils.
@@ -91,8 +103,7 @@ class Roster:
             return False
         if self.chairs & other.by_surname.keys() or other.chairs & self.by_surname.keys():
             return False
-        venue, other_venue = (frozenset(folded_words(roster.meeting.venue or "")) for roster in (self, other))
-        pairs = ((self.chairs, other.chairs), (self.clerks, other.clerks), (venue, other_venue))
+        pairs = ((self.chairs, other.chairs), (self.clerks, other.clerks), (self.place.hall, other.place.hall))
         return not any(own <= theirs or theirs <= own for own, theirs in pairs)  # one that is not printed is alike
 
     def shares_full_names(self, other: Roster) -> bool:

@@ -1,0 +1,45 @@
+"""Where a meeting was held and where its paper is filed, as evidence that two meetings are of different councils."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.text import POSTCODE, folded_words
+
+_ROOMS: Final = frozenset("the council chamber committee meeting room".split())
+_FILING: Final = frozenset({*MONTHS, *"agenda agendas minutes pack packs draft approved full council".split()})
+
+
+class Place(NamedTuple):
+    """The postcodes and words of a venue, and the words of a folder. None is a word for a room, a date or a paper."""
+
+    postcodes: frozenset[str]
+    hall: frozenset[str]
+    folder: frozenset[str]
+
+    @classmethod
+    def of(cls, venue: str, folder: str, committee: str) -> Place:
+        """Describe a meeting. A council may keep the papers of each committee in a folder with its name."""
+        filed = _words(folder) - _FILING - _words(committee)
+        return cls(postcodes(venue), _words(venue) - _ROOMS, filed)
+
+    def distance(self, other: Place) -> int:
+        """Count 1 for another hall and 1 for another folder, but -1 for the same postcode."""
+        has_other_folder = _differ(self.folder, other.folder)
+        if self.postcodes and other.postcodes:
+            return has_other_folder + (1 if self.postcodes.isdisjoint(other.postcodes) else -1)
+        return has_other_folder + _differ(self.hall, other.hall)
+
+
+def postcodes(venue: str | None) -> frozenset[str]:
+    """Return the postcodes in a venue."""
+    return frozenset(POSTCODE.findall(venue or ""))
+
+
+def _words(text: str) -> frozenset[str]:
+    return frozenset(word for word in folded_words(text.replace("_", " ")) if not word[0].isdecimal())
+
+
+def _differ(first: frozenset[str], second: frozenset[str]) -> bool:
+    return not (first <= second or second <= first)
