@@ -12,7 +12,8 @@ from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
-from tests.matching.papers import agenda, report
+from tests.matching.papers import agenda, minutes, report
+from tests.readers.test_mail import mail
 
 NAME = "brackenshire-scrutiny"
 SHORT_AGENDA = b"# Elmbury Council\n\n## Cabinet\n\n7 March 2031\n\n## Agenda\n\n1. Apologies\n2. Minutes\n3. Budget\n"
@@ -142,8 +143,40 @@ def test_similar_minutes_of_two_dates_are_both_kept() -> None:
     assert [minutes.date.month for minutes in merged.minutes if minutes.date] == [3, 4]
 
 
+PIER = agenda("Pier Lease", "Quay Wall")
+OTHER_MEETINGS = {
+    "date": agenda("Pier Lease", "Ferry", day=11),
+    "committee": PIER.replace("Cabinet", "Planning Committee"),
+    "council": PIER.replace("Elmbury", "Ambry"),
+    "sitting": agenda("Ferry", "Market", time="9 am"),
+    "supplement": agenda("Ferry", day=11, top="SUPPLEMENTARY AGENDA"),
+}
+SAME_MEETING = {
+    "revision": agenda("Pier Lease", time="6 pm", top="REVISED AGENDA"),
+    "new date": agenda("Pier Lease", "Quay Wall", day=11, top="Postponed from 4 June 2030"),
+    "no date": PIER.replace("on 4 June 2030 ", ""),
+    "earlier minutes": minutes({"Ferry": "it be sold"}, day=1),
+    "translation": agenda("Prydles y Pier", "Adroddiad y Cadeirydd ar y Cei", "Cofnodion y cyfarfod blaenorol").replace(
+        "Cabinet", "Pwyllgor Gwaith"
+    ),
+}
+
+
+@pytest.mark.parametrize("case", OTHER_MEETINGS)
+def test_the_agendas_of_two_meetings_are_refused(case):
+    with pytest.raises(
+        UsageError, match=r"two meetings: .*a\.md \(Elmbury District Council, Cabinet, 2030-06-04, 19:00"
+    ):
+        agendaparse.parse([PIER.encode(), OTHER_MEETINGS[case].encode()], name=["a.md", "b.md"])
+
+
+@pytest.mark.parametrize("case", SAME_MEETING)
+def test_the_papers_of_one_meeting_are_not_refused(case):
+    assert len(agendaparse.parse([PIER.encode(), SAME_MEETING[case].encode()]).source.files) == 2
+
+
 @pytest.mark.parametrize("step", [1, -1])
-def test_two_meetings_of_one_day_keep_their_items_and_papers(tmp_path, step):
+def test_two_meetings_in_one_e_mail_keep_their_items_and_papers(step):
     texts = [
         agenda("Licence for the Crown", "Fees", "Ferry", time="2 pm"),
         agenda("Licence for the Swan", "Pier", "Quay", "Fees", time="9 am"),
@@ -151,10 +184,8 @@ def test_two_meetings_of_one_day_keep_their_items_and_papers(tmp_path, step):
         report("Licence for the Crown", "it be refused", item=2), report("Licence for the Swan", "it be let", item=2),
         report("Fees", "they rise", item=3),
     ]  # fmt: skip
-    paths = [tmp_path / f"{index}.md" for index in range(len(texts))]
-    for path, text in zip(paths, texts, strict=True):
-        path.write_text(text)
-    pack = agendaparse.parse(paths[::step])
+    message = mail(**{f"{index}.md": text.encode() for index, text in list(enumerate(texts))[::step]})
+    pack = agendaparse.parse(message.as_bytes())
     assert pack.meeting.time.hour == 9
     assert [item.number for item in pack.agenda] == ["1", "2", "3", "4", "5", *[None] * 5]
     assert [item.title for item in pack.agenda[5:]] == ["Apologies", "Licence for the Crown", "Fees", "Ferry", "Market"]

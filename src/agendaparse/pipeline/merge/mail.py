@@ -43,7 +43,9 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
         errors = text_errors
     if not packs:
         raise errors[0] if errors else NotAPdfError.for_bytes(source.head, source.name or None, "is an empty e-mail")
-    merged = merge_packs(packs) if len(packs) > 1 else from_file(packs[0], packs[0].source.name or "message")
+    if len(packs) == 1:
+        packs = [from_file(packs[0], packs[0].source.name or "message")]
+    merged = merge_packs(packs, are_attachments=True)
     identity = {"name": source.name, "sha256": source.sha256, "media_type": MEDIA_TYPE}
     unread = [Diagnostic(code="content-not-read", message=str(error)) for error in errors]
     unread += filter(None, map(_long_note, notes))

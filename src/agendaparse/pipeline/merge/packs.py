@@ -24,10 +24,10 @@ from agendaparse.pipeline.checks.quality import merged_quality
 from agendaparse.pipeline.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
 from agendaparse.pipeline.merge.items import assign_items
 from agendaparse.pipeline.merge.provenance import file_names, from_file
-from agendaparse.pipeline.merge.sittings import by_meeting, with_other_meeting
+from agendaparse.pipeline.merge.sittings import by_meeting, require_one_meeting, with_other_meeting
 
 
-def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
+def merge_packs(packs: Sequence[AgendaPack], *, are_attachments: bool = False) -> AgendaPack:
     """Merge the results for several files of one meeting.
 
     The agenda and meeting come from the current front sheet, with additions from other editions and supplements.
@@ -37,6 +37,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
 
     Args:
         packs: The result for each file; at least one.
+        are_attachments: Whether they came in one e-mail. Otherwise the agendas of two meetings raise `UsageError`.
 
     Returns:
         The merged pack. A single pack is returned unchanged.
@@ -44,7 +45,10 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     if len(packs) == 1:
         return packs[0]
     diagnostics: list[Diagnostic] = []
-    own, *others = by_meeting(_distinct_files(packs, diagnostics), diagnostics)
+    distinct = _distinct_files(packs, diagnostics)
+    if not are_attachments:
+        require_one_meeting(distinct)
+    own, *others = by_meeting(distinct, diagnostics)
     merged, ordered = _merged(own, diagnostics)
     for files in others:
         other, more = _merged(files, diagnostics)

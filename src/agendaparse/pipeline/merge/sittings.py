@@ -1,14 +1,40 @@
-"""Keep apart the files of two meetings that one committee held on one day. A pack has the numbers of only one."""
+"""Refuse the agendas of two meetings, or keep their files apart. A pack has the item numbers of only one."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import combinations
 
+from agendaparse.errors import UsageError
 from agendaparse.matching.copies.editions import MeetingFile
-from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, start_of
+from agendaparse.matching.sittings import Outline, are_two_meetings, find_sittings, has_item_for, start_of
 from agendaparse.matching.titles import same_body, spaced_stem
-from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models import AgendaPack, Diagnostic, Meeting
 from agendaparse.pipeline.merge.agendas import merge_diagnostic
+
+
+def require_one_meeting(files: Sequence[MeetingFile]) -> None:
+    """Raise `UsageError` if two agendas are for different meetings. One that was moved may have either date."""
+    agendas = [agenda for agenda in _agendas(files) if not agenda[0].for_old_date]
+    for (file, meeting, outline), (other_file, other, other_outline) in combinations(agendas, 2):
+        has_same_names = same_body(meeting.committee, other.committee) and same_body(meeting.council, other.council)
+        is_other_body = not has_same_names and outline.is_welsh == other_outline.is_welsh
+        if len({meeting.date, other.date} - {None}) > 1 or is_other_body or are_two_meetings(outline, other_outline):
+            raise UsageError(
+                f"The files are of two meetings: {_described(file, meeting)} and {_described(other_file, other)}.",
+                remedy="Parse the files of each meeting separately, or put them all in an archive with `batch`.",
+            )
+
+
+def _described(file: MeetingFile, meeting: Meeting) -> str:
+    known = filter(None, (meeting.council, meeting.committee, meeting.date, meeting.time and f"{meeting.time:%H:%M}"))
+    return f"{file.name or 'one file'} ({', '.join(map(str, known))})"
+
+
+def _agendas(files: Sequence[MeetingFile]) -> Iterator[tuple[MeetingFile, Meeting, Outline]]:
+    for file in files:
+        if (meeting := file.pack.meeting) and (titles := tuple(item.title for item in file.pack.agenda if item.title)):
+            yield file, meeting, Outline(titles, meeting.time, is_partial=meeting.supplement)
 
 
 def by_meeting(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> list[list[MeetingFile]]:
@@ -44,14 +70,13 @@ def by_meeting(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> l
 
 def _outlines(files: Sequence[MeetingFile]) -> Iterator[tuple[Outline, MeetingFile]]:
     """The agendas and minutes for the committee and date of the latest agenda."""
-    agendas = [(file.pack.meeting, file) for file in files if file.pack.meeting and file.pack.agenda]
+    agendas = list(_agendas(files))
     if not agendas:
         return
-    day = agendas[-1][0]
-    for meeting, file in agendas:
-        titles = tuple(item.title for item in file.pack.agenda if item.title)
-        if titles and meeting.date == day.date and same_body(meeting.committee, day.committee):
-            yield Outline(titles, meeting.time, is_partial=meeting.supplement), file
+    day = agendas[-1][1]
+    for file, meeting, outline in agendas:
+        if meeting.date == day.date and same_body(meeting.committee, day.committee):
+            yield outline, file
     for file in files:
         for minutes in file.pack.minutes:
             if day.date and minutes.date == day.date and same_body(minutes.committee, day.committee):
