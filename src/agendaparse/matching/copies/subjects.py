@@ -6,7 +6,7 @@ figures may be a revision, but other names are evidence of another paper.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise, product
@@ -15,6 +15,7 @@ from typing import Final
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS
 from agendaparse.grammar.meetings.editions import name_without_marks
+from agendaparse.grammar.streets import STREET_WORDS
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in, year_of
 from agendaparse.grammar.tables.status import RAG_NAMES
 from agendaparse.grammar.text import folded_words
@@ -37,6 +38,10 @@ _NO_SUBJECT: Final = regex.compile(  # "All wards", "[redacted]"
 _ONE_WARD: Final = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?: (?!AND )\p{Lu}[\p{L}'’.-]*+)*+")  # "Quay North"; not a list
 _CAPITALISED: Final = regex.compile(r"\b\p{Lu}\p{L}{2,}+\b")
 _NAME: Final = regex.compile(r"(?<=[\p{L}\d,:–-] )\p{Lu}\p{L}{2,}+\b")  # "to Elm Scouts", but not a first word
+_HOUSE: Final = regex.compile(  # "at 12a Weir Road", but not the number of a heading
+    r"(?<=(?:\b\p{Ll}+|[,:–-]|\bNo\.?) )\d{1,3}\p{L}? (?:\p{Lu}[\p{L}'’]+ ){1,3}"
+    rf"(?i:{regex.any_of(STREET_WORDS)})\b"
+)
 _NOT_NAMES: Final = frozenset({*MONTHS, *WEEKDAYS, *RAG_NAMES, "yes", "version", "published", "issued", "redacted"})
 _BEFORE_QUARTER: Final = regex.compile(r"(?=Q[1-4]\b)")  # "TrackerQ2"
 _YEAR_AND_MONTH: Final = regex.compile(r"\b(20\d\d)[ .-](0[1-9]|1[0-2])\b")  # "2030-05"
@@ -71,7 +76,7 @@ class Subject:
         if self._is_alone and other._is_alone and self.edition.marks.version == other.edition.marks.version:
             own, others = self._names, other._names
         else:
-            own, others = self._names_in_decisions, other._names_in_decisions
+            own, others = (_proper_names(_NAME.findall(subject._decisions)) for subject in (self, other))
         first = next((name for name in own if not other._prints(name)), None)
         second = next((name for name in others if not self._prints(name)), None)
         if first and second:
@@ -100,7 +105,9 @@ class Subject:
         return is_longer and "".join(self._ward) not in "".join(folded_words(other._text))
 
     def _prints(self, name: str) -> bool:
-        return self._vocabulary.issuperset(folded_words(name))
+        """Whether it has each word of a name, or a house number together with its street."""
+        words = folded_words(name)
+        return self._vocabulary.issuperset(["".join(words[:2])] if name[0].isdecimal() else words)
 
     @cached_property
     def _is_alone(self) -> bool:
@@ -144,7 +151,8 @@ class Subject:
         if isinstance(record, Report) and record.wards:
             fields.append(("ward", record.wards))
         stated = ((label, value) for label, value in fields if not _NO_SUBJECT.match(value))
-        return dict(group_pairs((label.casefold(), frozenset(folded_words(value))) for label, value in stated))
+        by_label = group_pairs((label.casefold(), frozenset(folded_words(value))) for label, value in stated)
+        return {**by_label, "house": [frozenset(map(str.casefold, _HOUSE.findall(self._decisions)))]}
 
     @cached_property
     def _names(self) -> list[str]:
@@ -161,20 +169,20 @@ class Subject:
             authors = record.author, record.contact_officers, record.portfolio_holders, record.signatories
             officers.update(folded_words(" ".join(texts_in(authors))))
         names = _proper_names(_CAPITALISED.findall(headings) + _NAME.findall(text))
-        return [name for name in names if not officers.issuperset(folded_words(name))]
+        return [name for name in names if not officers.issuperset(folded_words(name))] + _HOUSE.findall(text)
 
     @cached_property
-    def _names_in_decisions(self) -> list[str]:
+    def _decisions(self) -> str:
         record = self.edition.record
         if not isinstance(record, Report):
-            return []
-        texts = [*(recommendation.text for recommendation in record.recommendations), record.decision or ""]
-        return _proper_names(_NAME.findall("\n".join(texts)))
+            return ""
+        return "\n".join([*(recommendation.text for recommendation in record.recommendations), record.decision or ""])
 
 
-def name_other_periods(names: Collection[str], others: Collection[str]) -> bool:
+def name_other_periods(names: Iterable[str], others: Iterable[str]) -> bool:
     """Whether the file names of two papers give different parts of a year: "Payments May" and "payments-june"."""
-    pairs = list(product(filter(None, map(_period_in, names)), filter(None, map(_period_in, others))))
+    periods = set(filter(None, map(_period_in, names)))
+    pairs = list(product(periods, filter(None, map(_period_in, others)))) if periods else []
     return bool(pairs) and all(_differ(*pair) for pair in pairs)
 
 
