@@ -116,7 +116,8 @@ class ItemList:
             if match is None or not (by_number or is_same_entry(entry.title, match.item.title)):
                 free = None if number_key(number or "") in used else number
                 match = Match(self.add(free, entry.title, after=matches[-1].item if matches else None), ("agenda",))
-            match.item.entries.append(entry)
+            if match.item.entries[-1:] != [entry]:  # or each copy of a file would make the next slower
+                match.item.entries.append(entry)
             if number and number != match.item.number:
                 match.item.other_numbers.append(number)
             matches.append(match)
@@ -146,7 +147,8 @@ class ItemList:
                 parent = match.item
             elif match.evidence == ("minute",):
                 match.item.parent = parent
-            match.item.minutes.append(minute)
+            if match.item.minutes[-1:] != [minute]:
+                match.item.minutes.append(minute)
             matches.append(match)
         return matches
 

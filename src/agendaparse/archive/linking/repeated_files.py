@@ -214,8 +214,8 @@ class _Family:
     def _is_second_download(self, pack: str, kept: str) -> bool:
         """Whether a file repeats one with the same text. "Payments June" may list just what "Payments May" did."""
         file = self._files[pack]
-        names, kept_names = ([location.name for location in self._locations[either]] for either in (pack, kept))
-        if name_other_periods(names, kept_names) and not is_dated(file):
+        names, kept_names = ((location.name for location in self._locations[either]) for either in (pack, kept))
+        if not is_dated(file) and name_other_periods(names, kept_names):
             return False
         return _may_be_for(self._rows[pack], self._rows[kept]) and have_same_marks(file.pack, self._files[kept].pack)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import takewhile
@@ -21,6 +21,7 @@ from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
+from agendaparse.utils.grouping import group_by
 
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
@@ -192,6 +193,15 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
         yield BY_FILE_NAME, a.name_marks.version, b.name_marks.version
 
 
+def _standing(edition: Edition, replaced: Container[str]) -> Hashable:
+    """All that `_comparisons` reads of an edition, so that many copies are compared once."""
+    file = edition.file
+    if file.replaces or file.pack.source.sha256 in replaced or edition.is_corrected():
+        return edition
+    front_sheet = file.pack.meeting and file.is_supplement
+    return file.for_old_date, front_sheet, edition.marks, edition.name_marks, edition.section and edition.section.text
+
+
 def _are_at_odds(a: EditionMarks, b: EditionMarks) -> bool:
     """Whether one is final and the other revised. Either may have come last."""
     return {a.status, b.status} == {0, 1} and (a.status - b.status) * (a.version - b.version) < 0
@@ -201,7 +211,11 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
     """Sort the editions of a paper, the current one first. Failing that, a corrected or fuller one comes first."""
     if len(editions) < 2:
         return list(editions)
-    newer = {edition: sum(why_preferred(other, edition) is not None for other in editions) for edition in editions}
+    replaced = {sha256 for edition in editions for sha256 in edition.file.replaces}
+    alike = group_by(editions, lambda edition: _standing(edition, replaced)).values()
+    newer: dict[Edition, int] = {}
+    for same in alike:
+        newer |= dict.fromkeys(same, sum(len(others) for others in alike if why_preferred(others[0], same[0])))
     longest = max(len(edition.text) for edition in editions)
     pdfs = {spaced_stem(edition.file.name) for edition in editions if edition.file.is_pdf}
 
