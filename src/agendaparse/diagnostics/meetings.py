@@ -12,7 +12,7 @@ ENTRIES = (
     CatalogueEntry(
         "editions-conflict",
         "warning",
-        "Two editions of a paper differ in a decision, a recommendation, a status or a sum, and nothing says which is "
+        "Two editions of a paper differ in an item, decision, recommendation, status or sum, and nothing says which is "
         "current; or two files without a meeting may be editions of one paper. Both are kept, so a total may count "
         "both. It also marks a current edition that lacks your correction to an earlier one.",
         'Ask the council which is current. Add "revised" to the name of that file or "superseded" to the name of the '

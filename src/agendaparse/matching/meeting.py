@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.matching.assign import assign_papers
-from agendaparse.matching.copies.editions import Edition, MeetingFile, agendas_in_order, in_order
+from agendaparse.matching.copies.editions import Edition, MeetingFile, agendas_in_order, in_order, why_preferred
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper, paper_of_file, paper_of_report
 from agendaparse.models import AgendaPack, Minutes, Section
@@ -51,7 +51,11 @@ def match_meeting(files: Sequence[MeetingFile], meeting: MeetingName) -> tuple[l
 
 def _match_agendas(agendas: Sequence[Edition], items: ItemList, found: _MatchesByFile) -> None:
     """Add the entries of agendas to the items, and record their matches. The first agenda gives the numbers."""
-    for agenda in agendas:
+
+    def is_superseded(agenda: Edition) -> bool:  # it comes last, because a supplement may use its numbers again
+        return not agenda.file.is_supplement and why_preferred(agendas[0], agenda) is not None
+
+    for agenda in sorted(agendas, key=is_superseded):
         by_number = agenda is not agendas[0] and (agenda.file.is_supplement or agenda.is_welsh != agendas[0].is_welsh)
         for index, match in enumerate(items.add_agenda(agenda.file.pack.agenda, by_number=by_number)):
             found[agenda.file].records[f"agenda/{index}"] = match

@@ -39,14 +39,16 @@ def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
-    return DisplayPart(title, [*body, _papers(meeting)], call="meeting.tables")
+    conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
+    return DisplayPart(title, [*body, *conflicts, _papers(meeting)], call="meeting.tables")
 
 
 def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:
     """The heading and the items of a meeting whose minutes are not at hand."""
     rows = meeting.tables["all_meetings"].rows("time", "venue", "not_held", "moved_to")
     own = next(iter(meeting.tables["meetings"].rows("time", "venue")), None) or next(iter(rows), {})
-    items = meeting.tables["items"].rows("position", "number", "title", "page", "label", "first_line")
+    items = meeting.tables["items"].rows("pack", "position", "number", "title", "page", "label", "first_line")
+    items = [row for row in items if row["pack"] not in meeting._superseded]
     items.sort(key=lambda row: row["position"] or 0)
     when = joined((long_date(meeting.date), own.get("time"), own.get("venue")))
     facts = (when, Line(counted(len(items), "item"), "faint"))
@@ -60,13 +62,14 @@ def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:
         )
         for row in items[:MAX_ROWS]
     ]  # fmt: skip
-    agenda = next((paper.citation for paper in meeting.documents), None)
+    current = [paper.citation for paper in meeting.documents if paper.citation.pack not in meeting._superseded]
+    cited = [source for source in current if any(row["pack"] == source.pack for row in items)] or current[:1]
     return [
         Heading(meeting.council or "", body_name(meeting.committee, meeting.council), facts),
         why,
         *entries,
         not_shown(len(items) - MAX_ROWS, "item", 'meeting.tables["items"]'),
-        citation_line(agenda) if agenda else None,
+        *map(citation_line, cited),
     ]
 
 

@@ -22,7 +22,7 @@ from agendaparse.archive.linking.files import DOUBTFUL_DATE, LINK_WARNINGS, Stor
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, in_order
-from agendaparse.matching.copies.records import find_copies, is_bound_with, name_of
+from agendaparse.matching.copies.records import conflicting_agendas, find_copies, is_bound_with, name_of
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
@@ -141,9 +141,13 @@ class Comparison:
         full = [row for row in rows if _is_full_agenda(row)]
         editions = {Edition(file): row for row in full if len(full) > 1 and (file := self._file(row))}
         self._loaded.clear()
-        ordered = [editions[edition] for edition in in_order(list(editions))]
+        current_first = in_order(list(editions))
+        for copy in conflicting_agendas(current_first):
+            own, other = editions[copy.edition], editions[copy.preferred]
+            self.warnings += [warning_row(a, b["pack"], copy.warning()) for a, b in ((own, other), (other, own))]
+        ordered = [editions[edition] for edition in current_first]
         rows.sort(key=lambda row: (not _is_full_agenda(row), -(row["published"] or dt.date.min).toordinal()))
-        return ordered + [row for row in rows if row not in ordered]
+        return list({row["id"]: row for row in (*ordered, *rows)}.values())
 
     def _add_records(self, key: str | None, rows: Sequence[Row]) -> None:
         rows = self._shown(rows)

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.tables import Tables, cited_files, load_pack
+from agendaparse.archive.query.tables import TableReader, Tables, cited_files, load_pack
 from agendaparse.models import Minutes
 from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import RECORD_ID
@@ -45,7 +45,7 @@ def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
         yield CitedMinutes(stored if is_complete else stored.model_copy(update=own), source)
 
 
-def load_records(tables: Tables, table: str, field: str, order: Mapping[str, int]) -> Iterator[Any]:
+def load_records(tables: Tables, table: TableReader, field: str, order: Mapping[str, int]) -> Iterator[Any]:
     """Yield the records that the rows of a table stand for, in the order of the meeting's items.
 
     Args:
@@ -61,7 +61,7 @@ def load_records(tables: Tables, table: str, field: str, order: Mapping[str, int
         position, pack = positions.get(row["item_id"]), row["pack"]
         return position is None, position or 0, order.get(pack, len(order)), pack, _index_in(row["id"])
 
-    for row in sorted(tables[table].rows("id", "pack", "item_id"), key=place):
+    for row in sorted(table.rows("id", "pack", "item_id"), key=place):
         yield getattr(load(row["pack"]), field)[_index_in(row["id"])]
 
 

@@ -22,6 +22,7 @@ from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.matching.copies.editions import BY_FILE_NAME, Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.copies.subjects import Subject, person_not_in
+from agendaparse.matching.items import is_same_entry
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
 from agendaparse.matching.titles import Terms, same_body, terms_of
@@ -79,6 +80,8 @@ class Copy:
 
 def describe(edition: Edition) -> str:
     """Name a record in a message."""
+    if edition.kind == "agenda":
+        return "The agenda"
     record = edition.record
     if isinstance(record, Minutes):
         return f"The set of minutes of {record.date or 'an unknown date'}"
@@ -104,6 +107,20 @@ def find_copies(editions: Sequence[Edition]) -> Iterator[Copy]:
             if copy.is_kept:
                 kept.append(content)
             yield copy
+
+
+def conflicting_agendas(editions: Sequence[Edition]) -> Iterator[Copy]:
+    """Yield the agendas with business that the first lacks, if nothing prefers that. Two formats are not read alike."""
+    for edition in editions[1:]:
+        first, pack = editions[0], edition.file.pack
+        is_comparable = (
+            pack.source.media_type == first.file.pack.source.media_type and edition.is_welsh == first.is_welsh
+        )
+        if is_comparable and why_preferred(first, edition) is None:
+            titles = Outline(tuple(item.title for item in pack.agenda if item.title)).business
+            own = [title for title in titles if not any(is_same_entry(title, i.title) for i in first.file.pack.agenda)]
+            if own:
+                yield Copy(edition, first, None, conflicts=[f"only one has {_quote(title)}" for title in own])
 
 
 def changes_between(edition: Edition, other: Edition) -> list[str]:
