@@ -100,6 +100,7 @@ CASES = {
         [parish("abcd", "June", "Council Chamber, Elm Hall"), parish("abce", "July", "Committee Room 2, Elm Hall")],
         "01",
     ),
+    "a small meeting online": ([parish("abcd", "June", "Elm Hall"), parish("abce", "July", "Online via Zoom")], "01"),
     "one small meeting": ([parish("abcd", "June"), parish("abchijkl", "July"), parish("abcdefg", "August")], "02 1"),
     "a town and a Cabinet": ([held("abcd", postcode=HALL), held("abcfg", "Town Council", "July", HALL)], "0 1"),
     "a town and its district": ([held("abcd", "Town Council"), held("abcdf", "Borough Council", "July")], "0 1"),

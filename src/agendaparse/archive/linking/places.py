@@ -8,6 +8,7 @@ from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.text import POSTCODE, folded_words
 
 _ROOMS: Final = frozenset("the council chamber committee meeting room".split())
+_ONLINE: Final = frozenset("online virtual virtually remote remotely zoom teams video".split())
 _FILING: Final = frozenset({*MONTHS, *"agenda agendas minutes pack packs draft approved full council".split()})
 
 
@@ -21,8 +22,8 @@ class Place(NamedTuple):
     @classmethod
     def of(cls, venue: str, folder: str, committee: str) -> Place:
         """Describe a meeting. A council may keep the papers of each committee in a folder with its name."""
-        filed = _words(folder) - _FILING - _words(committee)
-        return cls(postcodes(venue), _words(venue) - _ROOMS, filed)
+        hall = _words(venue) - _ROOMS if _ONLINE.isdisjoint(_words(venue)) else frozenset()
+        return cls(postcodes(venue), hall, _words(folder) - _FILING - _words(committee))
 
     def distance(self, other: Place) -> int:
         """Count 1 for another hall and 1 for another folder, but -1 for the same postcode."""
