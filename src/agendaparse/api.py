@@ -130,7 +130,8 @@ def parse(
         NotAPdfError: The file is empty or its format is not supported.
         EncryptedError: The file is encrypted and the password is missing or wrong.
         DamagedError: No page of the file can be read.
-        UsageError: An argument is invalid, none of the pages exists, or OCR is required and not installed.
+        UsageError: An argument is invalid, the agendas are of two meetings, none of the pages exists, or OCR is
+            required and not installed.
         ParseTimeoutError: The time limit was reached.
         ModelError: The model's server refuses the key or does not have the model.
     """
