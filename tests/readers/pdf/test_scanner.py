@@ -186,3 +186,14 @@ def test_numbered_fonts_are_named_from_their_program() -> None:
     ]
     assert styles[0] == styles[1]
     assert len({bold for _, bold, _ in styles[0]}) == 2
+
+
+def test_icons_lose_their_outlines_only_after_a_page_has_very_many_points(monkeypatch: pytest.MonkeyPatch) -> None:
+    disc = "100 100 m 100 110 110 110 110 100 c 110 90 100 90 100 100 c f "
+    drawn = 3 * disc + "200 200 20 20 re f"
+    whole = page_of(drawn).shapes
+    monkeypatch.setattr("agendaparse.readers.pdf.scanner.MAX_ICON_POINTS", 10)
+    limited = page_of(drawn).shapes
+    assert [len(shape.points) for shape in whole] == [7, 7, 7, 0]
+    assert [len(shape.points) for shape in limited] == [7, 7, 1, 0]
+    assert [(shape.kind, shape.box) for shape in limited] == [(shape.kind, shape.box) for shape in whole]

@@ -94,8 +94,8 @@ class ObjectReader:
                     return True
         return False
 
-    def shapes(self, handle: int, container: Matrix, mcid: int | None) -> list[Shape]:
-        """Read a path as rules, areas and frames, or else as one drawing."""
+    def shapes(self, handle: int, container: Matrix, mcid: int | None, *, outlines: bool) -> list[Shape]:
+        """Read a path as rules, areas and frames, or else as one drawing. Without `outlines`, an icon has one point."""
         bindings.get_draw_mode(handle, *self._mode_addresses)
         filled, stroked = self._modes
         fill = self.colour(bindings.get_fill, handle) if filled else None
@@ -106,12 +106,12 @@ class ObjectReader:
         bounds = self.bounds(handle, container)
         if count <= MAX_CORNERS and min(bounds.width, bounds.height) <= MAX_RULE_THICKNESS_PT:
             return [Shape("rule", bounds, fill, stroke, (), mcid)]
-        subpaths = self._subpaths(handle, min(count, MAX_SEGMENTS), self.matrix(handle, container))
+        is_icon = max(bounds.width, bounds.height) <= MAX_ICON_SIZE_PT
+        subpaths = self._subpaths(handle, count, self.matrix(handle, container), whole=is_icon and outlines)
         if all(subpath.is_rectilinear for subpath in subpaths):
             return [subpath.shape(fill, stroke, mcid) for subpath in subpaths]
-        is_icon = max(bounds.width, bounds.height) <= MAX_ICON_SIZE_PT
         points = tuple(point for subpath in subpaths for point in subpath.points) if is_icon else ()
-        return [Shape("drawing", bounds, fill, stroke, points, mcid)]
+        return [Shape("drawing", bounds, fill, stroke, points if outlines else points[:1], mcid)]
 
     def paints(self, handle: int, container: Matrix, shapes: Sequence[Shape]) -> list[Paint]:
         """Those of a path's `shapes` that can hide text: all that are filled, and the strokes of a thick pen."""
@@ -128,9 +128,10 @@ class ObjectReader:
             return []
         return [Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle)]
 
-    def _subpaths(self, handle: int, count: int, matrix: Matrix) -> list[_Subpath]:
+    def _subpaths(self, handle: int, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
+        """The parts of a path. Unless the `whole` is needed, it is read only until it turns out to be a drawing."""
         subpaths: list[_Subpath] = []
-        for index in range(count):
+        for index in range(min(count, MAX_SEGMENTS)):
             segment = bindings.path_segment(handle, index)
             x, y = self._point(segment)
             x, y = apply(matrix, x, y)
@@ -141,6 +142,8 @@ class ObjectReader:
             else:
                 subpaths[-1].points.append(point)
                 subpaths[-1].curved |= kind == c.FPDF_SEGMENT_BEZIERTO
+                if not whole and (subpaths[-1].curved or len(subpaths[-1].points) > MAX_CORNERS):
+                    break
         return [subpath for subpath in subpaths if len(subpath.points) > 1]
 
     def _point(self, segment: int) -> Point:

@@ -61,6 +61,7 @@ from agendaparse.readers.pdf.visibility import split_by_visibility
 
 MAX_FORM_DEPTH = 8
 MAX_FONT_NAME_BYTES = 256
+MAX_ICON_POINTS = 100_000  # on one page; only the arrows of a table need their outlines, and a map has millions
 # Some producers make text bold by drawing it again: more than SAME_PT and less than MAX_COPY_OFFSET ems away.
 SAME_PT = 0.01
 MAX_COPY_OFFSET = 0.15
@@ -99,6 +100,7 @@ class OpenPage:
         paints: What is drawn that can hide text.
         paints_before: For each `DrawnText`, how many of them were drawn before it.
         shadings: The area of each gradient that is painted without a path.
+        points: How many the outlines of its icons have.
     """
 
     handle: c.FPDF_PAGE
@@ -109,6 +111,7 @@ class OpenPage:
     paints: list[Paint] = field(default_factory=list)
     paints_before: list[int] = field(default_factory=list)
     shadings: list[Shape] = field(default_factory=list)
+    points: int = 0
 
     @cached_property
     def vertical_edges(self) -> list[VerticalEdge]:
@@ -248,7 +251,8 @@ class PageScanner:
     def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
         mcid = marked_content_id(handle, form)
         if kind == c.FPDF_PAGEOBJ_PATH:
-            shapes = self._objects.shapes(handle, container, mcid)
+            shapes = self._objects.shapes(handle, container, mcid, outlines=page.points < MAX_ICON_POINTS)
+            page.points += len(shapes[0].points) if shapes else 0
             page.result.shapes += shapes
             if len(shapes) != 1 or not is_thin(shapes[0]):  # most paths are borders
                 page.paints += self._objects.paints(handle, container, shapes)
