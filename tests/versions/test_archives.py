@@ -2,10 +2,14 @@
 
 import json
 
+import pandas as pd
 import pyarrow.compute as pc
 import pytest
 
 import agendaparse
+from agendaparse.archive.councillors.listing import CouncillorList
+from agendaparse.archive.councillors.reading import read_councillors
+from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from tests.archive import small
 from tests.versions.archives import STORED, contents
@@ -51,6 +55,21 @@ def test_a_released_archive_has_every_view(release, tmp_path):
         assert "Named votes" in archive.person(voter)[0]._repr_html_()
         for item in archive.tables["items"].where(decided=True).rows("id")[:5]:
             assert "decision" in archive.timeline(item["id"])._repr_html_()
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_released_archive_takes_a_list_of_councillors(release, tmp_path):
+    folder, _ = stored_by(release, tmp_path)
+    with agendaparse.open_archive(folder) as archive:
+        voter = archive.tables.member_votes.where(party=None).rows("council", "name")[0]
+    store = open_store(folder)
+    CouncillorList(read_councillors(pd.DataFrame([voter | {"party": "Tide", "ward": "Quay"}]))).save(store)
+    update_links(store)
+    with agendaparse.open_archive(folder) as archive:
+        for table in ("attendance", "member_votes", "attendance_rates", "persons"):
+            assert archive.sql(f"select distinct name, ward from {table} where party = 'Tide'").fetchall() == [
+                (voter["name"], "Quay")
+            ]
 
 
 @pytest.mark.parametrize("release", RELEASES)

@@ -196,12 +196,13 @@ class Tally(NamedTuple):
         return labelled(rows)
 
     def _by_party(self, names: Sequence[str]) -> Cell:
-        """A line for each party, the largest first; or only the names, if no party is known."""
+        """The names under their parties, the largest first; or alone, if no party is known."""
         separator = "; " if any("," in name for name in names) else ", "
         if not self.parties:
             return separator.join(names)
         groups = sorted(group_by(names, self.parties.get).items(), key=lambda group: (not group[0], -len(group[1])))
-        return [Line(f"{party or 'Party not known'} ({len(own)}): {separator.join(own)}") for party, own in groups]
+        headed = ((f"{party or 'Party not known'} ({len(own)})", separator.join(own)) for party, own in groups)
+        return [line for heading, own in headed for line in (Line(heading, "strong"), Line(own))]
 
 
 class Entry(NamedTuple):

@@ -1,5 +1,7 @@
 """Each mention is matched with whoever served on that day, or with nobody."""
 
+import re
+
 import pytest
 
 from tests.archive.councillors.samples import held, vote, with_list
@@ -126,5 +128,5 @@ def test_a_persons_page_has_their_party_and_ward(archive):
 
 def test_a_vote_unfolds_by_party_in_a_meeting_and_in_a_timeline(archive):
     for page in (archive.meeting(date="2030-03-04")._repr_html_(), archive.timeline("pier")._repr_html_()):
-        for line in ("Tide (2): Ash, Elm", "Party not known (1): Oak", "Green (1): Yew"):
-            assert line in page
+        words = " ".join(re.sub("<.*?>", " ", page).split())
+        assert "For (3) Tide (2) Ash, Elm Party not known (1) Oak Against (1) Green (1) Yew" in words

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import csv
+import datetime as dt
 import io
 import os
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -40,7 +42,6 @@ _FIELD_OF: Final = {header: name for name, headers in _HEADERS.items() for heade
 _NOT_IN_HEADER: Final = regex.compile(r"names?|date|\(.*\)|[^a-z]")
 _NOT_IN_NAME: Final = regex.compile(rf"(?i:^{ANY_CLLR}\.?\s)|\([^()]*\)|(?:,?\s(?:{regex.any_of(POST_NOMINALS)}))+$")
 _BETWEEN_SPELLINGS: Final = regex.compile(r"[;|]|,(?=\s*\S+\s+\S)")  # not the comma of "Ash, A"
-_YEAR_FIRST: Final = regex.compile(r"^(\d{4})/(\d\d)/")
 _NO_VALUE: Final = frozenset({"", "-", "–", "n/a", "present", "current", "ongoing", "vacant", "vacancy"})
 _REMEDY: Final = "Give a CSV file whose header has `name`, and any of council, party, ward, from, to and spellings."
 
@@ -52,15 +53,17 @@ def read_councillors(source: str | os.PathLike[str] | pd.DataFrame) -> dict[str,
     start, fields = rows.index(header), list(map(_field, header))
     if repeated := [header[at] for at, field in enumerate(fields) if field and fields.count(field) > 1]:
         raise _error(f"has columns that mean the same: {', '.join(repeated)}", "Keep only one of them.")
+    titles = {cell for row in rows[:MAX_TITLE_ROWS] for cell in row if _field(cell) in _NAMES}  # a header may recur
+    council_key = cache(lambda name: normalise_name(canonical_name(name) or ""))
     found = []
     for number, row in enumerate(rows[start + 1 :], start + 2):
         if any(row[len(fields) :]):
             raise _error(f"has more cells in row {number} than in its header", "Quote each value that has a comma.")
         cells = {field: cell for field, cell in zip(fields, row, strict=False) if cell.lower() not in _NO_VALUE}
-        if (name := cells.get("name") or cells.get("surname")) and _field(name) not in _NAMES:  # not a second header
+        if (name := cells.get("name") or cells.get("surname")) and name not in titles:
             if "council" in fields and "council" not in cells:
                 raise _error(f"has no council in row {number}", "Fill it in, or delete the column.")
-            found.append((normalise_name(canonical_name(cells.get("council")) or ""), _term(cells, number)))
+            found.append((council_key(cells.get("council")), _term(cells, number)))
     if not found:
         raise _error("has no column of names, or nobody in it")
     return group_pairs(found)
@@ -105,15 +108,21 @@ def _likeness_to_header(row: list[str]) -> tuple[int, int]:
 
 
 def _term(cells: dict[str | None, str], number: int) -> Term:
-    dates = {field: parse_date(_YEAR_FIRST.sub(r"\1-\2-", cells[field])) for field in ("from", "to") if field in cells}
+    dates = {field: _day(cells[field]) for field in ("from", "to") if field in cells}
     start, end = dates.get("from"), dates.get("to")
     if None in dates.values() or (start and end and end < start):
         printed = " to ".join(repr(cells[field]) for field in dates)
         raise _error(f"has {printed} in row {number}, which is no day or period", "Write days as 31/05/2030.")
     name, surname = cells.get("name") or cells.get("given", ""), cells.get("surname", "")
     name = name if "name" in cells and surname.lower() in name.lower() else f"{name} {surname}"
-    others = (_name(other.strip(" []'\"")) for other in _BETWEEN_SPELLINGS.split(cells.get("spellings", "")))
-    return Term(_name(name), cells.get("party"), cells.get("ward"), start, end, tuple(filter(None, others)))
+    listed = _BETWEEN_SPELLINGS.split(cells["spellings"]) if "spellings" in cells else ()
+    others = tuple(filter(None, [_name(other.strip(" []'\"")) for other in listed]))  # a frame's cell may be a list
+    return Term(_name(name), cells.get("party"), cells.get("ward"), start, end, others)
+
+
+@lru_cache(maxsize=1024)  # most terms start at a few elections
+def _day(text: str) -> dt.date | None:
+    return parse_date(text.replace("/", "-") if text[:4].isdecimal() else text)
 
 
 def _name(text: str) -> str:
