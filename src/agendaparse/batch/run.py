@@ -298,7 +298,7 @@ class BatchRun:
         return self._summary
 
     def _link(self) -> int:
-        return self._engine.submit(link, self._setup).result()
+        return int(self._engine.submit(link, self._setup).result())
 
     def _repair(self, found: Iterable[FoundFile], *, may_drop: bool) -> Iterable[FoundFile]:
         """Restore what is missing or damaged. Return the input files, since a repair uses up their iterator."""

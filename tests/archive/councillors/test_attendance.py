@@ -59,6 +59,19 @@ def test_a_namesake_may_be_the_member_unless_a_meeting_lists_both(tmp_path, othe
     assert counts(with_list(tmp_path, series(others + FOUR, f"Dee Fir, {THREE}", FOUR))) == [(2, 2, not_listed, 0)]
 
 
+def test_the_list_tells_namesakes_apart(tmp_path):
+    archive = with_list(tmp_path, series(FOUR, f"Dee Fir, {THREE}", FOUR), ("Di Fir",), ("Dee Fir",))
+    assert counts(archive) == [(2, 2, 1, 0)]
+
+
+def test_whoever_votes_is_a_member_however_their_apologies_are_printed(tmp_path):
+    papers = [
+        held("March", f"{THREE}\n\nApologies: Cllr Ed Yew and Di Fir"),
+        held("June", THREE, vote("Ash and Di Fir", "Elm")),
+    ]
+    assert counts(with_list(tmp_path, papers)) == [(0, 1, 1, 0)]
+
+
 @pytest.mark.parametrize(("label", "expected"), [("Members", [(0, 0, 1, 0)]), ("Substitutes", [])])
 def test_an_agenda_shows_who_belonged_to_a_committee(tmp_path, label, expected):
     members = f"Members: Councillors {THREE}\n\n{label}: Councillors Di Fir and Ed Yew"

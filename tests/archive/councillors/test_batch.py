@@ -58,6 +58,22 @@ def test_a_list_follows_papers_whose_council_is_named_later(run):
     assert run([""], council=QUILLBY)[1] == [(QUILLBY, "Tide")]
 
 
+def test_papers_without_a_council_share_the_report_of_their_list(tmp_path):
+    papers = [held("March", PRESENT), held("June", "Di Fir, Ed Yew and Flo Box", council="", body="Pier Panel")]
+    for index, text in enumerate(papers):
+        (tmp_path / str(index)).mkdir()
+        (tmp_path / str(index) / "minutes.md").write_text(text, "utf8")
+    listed = pd.DataFrame({"name": ["Ann Ash", "Di Fir", "Gil Pine"]})
+    summary = agendaparse.run_batch(
+        [tmp_path / "0", tmp_path / "1"], tmp_path / "out", workers=1, progress=Progress(), councillors=listed
+    )
+    assert summary.without_council == 1
+    assert [line.partition(": ")[2] for line in summary.unmatched_councillors] == [
+        "Flo Box; B Elm; C Oak; Ed Yew",
+        "Gil Pine",
+    ]
+
+
 def test_the_commands_report_the_unmatched_and_a_bad_list_writes_nothing(tmp_path):
     paper, listed, out = (tmp_path / name for name in ("minutes.md", "list.csv", "out"))
     paper.write_text(held("March", PRESENT), "utf8")

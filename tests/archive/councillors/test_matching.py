@@ -59,6 +59,14 @@ def test_a_namesake_whom_the_list_lacks_counts_without_a_date_too(tmp_path):
     assert parties(with_list(tmp_path, papers, ANN)) == [None, None]
 
 
+@pytest.mark.parametrize("name", ["Ann Yew", "Ann Ash", "Ash"])
+def test_a_person_is_found_under_each_of_their_surnames(tmp_path, name):
+    papers = [held("March", f"{OTHERS}Ann Yew"), held("June", f"{OTHERS}Ann Ash")]
+    (person,) = with_list(tmp_path, papers, (*ANN, "", "", "", "Ann Yew")).person(name)
+    assert (person.name, person.party, person.attendance.attended) == ("Ann Ash", "Tide", 2)
+    assert list(map(str, person.evidence)) == ["'Ann Yew' is 'Ann Ash': the list of councillors says so."]
+
+
 def test_a_list_for_other_councils_is_reported(tmp_path):
     archive = with_list(tmp_path, [held("March", f"{OTHERS}Ann Ash")], ANN, council="Quillby")
     assert archive.check().unmatched_councillors == (

@@ -93,7 +93,7 @@ class Councillors:
         """Add the list's spellings to a profile's aliases, so that `namesakes_key` joins a person's two surnames."""
         joined = dict(aliases)
         for council in councils:
-            terms = self.listed.terms_of(council or "") or self.listed.councils.get("", ())
+            terms = self.listed.terms_of(council or "") or self.listed.councils.get("", [])
             if stated := {form: term.name for term in terms for form in term.spellings}:
                 joined[council or ""] = {**aliases.get(council or "", {}), **stated}
         return joined

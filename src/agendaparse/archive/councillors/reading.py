@@ -75,7 +75,7 @@ def _error(problem: str, remedy: str = _REMEDY) -> UsageError:
 
 def _text_of(source: str | os.PathLike[str] | pd.DataFrame) -> str:
     if hasattr(source, "to_csv") and not isinstance(source, str | os.PathLike):
-        return source.to_csv(index=any(source.index.names))
+        return str(source.to_csv(index=any(source.index.names)))
     try:
         text = decode(Path(expand_home(source)).read_bytes()) if isinstance(source, str | os.PathLike) else None
     except OSError as error:
