@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 from agendaparse.extractors.rag_tables.columns import RagColumn
-from agendaparse.extractors.rag_tables.evidence import is_verdict, names_assessment
-from agendaparse.extractors.rag_tables.objections import SUBJECT
+from agendaparse.extractors.rag_tables.evidence import is_verdict
+from agendaparse.extractors.rag_tables.objections import names_rated_thing
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
 
-_OF_RATINGS = regex.compile(r"\b(?:b?rag|amber|traffic[- ]lights?|rated|ratings?|on track)\b", regex.I)
+_OF_RATINGS = regex.compile(
+    r"\b(?:b?rag|amber|traffic[- ]lights?|rated|ratings?|on track|(?:against|met|missed) (?:\w+ )?targets?)\b", regex.I
+)
 _KIND_OF_TABLE = regex.compile(
-    r"""\b (?: status | progress | performance | assurance | monitoring | kpi | milestone  # "Progress in Quarter 2"
-             | scorecard | dashboard | tracker | risk\ (?:register|log)                    # "Harbour Scorecard"
+    r"""\b (?: status | progress | performance | assurance | monitoring | quarter\ [1-4]   # "Progress in Quarter 2"
+             | kpi | milestone | scorecard | dashboard | tracker | risk\ (?:register|log)  # "Harbour Scorecard"
              | (?:action|delivery|improvement)\ plan ) s? \b                               # "Harbour Action Plan"
     """,
     regex.IX,
 )
-_JUDGEMENT = regex.compile(r"\b(?:opinion|verdict|likelihood|severity|hazard|threat|variance)s?\b|\?$", regex.I)
+_JUDGEMENT = regex.compile(
+    r"\b(?:opinion|verdict|likelihood|severity|hazard|threat|control|mitigation|variance)s?\b|\?$", regex.I
+)
 _SCORE = regex.compile(r"\bscore$", regex.I)
 _TRACKING_ROLES = ("target", "tolerance", "lead", "due", "direction", "previous_status")
 
@@ -44,9 +48,7 @@ def _is_headed_as_status(column: RagColumn) -> bool:
 
 def _goes_with_ratings(column: RagColumn) -> bool:
     """Whether a column tracks the rows, or its header names a judgement or something that reports rate."""
-    if column.role in _TRACKING_ROLES or names_assessment(column.header):
-        return True
-    return bool(SUBJECT.search(column.header) or _JUDGEMENT.search(column.header))
+    return column.role in _TRACKING_ROLES or names_rated_thing(column) or bool(_JUDGEMENT.search(column.header))
 
 
 def announces_ratings(titles: list[str], sentence: str) -> bool:

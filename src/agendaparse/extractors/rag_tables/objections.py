@@ -39,7 +39,7 @@ _DEFINES = regex.compile(
 )
 _SCALE = regex.compile(r"(?i)(?:risk |assurance )?(?:category|level|priority|band|grade|opinion)")
 _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
-SUBJECT = regex.compile(
+_SUBJECT = regex.compile(
     r"""\b (?:risk|project|scheme|workstream|indicator|milestone|measure|kpi) s?  # "Capital schemes"
         (?: \ name | \ title | \ description )? $                                 # "Risk title"
     """,
@@ -270,7 +270,7 @@ def _reports_on_subjects(status: RagColumn, others: Sequence[RagColumn]) -> bool
     if any(c.role == "ref" and c.texts and not c.is_numeric and c.mostly(has_digits) for c in others):
         return True
     if texts := [c for c in others if c.is_text]:
-        return any(SUBJECT.search(c.header) and not _holds_levels(c) for c in texts)
+        return any(_SUBJECT.search(c.header) and not _holds_levels(c) for c in texts)
     return any(c.role is None and not c.is_numeric and c.texts for c in others)
 
 
@@ -312,7 +312,7 @@ def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
     if status.variety < 2 or _has_outcomes(others, distinct) or (has_tasks and _tracks_progress(status, others)):
         return False
     is_defined = any(map(_defines_bands, (status, *others)))
-    is_named = any(SUBJECT.search(c.header) for c in distinct) or (has_tasks and not is_defined)
+    is_named = any(_SUBJECT.search(c.header) for c in distinct) or (has_tasks and not is_defined)
     groupings = _subjects(status, [c for c in others if c not in distinct], rows, in_threes=is_defined and not is_named)
     return any(_are_bands(grouping, is_defined=is_defined, is_named=is_named) for grouping in groupings)
 
@@ -399,19 +399,19 @@ def is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
         return False
     if any(c.role in ("target", "lead", "due") for c in others):
         return False
-    return not any(map(_names_rated_thing, (status, *others)))
+    return not any(map(names_rated_thing, (status, *others)))
 
 
-def _names_rated_thing(column: RagColumn) -> bool:
+def names_rated_thing(column: RagColumn) -> bool:
     """Whether a header names something that reports rate: "Progress", "Milestone", "Objective"."""
-    return names_assessment(column.header) or bool(SUBJECT.search(column.header) or _AIM.search(column.header))
+    return names_assessment(column.header) or bool(_SUBJECT.search(column.header) or _AIM.search(column.header))
 
 
 def _is_headed_as_names(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether colours are named under a header such as "Bin colour" or "Zone", and none is amber."""
     if status.role == "status" or not holds_names(status) or not status.mostly(lambda text: fold(text) in COLOUR_WORDS):
         return False
-    if fold(status.header) == "colour" and any(map(_names_rated_thing, others)):  # "Project | Colour"
+    if fold(status.header) == "colour" and any(map(names_rated_thing, others)):  # "Project | Colour"
         return False
     is_scorecard = any(c.role == "target" for c in others)
     return not (is_scorecard or names_assessment(status.header) or "amber" in map(fold, status.texts))
