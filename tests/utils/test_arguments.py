@@ -1,5 +1,6 @@
 """An argument of the wrong type or name gets an error that says what to type, in every public function."""
 
+import datetime as dt
 import inspect
 import math
 import re
@@ -119,3 +120,9 @@ def test_a_length_may_be_a_float():
     assert pack.chunks(25 / 2) == pack.chunks(12) != pack.chunks(math.inf) == pack.chunks(10_000)
     with pytest.raises(agendaparse.UsageError, match="positive"):
         pack.chunks(math.nan)
+
+
+def test_a_time_may_stand_for_its_date(tmp_path):
+    open_store(tmp_path / "archive", create=True)
+    archive = agendaparse.open_archive(tmp_path / "archive")
+    assert archive.meeting(date=dt.datetime(2030, 6, 4, 19, 30)) == archive.meeting(date=dt.date(2030, 6, 4))

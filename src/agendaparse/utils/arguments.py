@@ -6,6 +6,7 @@ pydantic's `validate_call` would convert arguments, and needs the optional libra
 from __future__ import annotations
 
 import builtins
+import datetime as dt
 import inspect
 import reprlib
 from collections import defaultdict
@@ -139,7 +140,9 @@ def _type_of(function: Callable[..., object], name: str) -> object:
 
 
 def _stand_in(value: Any) -> object:
-    """The plain value that is as good as one from NumPy or pandas, or as a set or a generator."""
+    """The plain value that is as good as one from NumPy or pandas, or as a time, a set or a generator."""
+    if isinstance(value, dt.datetime):  # such as a cell of a frame's date column, which may be NaT
+        return dt.date.min
     if hasattr(value, "tolist"):
         return value.tolist()
     return [] if isinstance(value, Iterable) and not isinstance(value, Sequence) else value
