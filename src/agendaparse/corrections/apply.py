@@ -35,7 +35,7 @@ from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
 
-@checks_types()
+@checks_types("given")
 def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Corrections]) -> AgendaPack:
     """Apply the corrections that were saved for a pack's paper.
 
