@@ -28,7 +28,17 @@ GUARDED = [
     "pdfplumber.pdf.PDFDocument",  # pdfplumber wraps the exception in its own
 ]
 
-OUTSIDE_A_PARSE = ("_pyinstaller/", "archive/", "batch/", "cli/", "display/", "exporters/", "model_reader/", "triage/")
+OUTSIDE_A_PARSE = (
+    "_pyinstaller/",
+    "archive/",
+    "batch/",
+    "cli/",
+    "display/",
+    "exporters/",
+    "inspection/",
+    "model_reader/",
+    "tabular/",
+)
 
 
 class JobCancelledError(Exception):
