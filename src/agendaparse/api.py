@@ -218,8 +218,6 @@ class FileParser:
         self, source: SourceLike | Sequence[SourceLike], profile: ProfileLike | None, options: ModelOptions
     ) -> AgendaPack:
         """Parse one file, or parse several and merge them."""
-        if self.tables not in ("auto", "camelot"):
-            raise UsageError(f"There is no table reader {self.tables!r}.", remedy='Use "auto" or "camelot".')
         is_list = isinstance(source, list | tuple)
         files = cast("Sequence[SourceLike]", source if is_list else [source])
         if not files:

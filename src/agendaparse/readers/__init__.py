@@ -91,7 +91,7 @@ def read(
         NotAPdfError: It is empty, or its format is not supported.
         EncryptedError: It is encrypted, and the password is missing or wrong.
         DamagedError: None of its pages can be read.
-        UsageError: The engine or format is unknown, no requested page exists, or OCR is required but not installed.
+        UsageError: No requested page exists, or OCR is required but not installed.
     """
     source = only_paper(open_source(source)) if form is None else open_source(source)
     kind = _media_type(source, form)
@@ -173,8 +173,6 @@ def _explaining_wrong_form(source: Source, form: str | None) -> Iterator[None]:
 
 
 def _media_type(source: Source, form: str | None) -> str:
-    if form is not None and form not in FORMS:
-        raise UsageError(f"Unknown input format {form!r}.", remedy=f"Use one of: {', '.join(FORMS)}.")
     if form is not None:
         return FORMS[form]
     kind = identify(source.head)

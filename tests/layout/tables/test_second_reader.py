@@ -106,5 +106,5 @@ def test_camelot_reads_the_tables_of_a_pack():
     usual, theirs = (agendaparse.parse(path, pages="9-12,15", tables=reader) for reader in ("auto", "camelot"))
     assert [len(table.rows) for table in theirs.rag_tables] == [len(table.rows) for table in usual.rag_tables]
     assert theirs.diagnostics == usual.diagnostics
-    with pytest.raises(UsageError, match="no table reader"):
+    with pytest.raises(UsageError, match="'auto' or 'camelot'"):
         agendaparse.parse(path, tables="magic")

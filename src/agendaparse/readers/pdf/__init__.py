@@ -72,7 +72,8 @@ def read_pdf(
     progress: Callable[[int, int], None] | None = None,
 ) -> Document:
     """Read a PDF. The arguments and errors are those of `agendaparse.readers.read`."""
-    _check_options(engine, ocr)
+    if ocr is True and (missing := ocr_missing()):
+        raise MissingExtraError(f"OCR is not available: {missing} is not installed.", remedy=how_to_install_ocr())
     password = encodable_password(source.password if password is None else password)
     with ExitStack() as stack:
         notes: list[Notice] = []
@@ -141,13 +142,6 @@ def read_pdf(
         release_freed_memory()
     counter.count_all(read)
     return result
-
-
-def _check_options(engine: str, ocr: Literal["auto"] | bool) -> None:
-    if engine not in ("auto", "pdfium", "pdfplumber"):
-        raise UsageError(f"Unknown engine {engine!r}.", remedy="Choose one of: auto, pdfium, pdfplumber.")
-    if ocr is True and (missing := ocr_missing()):
-        raise MissingExtraError(f"OCR is not available: {missing} is not installed.", remedy=how_to_install_ocr())
 
 
 def _page_numbers(pages: Container[int] | None, count: int, name: str) -> Sequence[int]:
