@@ -143,7 +143,7 @@ wheel: ## build the wheel, and try it in a clean environment
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 
 schema: $(VENV)/installed-check ## write the JSON Schema again
-	$(BIN)/python -m agendaparse.schema
+	$(BIN)/agendaparse schema > docs/schema.json
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-check ## raise the floors of the accuracy gate to the current scores

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse import models as m
-from agendaparse.schema import json_schema, schema_text, write_schema
+from agendaparse.schema import json_schema, schema_text
 from tests.models import example
 
 PUBLISHED = Path(__file__).resolve().parents[2] / "docs" / "schema.json"
@@ -17,7 +17,7 @@ PUBLISHED = Path(__file__).resolve().parents[2] / "docs" / "schema.json"
 def test_published_schema_is_current() -> None:
     """The texts are not compared, because some versions of pydantic write 1.0 for 1."""
     assert json.loads(PUBLISHED.read_text(encoding="utf-8")) == json.loads(schema_text()), (
-        "the models have changed; regenerate the schema with `python -m agendaparse.schema` and commit it"
+        "the models have changed; regenerate the schema with `make schema` and commit it"
     )
 
 
@@ -44,9 +44,3 @@ def test_schema_allows_fields_of_a_later_version() -> None:
 def test_schema_accepts_the_example() -> None:
     jsonschema = pytest.importorskip("jsonschema", reason="checking against the schema needs jsonschema")
     jsonschema.Draft202012Validator(json_schema()).validate(example.pack().model_dump(mode="json"))
-
-
-@pytest.mark.extended
-def test_schema_is_written_where_asked(tmp_path: Path) -> None:
-    write_schema(tmp_path / "new" / "schema.json")
-    assert (tmp_path / "new" / "schema.json").read_text(encoding="utf-8") == schema_text()
