@@ -12,7 +12,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
-from agendaparse.exporters.markdown import report_to_markdown, syntax
+from agendaparse.exporters.markdown import syntax
 from agendaparse.models import Contact, MinuteItem, Minutes, Report
 from agendaparse.models.common import Clause
 from agendaparse.models.report import BackgroundPaper, Implication, Part, Recommendation, ReportParagraph
@@ -91,7 +91,7 @@ def rendered(report: Report) -> tuple[set[str], list[str]]:
 
     renderer = MarkdownIt("commonmark", {"html": True}).enable("table")
     renderer.validateLink = lambda url: True  # type: ignore[method-assign]
-    Reader().feed(renderer.render(report_to_markdown(report)))
+    Reader().feed(renderer.render(report.to_markdown()))
     return {tag for tag, _ in found}, [address for _, address in found if address]
 
 
@@ -110,7 +110,7 @@ def test_printed_text_cannot_become_a_script() -> None:
     assert addresses == [
         "https://example.org/a%20b%28c%29%22%20onmouseover=%22x?a=1&b=2", "papers/one.pdf", "mailto:tom@example.org",
     ]  # fmt: skip
-    assert "javascript:alert(3)" in report_to_markdown(report).replace("\\", "")  # shown as text
+    assert "javascript:alert(3)" in report.to_markdown().replace("\\", "")  # shown as text
 
 
 def html_of(*blocks) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import math
 import os
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -444,11 +444,6 @@ class Archive(ArchiveResult):
         if "pack" not in row:
             raise KeyError("The row has no column 'pack'. Give a whole row, as from archive.tables.decisions.rows().")
         return citation(row, cited_files(self._catalogue, [row["pack"]]))
-
-    @checks_types()
-    def file_names(self, packs: Collection[str]) -> dict[str, str]:
-        """Names of the files that some packs were read from, by `pack`."""
-        return {pack: file.name for pack, file in cited_files(self._catalogue, packs).items() if file.name}
 
     @cached_property
     def _connections(self) -> Connections:

@@ -10,18 +10,11 @@ from agendaparse.exporters.markdown import records, syntax
 from agendaparse.exporters.markdown.reports import report_blocks
 from agendaparse.exporters.markdown.sections import section_blocks, with_minute_headings
 
-__all__ = ["report_to_markdown", "to_markdown"]
-
 
 def to_markdown(part: object) -> str:
     """Return a pack, section or record as Markdown."""
     write = next(_WRITERS[kind] for kind in type(part).__mro__ if kind in _WRITERS)
     return syntax.document(write(part))
-
-
-def report_to_markdown(report: models.Report) -> str:
-    """Return a report as Markdown."""
-    return to_markdown(report)
 
 
 def _pack_blocks(pack: models.AgendaPack) -> Iterator[str]:
