@@ -17,10 +17,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
-from agendaparse.extractors.agenda import label_agenda
-from agendaparse.extractors.agenda.records import build_agenda
+from agendaparse.extractors.agenda.label import label_agenda
+from agendaparse.extractors.agenda.records.items import build_agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import label_front_sheet
+from agendaparse.extractors.meeting.label import label_front_sheet
 from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.extractors.membership.records import build_membership
 from agendaparse.layout.labels import split_label

@@ -5,7 +5,8 @@ from unittest import mock
 import pytest
 
 import agendaparse
-from agendaparse.extractors import minutes, reports
+from agendaparse.extractors.minutes import label as minutes
+from agendaparse.extractors.reports import label as reports
 from agendaparse.pipeline import front, paper_items
 from agendaparse.pipeline.classify import evidence
 

@@ -50,7 +50,9 @@ _PRELOADED_MODULES = {
     "agendaparse.api:parse": (
         "agendaparse.api",
         "agendaparse.readers.pdf",
+        "agendaparse.extractors.minutes.label",
         "agendaparse.extractors.minutes.records",
+        "agendaparse.extractors.reports.label",
         "agendaparse.extractors.reports.records",
     )
 }

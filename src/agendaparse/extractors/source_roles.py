@@ -13,10 +13,10 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.texts import sources_of
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.agenda import Agenda
-    from agendaparse.extractors.meeting import FrontSheet
-    from agendaparse.extractors.minutes import Outline
-    from agendaparse.extractors.reports import DataTable, ReportStructure
+    from agendaparse.extractors.agenda.label import Agenda
+    from agendaparse.extractors.meeting.label import FrontSheet
+    from agendaparse.extractors.minutes.outline import Outline
+    from agendaparse.extractors.reports.structure import DataTable, ReportStructure
 
 _GENERAL_ROLES = (RoleName.PARAGRAPH, RoleName.VALUE)
 _IN_DECISION = Role(RoleName.DECISION, "introduces or continues a decision", RoleName.PARAGRAPH)

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import DocumentLayout
-from agendaparse.extractors.agenda import Agenda, ListedItem, label_agenda
+from agendaparse.extractors.agenda.label import Agenda, label_agenda
+from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar.numbers.pages import says_attached

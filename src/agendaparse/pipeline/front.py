@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from agendaparse.extractors.agenda import Agenda, label_agenda
+from agendaparse.extractors.agenda.label import Agenda, label_agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet, label_front_sheet, with_supplements
+from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet, with_supplements
 from agendaparse.models import SectionKind
 from agendaparse.split import Paper, Place, first_pack
 

@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.agenda.label import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet
+from agendaparse.extractors.meeting.label import FrontSheet
 from agendaparse.extractors.rag_tables.label import LabelledRagTable, label_rag_tables
 from agendaparse.extractors.source_roles import SourceRoles
-from agendaparse.extractors.work_plans import LabelledPlan, label_work_plans
+from agendaparse.extractors.work_plans.label import LabelledPlan, label_work_plans
 from agendaparse.models.pack import PartName
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.front import PackFront
@@ -24,8 +24,8 @@ from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.readings import Choice
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.minutes import Outline
-    from agendaparse.extractors.reports import DataTable, ReportStructure
+    from agendaparse.extractors.minutes.outline import Outline
+    from agendaparse.extractors.reports.structure import DataTable, ReportStructure
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +135,7 @@ def _minutes(
     minutes = [whole_paper(paper, papers) for paper in papers if paper.kind == "minutes" and not paper.resumes_minutes]
     if not minutes:
         return []
-    from agendaparse.extractors.minutes import label_minutes
+    from agendaparse.extractors.minutes.label import label_minutes
 
     known = {id(paper.items): outline for paper, outline in earlier}
     labelled = (
@@ -175,7 +175,7 @@ def label_reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ct
 
 
 def _report(paper: Paper, part: Paper, appendices: Sequence[Paper], known: ReportStructure | None) -> LabelledReport:
-    from agendaparse.extractors.reports import label_report, label_tables
+    from agendaparse.extractors.reports.label import label_report, label_tables
 
     listed_title = paper.listed_title if part is paper else None  # it names only one application of a schedule
     structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else listed_title)

@@ -8,7 +8,7 @@ from itertools import islice
 
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import label_front_sheet
+from agendaparse.extractors.meeting.label import label_front_sheet
 from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.extractors.resolve import resolve_meeting
 from agendaparse.grammar import lazy_regex as regex

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from agendaparse.document import Block
-from agendaparse.extractors.agenda import read_agenda
+from agendaparse.extractors.agenda.label import read_agenda
 from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fragment
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind

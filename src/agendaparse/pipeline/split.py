@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout, Notice
-from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.agenda.label import Agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import Diagnostic, PartName, SectionKind
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda

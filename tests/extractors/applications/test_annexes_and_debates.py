@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.extractors.minutes import label_minutes
+from agendaparse.extractors.minutes.label import label_minutes
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import layout_pages, page, run
 

@@ -5,7 +5,7 @@ import datetime as dt
 import pytest
 
 import agendaparse
-from agendaparse.extractors.applications import label_report_applications
+from agendaparse.extractors.applications.reports import label_report_applications
 from agendaparse.models import AgendaPack, Application, Recommendation, Report, Section, SectionBlock
 from agendaparse.pipeline.checks.completeness.applications import check_applications, check_forms
 from agendaparse.pipeline.checks.completeness.reports import check_report

@@ -7,7 +7,7 @@ import datetime as dt
 import pytest
 
 from agendaparse import parse
-from agendaparse.extractors.agenda import label_agenda
+from agendaparse.extractors.agenda.label import label_agenda
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.numbers.pages import find_page_range, item_stamp

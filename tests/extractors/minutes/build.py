@@ -5,7 +5,7 @@ from __future__ import annotations
 from agendaparse.document import Furniture, PageLayout, Table
 from agendaparse.document.blocks import Item
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.minutes import label_minutes
+from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.extractors.minutes.records import build_minutes
 from agendaparse.models import Minutes
 from agendaparse.split.paper import Paper

@@ -7,7 +7,7 @@ from math import cos, pi, sin
 
 from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.rag_tables import label_rag_tables
+from agendaparse.extractors.rag_tables.label import label_rag_tables
 from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Source
 from agendaparse.models.section import SectionKind

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Box, Style
-from agendaparse.extractors.rag_tables import cell_roles, has_rag_table
+from agendaparse.extractors.rag_tables.label import cell_roles, has_rag_table
 from tests.extractors.rag_tables.builders import COLOURS, heading, paper, paragraph, read_one, read_tables
 from tests.extractors.rag_tables.row_fields import fields, rows
 

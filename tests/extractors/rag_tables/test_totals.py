@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.rag_tables import label_rag_tables
+from agendaparse.extractors.rag_tables.label import label_rag_tables
 from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.extractors.rag_tables.status_counts import read_totals
 from agendaparse.pipeline.checks.rag import mismatches

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.label import label_report
 from agendaparse.extractors.source_roles import SourceRoles
 from tests.extractors.reports import build
 from tests.layout.build import layout_pages, page, run

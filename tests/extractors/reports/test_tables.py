@@ -6,9 +6,9 @@ import datetime as dt
 from dataclasses import replace
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.reports import DataTable
 from agendaparse.extractors.reports.grids import grid_kind, is_data_table
 from agendaparse.extractors.reports.records.build import build_data_table
+from agendaparse.extractors.reports.structure import DataTable
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"

@@ -10,7 +10,7 @@ import pytest
 import regex
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.label import label_report
 from agendaparse.extractors.reports.records import build_report
 from agendaparse.models.report import Report
 from agendaparse.pipeline.layout import lay_out_pack

@@ -6,7 +6,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.label import label_report
 from tests.extractors.reports.build import para, report_of, table
 from tests.layout.build import layout_pages, page, run
 

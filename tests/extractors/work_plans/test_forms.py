@@ -4,7 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.work_plans import label_work_plans
+from agendaparse.extractors.work_plans.label import label_work_plans
 from agendaparse.extractors.work_plans.records import build_work_plans
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, table
 from tests.readers.pdf.build import pdf_of, text

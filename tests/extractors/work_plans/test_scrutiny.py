@@ -7,7 +7,7 @@ import datetime
 import pytest
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.work_plans import label_work_plans
+from agendaparse.extractors.work_plans.label import label_work_plans
 from agendaparse.extractors.work_plans.records import build_work_plans
 from agendaparse.grammar.tables.plan_dates import infer_dates
 from tests.extractors.rag_tables.builders import codes, heading, paper, paragraph, table

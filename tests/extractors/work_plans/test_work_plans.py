@@ -6,7 +6,7 @@ import datetime
 
 from agendaparse.document import Item
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.work_plans import label_work_plans
+from agendaparse.extractors.work_plans.label import label_work_plans
 from agendaparse.extractors.work_plans.records import build_work_plans
 from agendaparse.models import WorkPlan
 from agendaparse.models.section import SectionKind

@@ -6,9 +6,8 @@ import pytest
 
 from agendaparse.document import Block, PageLayout
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.minutes import Outline
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, ScoredBlock
-from agendaparse.extractors.minutes.outline import OutlineItem
+from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.pipeline.checks.readings import check_minute_headings
 from agendaparse.split import Paper

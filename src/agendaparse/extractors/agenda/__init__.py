@@ -4,7 +4,8 @@
 
 >>> from agendaparse.examples import paper_of
 >>> from agendaparse.extractors.common.context import Context
->>> from agendaparse.extractors.agenda import build_agenda, label_agenda
+>>> from agendaparse.extractors.agenda.label import label_agenda
+>>> from agendaparse.extractors.agenda.records.items import build_agenda
 >>> paper = paper_of('''Agenda
 ... 1. Harbour Plan (Pages 3 - 8)
 ...
@@ -33,9 +34,3 @@ The steps are:
 6. `listing` groups the entries into items, and `titles` takes times, presenters and descriptions out of their titles.
 7. `records` builds the models.
 """
-
-from agendaparse.extractors.agenda.label import Agenda, label_agenda, read_agenda
-from agendaparse.extractors.agenda.listing import ListedItem
-from agendaparse.extractors.agenda.records import build_agenda
-
-__all__ = ["Agenda", "ListedItem", "build_agenda", "label_agenda", "read_agenda"]

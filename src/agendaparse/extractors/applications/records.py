@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby, repeat
 
-from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import Application, Evidence
 

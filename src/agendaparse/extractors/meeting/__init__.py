@@ -3,7 +3,3 @@
 The papers of a front sheet go in, and a `Meeting` comes out of `records`. Start at `label`, which also has the agenda
 and the membership labelled.
 """
-
-from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet, with_supplements
-
-__all__ = ["FrontSheet", "label_front_sheet", "with_supplements"]

@@ -7,10 +7,10 @@ import datetime as dt
 from agendaparse.document import Block
 from agendaparse.extractors.common.contacts import build_contact
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.extractors.meeting.announcement import Announcement
 from agendaparse.extractors.meeting.council import NamedBody
 from agendaparse.extractors.meeting.dates import MeetingDate
+from agendaparse.extractors.meeting.label import FrontSheet
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.contact_labels import is_team
 from agendaparse.grammar.reports.contact_lines import ContactFields, ContactLine, read_contact_lines

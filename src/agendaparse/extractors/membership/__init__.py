@@ -5,8 +5,9 @@ its result:
 
 >>> from agendaparse.examples import paper_of
 >>> from agendaparse.extractors.common.context import Context
->>> from agendaparse.extractors.membership import build_membership, label_membership
->>> from agendaparse.extractors.agenda import read_agenda
+>>> from agendaparse.extractors.membership.label import label_membership
+>>> from agendaparse.extractors.membership.records import build_membership
+>>> from agendaparse.extractors.agenda.label import read_agenda
 >>> paper = paper_of('''Members: Cllr Ash (Chair), Cllr Elm
 ...
 ... Substitutes: Cllr Oak''')
@@ -28,8 +29,3 @@ The steps are:
 
 Before the last step, `label_front_sheet` applies `with_commas_restored` and `with_roles`, which need the whole pack.
 """
-
-from agendaparse.extractors.membership.label import ListedMember, label_membership, with_commas_restored, with_roles
-from agendaparse.extractors.membership.records import build_membership
-
-__all__ = ["ListedMember", "build_membership", "label_membership", "with_commas_restored", "with_roles"]

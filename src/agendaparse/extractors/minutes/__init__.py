@@ -4,7 +4,8 @@
 
 >>> from agendaparse.examples import paper_of
 >>> from agendaparse.extractors.common.context import Context
->>> from agendaparse.extractors.minutes import build_minutes, label_minutes
+>>> from agendaparse.extractors.minutes.label import label_minutes
+>>> from agendaparse.extractors.minutes.records import build_minutes
 >>> paper = paper_of('''Minutes of the meeting held on 7 May 2030
 ... Present: Cllrs Ash and Elm
 ... 11. Moorings
@@ -29,23 +30,3 @@ decision          Resolved: That the fees be frozen.
 5. `body`, `debate` and `declarations` read each item.
 6. `records` builds the models.
 """
-
-from typing import TYPE_CHECKING
-
-from agendaparse.extractors.minutes.label import label_minutes
-from agendaparse.extractors.minutes.outline import Outline, OutlineItem
-
-if TYPE_CHECKING:
-    from agendaparse.extractors.minutes.records import build_minutes
-else:
-
-    def __getattr__(name: str) -> object:
-        """Import `records` on first use, because a paper may be labelled only to find its kind."""
-        if name != "build_minutes":
-            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from agendaparse.extractors.minutes.records import build_minutes
-
-        return build_minutes
-
-
-__all__ = ["Outline", "OutlineItem", "build_minutes", "label_minutes"]

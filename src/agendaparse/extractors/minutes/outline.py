@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Item, Role, RoleName
-from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.extractors.minutes.attendance import Roster
 from agendaparse.extractors.minutes.attendance.extent import attendance_list_indexes
 from agendaparse.extractors.minutes.block_roles import (

@@ -4,7 +4,8 @@
 
 >>> from agendaparse.examples import paper_of
 >>> from agendaparse.extractors.common.context import Context
->>> from agendaparse.extractors.rag_tables import build_rag_tables, label_rag_tables
+>>> from agendaparse.extractors.rag_tables.label import label_rag_tables
+>>> from agendaparse.extractors.rag_tables.records import build_rag_tables
 >>> paper = paper_of('''
 ... | No. | Action             | Progress  |
 ... | --- | ------------------ | --------- |
@@ -35,21 +36,3 @@ The steps are:
 
 `cell_status`, `cells` and `arrows` read a single cell. `unrated` tells the check why a coloured table gave no rows.
 """
-
-from agendaparse.extractors.rag_tables.label import (
-    cell_roles,
-    find_matrices_and_charts,
-    has_rag_table,
-    label_rag_tables,
-    status_test,
-)
-from agendaparse.extractors.rag_tables.records import build_rag_tables
-
-__all__ = [
-    "build_rag_tables",
-    "cell_roles",
-    "find_matrices_and_charts",
-    "has_rag_table",
-    "label_rag_tables",
-    "status_test",
-]

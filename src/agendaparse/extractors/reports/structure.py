@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.utils.readings import Choice
 

@@ -2,7 +2,3 @@
 
 The tables and lists of a paper go in, and `WorkPlan` models come out of `records`. Start at `label`.
 """
-
-from agendaparse.extractors.work_plans.label import LabelledPlan, label_work_plans
-
-__all__ = ["LabelledPlan", "label_work_plans"]

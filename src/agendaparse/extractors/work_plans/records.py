@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.work_plans import LabelledPlan
 from agendaparse.extractors.work_plans.entries import PlannedItem
+from agendaparse.extractors.work_plans.label import LabelledPlan
 from agendaparse.grammar.tables.plan_dates import has_no_date, printed_date
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 from agendaparse.utils.grouping import group_pairs

@@ -12,7 +12,7 @@ from agendaparse.document import Block, DocumentLayout, Role
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
-from agendaparse.extractors.rag_tables import cell_roles
+from agendaparse.extractors.rag_tables.label import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.decisions.cues import opening_cue

@@ -18,8 +18,7 @@ from agendaparse.split import Paper
 from agendaparse.utils.readings import Choice, Reading
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.minutes import Outline
-    from agendaparse.extractors.minutes.outline import OutlineItem
+    from agendaparse.extractors.minutes.outline import Outline, OutlineItem
     from agendaparse.extractors.reports.title_block.readings import ReportHead
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7

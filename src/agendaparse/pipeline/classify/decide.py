@@ -6,9 +6,9 @@ import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.agenda.label import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet
+from agendaparse.extractors.meeting.label import FrontSheet
 from agendaparse.models import SectionKind
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.agenda import AgendaIndex

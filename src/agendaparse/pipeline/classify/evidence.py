@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet, label_front_sheet
-from agendaparse.extractors.rag_tables import find_matrices_and_charts, has_rag_table
+from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet
+from agendaparse.extractors.rag_tables.label import find_matrices_and_charts, has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.extractors.work_plans.header import is_action_plan
 from agendaparse.grammar.dates import find_dates
@@ -65,8 +65,8 @@ from agendaparse.split.pages.other_papers import (
 from agendaparse.utils.readings import Choice, Reading, choose
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.minutes import Outline
-    from agendaparse.extractors.reports import ReportStructure
+    from agendaparse.extractors.minutes.outline import Outline
+    from agendaparse.extractors.reports.structure import ReportStructure
 
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
@@ -305,7 +305,7 @@ class KindEvidence:
 
     @cached_property
     def _report(self) -> ReportStructure | None:
-        from agendaparse.extractors.reports import label_report  # slow to import
+        from agendaparse.extractors.reports.label import label_report  # slow to import
 
         return self._known_report or self._ctx.guarded(label_report, self.paper.items)
 
@@ -317,7 +317,7 @@ class KindEvidence:
     @cached_property
     def minutes(self) -> Outline | None:
         """Its structure as minutes."""
-        from agendaparse.extractors.minutes import label_minutes  # slow to import
+        from agendaparse.extractors.minutes.label import label_minutes  # slow to import
 
         return self._ctx.guarded(label_minutes, self.paper.items, self.paper.pages, self._ctx.properties)
 

@@ -22,7 +22,7 @@ from agendaparse.split.pages.other_papers import (
 )
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.minutes import Outline
+    from agendaparse.extractors.minutes.outline import Outline
     from agendaparse.pipeline.label import LabelledReport
 
 

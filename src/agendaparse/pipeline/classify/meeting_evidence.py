@@ -7,9 +7,9 @@ from itertools import islice, takewhile
 
 from agendaparse.document import Block
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
-from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.extractors.meeting.announcement import Announcement
 from agendaparse.extractors.meeting.council import name_of
+from agendaparse.extractors.meeting.label import FrontSheet
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_times
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title, may_head_agenda

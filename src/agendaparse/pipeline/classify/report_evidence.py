@@ -16,7 +16,7 @@ from agendaparse.split.pages.first_pages import has_prose, is_report_title, name
 from agendaparse.split.second_pass.marks import texts_of
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.reports import ReportStructure
+    from agendaparse.extractors.reports.structure import ReportStructure
 
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
 LONG_PAPER_PAGES = 20

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.minutes import label_minutes
+from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.pipeline.checks.readings import check_attendance
 from tests.extractors.minutes.attendance.build import expected, minutes_from_diagram, paper_from_diagram, summary
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.extractors.minutes import label_minutes
+from agendaparse.extractors.minutes.label import label_minutes
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import FULL_LINE
 from tests.layout.build import layout_pages, lines, page, run

@@ -2,8 +2,8 @@
 
 import pytest
 
-from agendaparse.extractors.minutes import label_minutes
 from agendaparse.extractors.minutes.headings import choice
+from agendaparse.extractors.minutes.label import label_minutes
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import ATTENDANCE, FULL_LINE
 from tests.layout.build import layout_pages, page, run, width_of

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Block, Box, Line, Segment
-from agendaparse.extractors.minutes import label_minutes
 from agendaparse.extractors.minutes.blocks import working_copy
 from agendaparse.extractors.minutes.headings.titles import title_end
+from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_of
 from tests.extractors.minutes.build import minutes_of

@@ -7,8 +7,9 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Block, Table
-from agendaparse.extractors.agenda import Agenda, ListedItem
 from agendaparse.extractors.agenda.entries import is_attachment
+from agendaparse.extractors.agenda.label import Agenda
+from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.agenda.label import Agenda
+from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.agenda.records.description import join_description, right_margin
 from agendaparse.extractors.common.contacts import read_contacts
 from agendaparse.extractors.common.context import Context

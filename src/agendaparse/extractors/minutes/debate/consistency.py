@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
-from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar.applications.outcomes import MOVED, decision_sentences

@@ -9,7 +9,7 @@ from string import digits
 from agendaparse.document import Block
 from agendaparse.extractors.common.contacts import build_contact
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.reports import ReportStructure
+from agendaparse.extractors.reports.structure import ReportStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.contact_labels import is_team

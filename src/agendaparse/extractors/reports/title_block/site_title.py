@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Role, RoleName
-from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.extractors.reports.structure import TitleBlock
 from agendaparse.grammar.applications.labels import decides_other_matter, split_labelled, split_run_on
 from agendaparse.grammar.text import fold
