@@ -15,7 +15,8 @@ import agendaparse
 from agendaparse.inspection.blocks.roles import Roles, role_marks
 from agendaparse.inspection.picture import draw_page, page_marks
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from fixtures import wexmere
 
 ROOT = Path(__file__).parents[1]

@@ -62,8 +62,8 @@ if TYPE_CHECKING:
         extract_reports,
     )
     from agendaparse.inspection.evidence import show_evidence
-    from agendaparse.inspection.review import review
-    from agendaparse.inspection.triage import check
+    from agendaparse.inspection.review.write import review
+    from agendaparse.inspection.triage.collect import check
     from agendaparse.models import (
         Action,
         AgendaItem,
@@ -205,7 +205,7 @@ if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import 
 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
-    "check": "agendaparse.inspection.triage",
+    "check": "agendaparse.inspection.triage.collect",
     "clear_caches": "agendaparse.runtime.caches",
     "extract_agenda": "agendaparse.extract",
     "extract_membership": "agendaparse.extract",
@@ -217,7 +217,7 @@ _FUNCTION_MODULES = {
     "parse_text": "agendaparse.api",
     "pdfium_lock": "agendaparse.readers.pdf.lock",
     "remove_papers": "agendaparse.batch",
-    "review": "agendaparse.inspection.review",
+    "review": "agendaparse.inspection.review.write",
     "run_batch": "agendaparse.batch",
     "save_pdf": "agendaparse.exporters.pdf",
     "show_evidence": "agendaparse.inspection.evidence",

@@ -28,19 +28,10 @@ from agendaparse.pipeline.parts import (
 )
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import run_stages
-from agendaparse.readers import (
-    Engine,
-    Form,
-    Ocr,
-    Source,
-    SourceLike,
-    Tables,
-    camelot_reader,
-    is_mail,
-    is_pdf,
-    open_source,
-    read,
-)
+from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
+from agendaparse.readers.mail import is_mail
+from agendaparse.readers.second_tables import camelot_reader
+from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.runtime.deadline import Deadline, checkpoint, working_until
 from agendaparse.runtime.progress import ParseProgress
@@ -305,7 +296,7 @@ class FileParser:
 
 
 def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
-    from agendaparse.pipeline.merge import merge_packs
+    from agendaparse.pipeline.merge.packs import merge_packs
 
     return merge_packs(packs)
 

@@ -19,9 +19,12 @@ from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
-from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
-from agendaparse.readers.grids import Grid, TablesLike, as_html, grids_in, join_grids
-from agendaparse.readers.source import SAMPLE, identify_text
+from agendaparse.readers import Engine, Form, Ocr, Tables
+from agendaparse.readers.grids.cells import Grid
+from agendaparse.readers.grids.continuations import join_grids
+from agendaparse.readers.grids.html import as_html
+from agendaparse.readers.grids.sources import TablesLike, grids_in
+from agendaparse.readers.source import SAMPLE, SourceLike, identify_text
 from agendaparse.utils.arguments import check_arguments, checks_types, describe_unknown
 from agendaparse.utils.pages import select_pages
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from agendaparse import models
-from agendaparse.readers import open_source
+from agendaparse.readers.source import open_source
 
 
 def quick(source: str | BinaryIO, **_: Any) -> models.AgendaPack:

@@ -6,8 +6,8 @@ import pytest
 
 import agendaparse
 from agendaparse import models
-from agendaparse.model_reader.merge import merge_starts
 from agendaparse.model_reader.merge.records import completed_applications
+from agendaparse.model_reader.merge.starts import merge_starts
 from agendaparse.models import Application
 from agendaparse.pipeline import records
 from agendaparse.pipeline.layout import lay_out_pack

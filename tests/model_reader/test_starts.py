@@ -3,7 +3,8 @@
 import pytest
 
 from agendaparse import models as m
-from agendaparse.model_reader.ground import GroundedPart, Start
+from agendaparse.model_reader.ground.paper import GroundedPart
+from agendaparse.model_reader.ground.starts import Start
 from agendaparse.model_reader.merge.starts import merge_starts, rejection_of
 
 PRESENT = [m.Attendance(person=m.Person(name="Ann Ash"), status="present")]

@@ -13,7 +13,8 @@ import pytest
 import agendaparse
 from agendaparse.api import parse_document
 from agendaparse.grammar import vocabulary
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from tests.profiles.local_wording import MINUTES
 from tools.folders import FIXTURES
 

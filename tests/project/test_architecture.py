@@ -135,13 +135,11 @@ def test_extractors_import_each_other_in_one_order() -> None:
 
 @pytest.mark.parametrize(("folder", "subject"), EXTRACTOR_SUBJECTS.items())
 def test_the_main_extractors_have_one_shape(folder: str, subject: str) -> None:
-    """Each exports `label_…` and `build_…`, and its docstring lists the modules of its steps, up to `records`."""
+    """Each has `label.label_…` and `records.build_…`, and its docstring lists the modules of its steps."""
     package = import_module(f"agendaparse.extractors.{folder}")
     for name, module in ((f"label_{subject}", "label"), (f"build_{subject}", "records")):
-        assert name in package.__all__
         assert f"`{name}`" in package.__doc__
-        assert getattr(package, name).__module__.startswith(f"{package.__name__}.{module}")
-    assert not hasattr(package, "build_nothing")
+        assert callable(getattr(import_module(f"{package.__name__}.{module}"), name))
 
     first_modules = re.findall(r"^\d\. `(\w+)`", package.__doc__, re.MULTILINE)
     assert first_modules[-1] == "records"

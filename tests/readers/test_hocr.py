@@ -6,7 +6,8 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Document
-from agendaparse.readers import identify, read
+from agendaparse.readers import read
+from agendaparse.readers.source import identify
 
 HOCR = """<?xml version="1.0" encoding="UTF-8"?>
 <html xmlns="http://www.w3.org/1999/xhtml" xml:lang="en" lang="en"><head><title></title>

@@ -10,8 +10,9 @@ import pytest
 
 import agendaparse
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
-from agendaparse.readers import is_mail, open_source, read
-from agendaparse.readers.mail import open_mail
+from agendaparse.readers import read
+from agendaparse.readers.mail import is_mail, open_mail
+from agendaparse.readers.source import open_source
 from tests.readers.pdf.build import pdf_of, text
 
 pytestmark = pytest.mark.extended

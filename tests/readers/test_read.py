@@ -25,8 +25,9 @@ from agendaparse.errors import (
     SourceError,
     UsageError,
 )
-from agendaparse.readers import identify, open_source, read
+from agendaparse.readers import read
 from agendaparse.readers.pdf.metadata import read_properties
+from agendaparse.readers.source import identify, open_source
 from tests.readers.small_pdf import make_pdf
 
 

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 import agendaparse
-from agendaparse.readers import open_source
+from agendaparse.readers.source import open_source
 from tests.matching.papers import agenda, report
 
 

@@ -18,7 +18,8 @@ from agendaparse.document import (
     Table,
 )
 from agendaparse.pipeline.split import split_pack
-from agendaparse.split import initial_starts, papers
+from agendaparse.split import papers
+from agendaparse.split.sources import initial_starts
 
 BOX = Box(0, 0, 10, 10)
 REPORT = ("Flood Relief", "Report of: Parks", "Status: For Decision", "Key Decision: No", "Recommendation: to note")

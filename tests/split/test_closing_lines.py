@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.split import Start
 from agendaparse.split.candidates import Lines
 from agendaparse.split.paper_ends import after_end_matter, below_end_matter
 from agendaparse.split.signals import Signal
+from agendaparse.split.starts import Start
 from agendaparse.split.text_stamps import with_stamps
 from tests.split.build import block, page, table
 from tests.split.committee import CLOSE, DECISION, END, MINUTES, SENTENCE, SIGNATURE, agenda, papers, read, report

@@ -10,7 +10,9 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.layout.labels import split_label
-from agendaparse.split import Listing, Start, with_listed_starts
+from agendaparse.split.assignment import Listing
+from agendaparse.split.listed_starts import with_listed_starts
+from agendaparse.split.starts import Start
 from tests.split.build import document, page, table
 from tests.split.committee import CLOSE, DECISION, END, MINUTES, SENTENCE, SIGNATURE, agenda, papers, read, report
 

@@ -2,9 +2,10 @@
 
 import pytest
 
-from agendaparse.split import Listing, Start
+from agendaparse.split.assignment import Listing
 from agendaparse.split.paging import Paging
 from agendaparse.split.ranges import usable_ranges
+from agendaparse.split.starts import Start
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, document, page, split
 
 PROSE = "The timbers of the pier were last looked at five years ago, and many have rotted since then. " * 4

@@ -4,8 +4,9 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block
-from agendaparse.split import Listing, Start
+from agendaparse.split.assignment import Listing
 from agendaparse.split.repeated_forms import find_forms, with_form_starts
+from agendaparse.split.starts import Start
 from tests.extractors.reports.build import items
 from tests.split.build import document, page
 

@@ -8,8 +8,10 @@ from hypothesis import strategies as st
 
 from agendaparse import parse
 from agendaparse.document import Block, PageLayout
-from agendaparse.split import Paper, Start, infer_printed_pages
+from agendaparse.split import Paper
+from agendaparse.split.paging import infer_printed_pages
 from agendaparse.split.sources import second_paper
+from agendaparse.split.starts import Start
 from tests.split.build import (
     AGENDA,
     MINUTES,

@@ -3,8 +3,8 @@
 import pytest
 
 import agendaparse
-from agendaparse.split import without_own_numbers
 from agendaparse.split.pages.last_pages import closes_minutes
+from agendaparse.split.paging import without_own_numbers
 from tests.split.build import MINUTES, REPORT, TEXT, document, page, starts_paper
 from tests.split.joining import flowed, front, markdown, pdf
 

@@ -18,7 +18,8 @@ from typing import Literal
 
 from agendaparse.api import parse_document
 from agendaparse.document import Document
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from tools.accuracy import facts
 from tools.accuracy.papers import Paper, papers
 from tools.accuracy.scoring import Evaluation

@@ -23,7 +23,8 @@ from agendaparse.document import DocumentLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from tools.accuracy.papers import fixture_papers, papers
 
 MIN_COVERAGE = 0.98

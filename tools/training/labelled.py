@@ -14,7 +14,8 @@ from typing import Any
 from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.split import break_pages, initial_starts
+from agendaparse.split.sources import initial_starts
+from agendaparse.split.unpaged import break_pages
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tools.accuracy.papers import Paper, papers

@@ -42,7 +42,7 @@ from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import RecordList
-from agendaparse.readers import Source, open_source
+from agendaparse.readers.source import Source, open_source
 from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import is_users_call, warn_caller
@@ -403,7 +403,7 @@ class Archive(ArchiveResult):
         Raises:
             SourceError: The archive has no such pack, or the original file has been moved or changed.
         """
-        from agendaparse.inspection.review import review  # it imports the whole parser
+        from agendaparse.inspection.review.write import review  # it imports the whole parser
 
         if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
             papers = [paper for paper in cited.documents if paper.kind != "minutes"] or cited.documents

@@ -28,7 +28,7 @@ from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
-    from agendaparse.inspection.triage import CheckReport
+    from agendaparse.inspection.check_report import CheckReport
     from agendaparse.models import AgendaPack
     from agendaparse.profiles import Profile
 
@@ -72,7 +72,7 @@ def check(
       agendaparse check minutes/ --profile council.toml --compare
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
-        from agendaparse.inspection.triage import check as check_sources
+        from agendaparse.inspection.triage.collect import check as check_sources
 
         target, output_format = choose_output(output, format, "text", bom=bom, sources=[*sources, corrections, profile])
         if review is not None:

@@ -66,7 +66,8 @@ def inspect(
 
     with exit_codes(), using_profile(profile):
         from agendaparse.pipeline.layout import lay_out_pack
-        from agendaparse.readers import FORMS, open_source, read
+        from agendaparse.readers import FORMS, read
+        from agendaparse.readers.source import open_source
 
         source = open_source(sys.stdin.buffer if file == "-" else file)
         document = read(source, password=password, engine=engine, ocr="auto" if ocr is None else ocr, form=input_format)

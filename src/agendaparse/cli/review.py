@@ -55,7 +55,7 @@ def review(
       agendaparse review pack.pdf --corrections saved.json     continue from saved corrections
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes(), reporting_reader(model_options) as reader:
-        from agendaparse.inspection.review import review as write_review
+        from agendaparse.inspection.review.write import review as write_review
 
         destination = output or f"{stem(file[0])}-review.html"
         target = Output(destination, "html", [*file, corrections, profile])

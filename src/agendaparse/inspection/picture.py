@@ -11,9 +11,9 @@ from agendaparse.document import Block, Box, DocumentLayout, Item, Line, Table
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import save_output
-from agendaparse.readers import Source
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import render_page
+from agendaparse.readers.source import Source
 
 if TYPE_CHECKING:
     from PIL.ImageDraw import ImageDraw

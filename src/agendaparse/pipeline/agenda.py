@@ -14,7 +14,10 @@ from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.classify.evidence import KindEvidence
-from agendaparse.split import Listing, Paper, Start, first_listed_page, front_paper, last_list_page
+from agendaparse.split import Paper
+from agendaparse.split.assignment import Listing
+from agendaparse.split.papers import first_listed_page, front_paper, last_list_page
+from agendaparse.split.starts import Start
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,7 +24,7 @@ from agendaparse.pipeline.checks.readings import (
     check_outline,
     check_title_block,
 )
-from agendaparse.pipeline.checks.statuses import check_statuses
+from agendaparse.pipeline.checks.statuses.check import check_statuses
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 

@@ -9,7 +9,9 @@ from agendaparse.extractors.agenda.label import Agenda, label_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet, with_supplements
 from agendaparse.models import SectionKind
-from agendaparse.split import Paper, Place, first_pack
+from agendaparse.split import Paper
+from agendaparse.split.paper import first_pack
+from agendaparse.split.starts import Place
 
 _SOURCE_KINDS = ("front_sheet", "supplement_letter", "work_plan")  # a work plan may list the members
 

@@ -16,8 +16,8 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable
 from agendaparse.models.lists import RecordTuple
 from agendaparse.pipeline.single_part import warnings_about
-from agendaparse.readers.grids import GivenTable
 from agendaparse.readers.grids.cells import is_rating, own_text, texts_in
+from agendaparse.readers.grids.continuations import GivenTable
 from agendaparse.readers.grids.doubtful_cells import DoubtfulCell
 from agendaparse.readers.grids.html import cells_by_row
 from agendaparse.utils.grouping import group_by, group_pairs

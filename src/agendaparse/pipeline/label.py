@@ -19,7 +19,9 @@ from agendaparse.extractors.work_plans.label import LabelledPlan, label_work_pla
 from agendaparse.models.pack import PartName
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.front import PackFront
-from agendaparse.split import Paper, cases_in, whole_paper
+from agendaparse.split import Paper
+from agendaparse.split.bound_minutes import whole_paper
+from agendaparse.split.cases import cases_in
 from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.readings import Choice
 

@@ -20,10 +20,12 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.models import Meeting
 from agendaparse.models.common import line_span
 from agendaparse.models.section import FRONT_KINDS
-from agendaparse.split import Listing, Paper, Place
+from agendaparse.split import Paper
+from agendaparse.split.assignment import Listing
 from agendaparse.split.candidates import TITLE_LINES
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.paging import read_paging
+from agendaparse.split.starts import Place
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_COVER_BLOCKS = 2  # "Appendix A" and its title

@@ -15,10 +15,12 @@ from agendaparse.document import Box, DocumentLayout
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
-from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
-from agendaparse.model_reader.merge import is_other_kind, merge_paper, merge_starts, rejection_of
+from agendaparse.model_reader.ground.paper import Reading, ground_paper
+from agendaparse.model_reader.ground.starts import Start, ground_starts, recut_pages
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.merge.items import same_items
+from agendaparse.model_reader.merge.parts import is_other_kind, merge_paper
+from agendaparse.model_reader.merge.starts import merge_starts, rejection_of
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import (
@@ -38,7 +40,9 @@ from agendaparse.pipeline.checks.quality import by_section, sections_of
 from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at
-from agendaparse.split import Paper, Place, whole_paper
+from agendaparse.split import Paper
+from agendaparse.split.bound_minutes import whole_paper
+from agendaparse.split.starts import Place
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from copy import copy
 from itertools import islice, takewhile
 
-from agendaparse.extractors.agenda.records.items import build_agenda
+from agendaparse.extractors.agenda.records import build_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.grammar import lazy_regex as regex
@@ -28,7 +28,9 @@ from agendaparse.matching.titles import ROUTINE_WORDS, same_body, similarity, te
 from agendaparse.models import AgendaItem, Minutes, Report, Section
 from agendaparse.pipeline.front import PackFront
 from agendaparse.pipeline.label import LabelledReport
-from agendaparse.split import Paper, Place, papers_to_match
+from agendaparse.split import Paper
+from agendaparse.split.assignment import papers_to_match
+from agendaparse.split.starts import Place
 from agendaparse.utils.grouping import group_pairs
 
 TITLE_LINES = 16  # among which a title or an application number may be printed without a label

@@ -17,7 +17,8 @@ from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supp
 from agendaparse.models import Diagnostic, Where
 from agendaparse.models.minute_links import relinked
 from agendaparse.models.pack import AgendaPack, PartName
-from agendaparse.split import front_paper, initial_starts
+from agendaparse.split.papers import front_paper
+from agendaparse.split.sources import initial_starts
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

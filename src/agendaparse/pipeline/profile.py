@@ -13,7 +13,8 @@ from agendaparse.grammar.listed import COMMITTEES, IGNORED_PEOPLE
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import BUILT_IN, active, using
 from agendaparse.models import AgendaPack, Contact, Diagnostic, Meeting, Minutes, Person, Report, Signatory
-from agendaparse.split import Paper, revise_papers
+from agendaparse.split import Paper
+from agendaparse.split.paper import revise_papers
 
 if TYPE_CHECKING:
     from agendaparse.profiles import ProfileLike

@@ -17,7 +17,7 @@ from agendaparse.pipeline.checks.completeness.printed import lines_of
 from agendaparse.pipeline.checks.quality import sections_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at
-from agendaparse.split import Place
+from agendaparse.split.starts import Place
 
 MAX_FRAGMENT_WORDS = 1000  # outside tables; a longer paper shows its own kind
 

@@ -17,23 +17,16 @@ from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_repor
 from agendaparse.pipeline.later_packs import find_second_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.runtime.deadline import checkpoint
-from agendaparse.split import (
-    Paper,
-    Place,
-    Start,
-    break_pages,
-    cut_papers,
-    first_pack,
-    infer_printed_pages,
-    initial_starts,
-    link_papers,
-    paging_before,
-    papers_to_match,
-    with_form_starts,
-    with_listed_starts,
-    without_own_numbers,
-)
-from agendaparse.split.papers import Cut
+from agendaparse.split import Paper
+from agendaparse.split.assignment import papers_to_match
+from agendaparse.split.listed_starts import with_listed_starts
+from agendaparse.split.paging import infer_printed_pages, without_own_numbers
+from agendaparse.split.paper import first_pack
+from agendaparse.split.papers import Cut, cut_papers, link_papers, paging_before
+from agendaparse.split.repeated_forms import with_form_starts
+from agendaparse.split.sources import initial_starts
+from agendaparse.split.starts import Place, Start
+from agendaparse.split.unpaged import break_pages
 
 
 class SplitPack(NamedTuple):

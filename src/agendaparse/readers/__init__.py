@@ -14,28 +14,9 @@ from agendaparse.document import Document
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, identify_container, is_truncated_document
 from agendaparse.readers.mail import is_mail, open_mail
-from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, identify, open_source
 from agendaparse.readers.unsupported import unsupported_error
 from agendaparse.utils.advice import warn_caller
-
-__all__ = [
-    "FORMS",
-    "Engine",
-    "Form",
-    "Ocr",
-    "Source",
-    "SourceLike",
-    "Tables",
-    "camelot_reader",
-    "identify",
-    "is_mail",
-    "is_pdf",
-    "only_paper",
-    "open_source",
-    "papers_in",
-    "read",
-]
 
 PDF = "application/pdf"
 Form = Literal["pdf", "docx", "doc", "rtf", "odt", "markdown", "html", "text", "hocr", "alto", "pdf2xml"]

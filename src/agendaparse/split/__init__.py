@@ -17,29 +17,6 @@
 `pages` has the tests of a single page that these steps share.
 """
 
-from agendaparse.split.assignment import Listing, papers_to_match
-from agendaparse.split.bound_minutes import whole_paper
-from agendaparse.split.cases import cases_in
-from agendaparse.split.listed_starts import with_listed_starts
-from agendaparse.split.paging import infer_printed_pages, without_own_numbers
-from agendaparse.split.paper import Paper, first_pack, revise_papers
-from agendaparse.split.papers import (
-    Split,
-    cut_papers,
-    first_listed_page,
-    front_paper,
-    last_list_page,
-    link_papers,
-    paging_before,
-)
-from agendaparse.split.repeated_forms import with_form_starts
-from agendaparse.split.sources import initial_starts, rejected_starts
-from agendaparse.split.starts import Place, Start
-from agendaparse.split.unpaged import break_pages
+from agendaparse.split.paper import Paper
 
-__all__ = [
-    "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "cut_papers", "first_listed_page",
-    "first_pack", "front_paper", "infer_printed_pages", "initial_starts", "last_list_page", "link_papers",
-    "paging_before", "papers_to_match", "rejected_starts", "revise_papers", "whole_paper",
-    "with_form_starts", "with_listed_starts", "without_own_numbers",
-]  # fmt: skip
+__all__ = ["Paper"]

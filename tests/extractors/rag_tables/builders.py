@@ -11,7 +11,7 @@ from agendaparse.extractors.rag_tables.label import label_rag_tables
 from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Source
 from agendaparse.models.section import SectionKind
-from agendaparse.pipeline.checks.statuses import check_statuses
+from agendaparse.pipeline.checks.statuses.check import check_statuses
 from agendaparse.split.paper import Paper
 
 COLOURS = {

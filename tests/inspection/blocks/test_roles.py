@@ -11,7 +11,8 @@ from agendaparse.errors import UsageError
 from agendaparse.inspection.blocks.readings import describe_choice
 from agendaparse.inspection.blocks.roles import Roles
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from agendaparse.utils.readings import Reading, choose
 from tests.cli.commands import run
 from tools.folders import FIXTURES

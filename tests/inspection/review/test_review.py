@@ -20,7 +20,8 @@ from agendaparse.document import Page
 from agendaparse.inspection.review.pages import page_blocks, page_images
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from tests.cli.commands import run
 from tests.pipeline.checks.sample_minutes import UNDATED
 from tests.support.corpus import parsed

@@ -4,7 +4,8 @@ from agendaparse import AgendaPack, Report
 from agendaparse.api import parse_layout
 from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import open_source, read
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
 from tests.split import joining
 
 

@@ -13,8 +13,8 @@ pytest.importorskip("pyarrow")
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.inspection.check_report import CheckedPaper, CheckReport
 from agendaparse.inspection.checks.approvals import find_approvals
-from agendaparse.inspection.triage import CheckedPaper, CheckReport
 from tests.archive import small
 from tests.cli.commands import run
 

@@ -5,7 +5,7 @@ from itertools import permutations
 import pytest
 
 from agendaparse.matching.copies.editions import Edition, MeetingFile, in_order
-from agendaparse.pipeline.merge import merge_packs
+from agendaparse.pipeline.merge.packs import merge_packs
 from tests.archive.linking.linked_archive import parsed
 from tests.matching.papers import agenda, minutes, report, tracker
 

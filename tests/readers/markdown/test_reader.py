@@ -9,8 +9,9 @@ import pytest
 import agendaparse
 from agendaparse.document import Block, Document, Table
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.readers import identify, read
+from agendaparse.readers import read
 from agendaparse.readers.markdown.reader import read_markdown
+from agendaparse.readers.source import identify
 from tests.readers.markdown.reading import items_of, pages_of, texts
 
 

@@ -17,8 +17,8 @@ from agendaparse.archive.inputs.files import (
     without_login,
 )
 from agendaparse.errors import SourceError, failure_reason
-from agendaparse.readers import FORMS, identify
-from agendaparse.readers.source import HEAD_SIZE, readable_name
+from agendaparse.readers import FORMS
+from agendaparse.readers.source import HEAD_SIZE, identify, readable_name
 
 ZIP: Final = ".zip"
 ARCHIVE_DESCRIPTOR: Final = "archive.json"

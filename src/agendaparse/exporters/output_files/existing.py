@@ -54,9 +54,10 @@ def examine(path: Path) -> ExistingFile:
 
 
 def _kind_of(source: Source, start: bytes) -> str | None:
-    from agendaparse.readers import FORMS, identify, is_mail
+    from agendaparse.readers import FORMS
     from agendaparse.readers.containers import identify_container
-    from agendaparse.readers.source import decode
+    from agendaparse.readers.mail import is_mail
+    from agendaparse.readers.source import decode, identify
 
     is_zip = start.startswith(_ZIP_SIGNATURE)  # without compression, it also shows the signature of its first file
     if _REVIEW_MARK in source.head and not is_zip:

@@ -8,8 +8,8 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.extractors.applications.drafts import ApplicationText
-from agendaparse.extractors.minutes.attendance import Roster
 from agendaparse.extractors.minutes.attendance.extent import attendance_list_indexes
+from agendaparse.extractors.minutes.attendance.roster import Roster
 from agendaparse.extractors.minutes.block_roles import (
     assign_own_roles,
     assign_remaining_roles,

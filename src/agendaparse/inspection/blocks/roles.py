@@ -32,8 +32,10 @@ from agendaparse.inspection.picture import Mark
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.models.common import cited_blocks, describe_lines
 from agendaparse.pipeline.stages import run_stages
-from agendaparse.split import Paper, infer_printed_pages, rejected_starts
+from agendaparse.split import Paper
+from agendaparse.split.paging import infer_printed_pages
 from agendaparse.split.second_pass.marks import texts_of
+from agendaparse.split.sources import rejected_starts
 from agendaparse.split.starts import Start, Veto
 from agendaparse.utils.grouping import group_by
 

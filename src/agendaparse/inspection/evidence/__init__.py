@@ -14,7 +14,8 @@ from agendaparse.inspection.evidence.places import CitedFile, CitedPlace, cited_
 from agendaparse.inspection.picture import draw_text
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import describe_lines
-from agendaparse.readers import Source, SourceLike, only_paper, open_source
+from agendaparse.readers import only_paper
+from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.grouping import group_by
 

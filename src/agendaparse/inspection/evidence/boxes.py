@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Box
 from agendaparse.inspection.picture import HIGHLIGHT, SCALE
-from agendaparse.readers import Source, read
+from agendaparse.readers import read
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
+from agendaparse.readers.source import Source
 
 if TYPE_CHECKING:
     from PIL.Image import Image

@@ -15,8 +15,9 @@ from agendaparse.inspection.evidence.sample_records import is_printed, sample_re
 from agendaparse.models import AgendaPack, Record
 from agendaparse.models.navigation import parsed_file
 from agendaparse.pipeline.merge.provenance import unique_names
-from agendaparse.readers import Source, is_pdf, papers_in, read
+from agendaparse.readers import is_pdf, papers_in, read
 from agendaparse.readers.scan.selection import has_undecodable_text, is_garbled, needs_ocr
+from agendaparse.readers.source import Source
 
 MAX_ROUNDING_PT = 0.01  # of the edges of a cited box
 

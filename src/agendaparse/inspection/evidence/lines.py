@@ -10,8 +10,8 @@ from textwrap import wrap
 from typing import TYPE_CHECKING
 
 from agendaparse.inspection.picture import HIGHLIGHT
-from agendaparse.readers import Source, is_pdf
-from agendaparse.readers.source import decode
+from agendaparse.readers import is_pdf
+from agendaparse.readers.source import Source, decode
 
 if TYPE_CHECKING:
     from PIL.Image import Image

@@ -2,9 +2,3 @@
 
 `review.html`, `review.css` and the scripts in this folder are inlined when a page is written.
 """
-
-from __future__ import annotations
-
-from agendaparse.inspection.review.write import review
-
-__all__ = ["review"]

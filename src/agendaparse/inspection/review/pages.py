@@ -18,9 +18,10 @@ from agendaparse.inspection.blocks.fields import Fields
 from agendaparse.inspection.blocks.tracing import has_boxes
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.coverage import RecordIndex
-from agendaparse.readers import FORMS, Source
+from agendaparse.readers import FORMS
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import render_page
+from agendaparse.readers.source import Source
 
 if TYPE_CHECKING:
     from PIL.Image import Image

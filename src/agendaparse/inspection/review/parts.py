@@ -7,7 +7,7 @@ from itertools import accumulate
 from typing import Any, NamedTuple
 
 from agendaparse.models import AgendaPack, Where
-from agendaparse.pipeline.merge import merge_packs
+from agendaparse.pipeline.merge.packs import merge_packs
 from agendaparse.pipeline.merge.provenance import file_names, map_evidence
 
 

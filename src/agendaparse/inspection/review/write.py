@@ -32,7 +32,8 @@ from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.profiles import ProfileLike
-from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
+from agendaparse.readers import FORMS, Form, Ocr, papers_in, read
+from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import check_option_names, checks_types, describe_unknown

@@ -290,7 +290,7 @@ def _failed(source: str, error: Exception) -> CheckedPaper:
 
 
 def _review_page(source: str | AgendaPack, pack: AgendaPack | None = None, password: str | None = None) -> str:
-    from agendaparse.inspection.review import review
+    from agendaparse.inspection.review.write import review
 
     return review(source, pack=pack, password=password)
 

@@ -11,7 +11,9 @@ from typing import Any
 
 from agendaparse import models
 from agendaparse.grammar.debates.pairing import repeats
-from agendaparse.model_reader.ground import Conflict, ItemDraft, Reading
+from agendaparse.model_reader.ground.minutes import ItemDraft
+from agendaparse.model_reader.ground.paper import Reading
+from agendaparse.model_reader.ground.values import Conflict
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.motions import citing, decisions_on_motions, same_motions
 from agendaparse.model_reader.merge.reassigned import is_same_person

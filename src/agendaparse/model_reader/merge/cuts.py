@@ -9,9 +9,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
-from agendaparse.model_reader.ground import ItemDraft, Placed
-from agendaparse.model_reader.ground.minutes import ItemField
-from agendaparse.model_reader.ground.placed import wording_in
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField
+from agendaparse.model_reader.ground.placed import Placed, wording_in
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import NumberedText
 from agendaparse.models import Motion

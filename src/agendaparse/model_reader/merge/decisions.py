@@ -21,8 +21,8 @@ from agendaparse.grammar.debates.pairing import (
 from agendaparse.grammar.decisions.predicates import has_past_form
 from agendaparse.grammar.decisions.sentences import names_business
 from agendaparse.grammar.sentences import sentences
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at, resolution_of
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import NumberedText, words_of
 from agendaparse.models import Application, MinuteItem, Motion, Resolution, ResolutionBasis

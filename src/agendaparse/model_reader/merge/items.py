@@ -8,9 +8,9 @@ from typing import Any
 
 from agendaparse import models
 from agendaparse.grammar.listed import IGNORED_DECISIONS
-from agendaparse.model_reader.ground import Cite, ItemDraft, Placed, minute_at
-from agendaparse.model_reader.ground.minutes import ItemField
-from agendaparse.model_reader.ground.values import number
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
+from agendaparse.model_reader.ground.placed import Placed
+from agendaparse.model_reader.ground.values import Cite, number
 from agendaparse.model_reader.merge.actions import file_narrative_actions, with_narrative_actions
 from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions, without_comments
 from agendaparse.model_reader.merge.fields import merged_record

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import same_person
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.motions import is_blank
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.reassigned import Fact, is_same_person, new_facts, without_reassigned
 from agendaparse.models import MinuteItem, Motion, Resolution

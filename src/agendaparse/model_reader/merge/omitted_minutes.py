@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from agendaparse import models
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.merge.items import file_records, moved_records, same_items
 from agendaparse.model_reader.merge.motions import decisions_on_motions
 from agendaparse.model_reader.merge.omissions import supported_items

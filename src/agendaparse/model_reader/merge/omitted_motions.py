@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from agendaparse import models
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.motions import SIDES
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.merge.fields import rules_voter
 from agendaparse.model_reader.merge.motions import citing, is_other_motion, same_motions
 from agendaparse.model_reader.merge.omissions import interleaved, with_omitted

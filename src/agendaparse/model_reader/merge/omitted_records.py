@@ -12,8 +12,8 @@ from typing import Any
 
 from agendaparse import models
 from agendaparse.grammar.debates.pairing import repeats, restates
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, minute_at
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.merge.interests import has_same_declarer
 from agendaparse.model_reader.merge.motions import is_other_motion
 from agendaparse.model_reader.merge.placement import PlacedMinute

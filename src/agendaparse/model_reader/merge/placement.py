@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from agendaparse import models
 from agendaparse.document import Box
 from agendaparse.document.source_lines import source_lines_of
-from agendaparse.model_reader.ground import Placed
 from agendaparse.model_reader.ground.minutes import ItemField
+from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
 
 LOCATING_WORDS = 8  # by which a record is found if its whole text is not

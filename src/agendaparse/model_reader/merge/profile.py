@@ -17,7 +17,8 @@ from agendaparse.grammar.listed import (
 )
 from agendaparse.grammar.names.person import POSTS, is_listed_member
 from agendaparse.grammar.vocabulary import BUILT_IN, active
-from agendaparse.model_reader.ground import ItemDraft, Reading, minute_at
+from agendaparse.model_reader.ground.minutes import ItemDraft, minute_at
+from agendaparse.model_reader.ground.paper import Reading
 from agendaparse.model_reader.merge.omissions import agenda_partners, interleaved, partners_of
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.merge.records import Listed

@@ -18,12 +18,13 @@ from agendaparse.grammar.reports.paper_lists import is_published_elsewhere, refe
 from agendaparse.matching.appendix_titles import describes
 from agendaparse.matching.papers import Listed, label_in, listed_appendix, subject_of
 from agendaparse.pipeline.checks.completeness.findings import quoted
-from agendaparse.split import Paper, Place
+from agendaparse.split import Paper
 from agendaparse.split.pages import continuity
 from agendaparse.split.pages.first_pages import TITLE_BLOCKS, is_enclosed_letter
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.pages.titles import MAX_TITLE_WORDS
 from agendaparse.split.report_ends import has_display_title, has_other_typeface
+from agendaparse.split.starts import Place
 
 
 class _Join(NamedTuple):

@@ -27,7 +27,8 @@ from agendaparse.matching.papers import label_in, listed_appendix, subject_of
 from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
 from agendaparse.runtime.properties import cached_property
-from agendaparse.split import Listing, Paper
+from agendaparse.split import Paper
+from agendaparse.split.assignment import Listing
 from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_enclosed_letter, is_standing_notice
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.pages.minutes_pages import are_minutes, claims_to_be_minutes

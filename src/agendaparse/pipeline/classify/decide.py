@@ -15,11 +15,9 @@ from agendaparse.pipeline.agenda import AgendaIndex
 from agendaparse.pipeline.classify.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
 from agendaparse.pipeline.profile import with_profile_kind
-from agendaparse.split import (
-    Paper,
-    Place,
-    revise_papers,
-)
+from agendaparse.split import Paper
+from agendaparse.split.paper import revise_papers
+from agendaparse.split.starts import Place
 
 logger = logging.getLogger(__name__)
 

@@ -13,13 +13,14 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.pipeline.classify.enclosures import is_from_other_meeting
 from agendaparse.pipeline.classify.evidence import ENCLOSURE_KINDS, KindEvidence, is_uncertain
-from agendaparse.split import Paper, revise_papers
+from agendaparse.split import Paper
 from agendaparse.split.pages.first_pages import (
     is_appendix,
 )
 from agendaparse.split.pages.other_papers import (
     is_drawing,
 )
+from agendaparse.split.paper import revise_papers
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.outline import Outline

@@ -2,7 +2,3 @@
 
 Each file is parsed on its own and only the results are merged, so no extractor needs to know about files.
 """
-
-from agendaparse.pipeline.merge.packs import merge_packs
-
-__all__ = ["merge_packs"]

@@ -9,8 +9,8 @@ from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.pipeline.merge.packs import merge_packs
 from agendaparse.pipeline.merge.provenance import from_file
-from agendaparse.readers import Source
 from agendaparse.readers.mail import MEDIA_TYPE, open_mail
+from agendaparse.readers.source import Source
 
 MAX_NOTE_WORDS = 100  # a longer text that is left out is reported
 

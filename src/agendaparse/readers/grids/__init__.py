@@ -7,21 +7,3 @@
    `doubtful_cells` then decides the cells that may or may not be merged, by their columns.
 4. `html` writes them as a web page, because its reader keeps the cells as they are and cites no page or line.
 """
-
-from agendaparse.readers.grids.cells import Grid
-from agendaparse.readers.grids.continuations import GivenTable, join_grids
-from agendaparse.readers.grids.html import as_html
-from agendaparse.readers.grids.sources import CamelotTable, Frame, PlumberTable, TableLike, TablesLike, grids_in
-
-__all__ = [
-    "CamelotTable",
-    "Frame",
-    "GivenTable",
-    "Grid",
-    "PlumberTable",
-    "TableLike",
-    "TablesLike",
-    "as_html",
-    "grids_in",
-    "join_grids",
-]

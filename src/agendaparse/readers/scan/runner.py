@@ -26,7 +26,6 @@ from agendaparse.runtime.workers import WorkerPool
 
 logger = logging.getLogger(__name__)
 
-__all__ = ["read_pictures", "read_scans"]
 
 PICTURE_DPI = 300
 BORDER_PT = 18.0

@@ -21,8 +21,6 @@ from agendaparse.models import Action, MinuteItem, MinuteParagraph, Minutes, Tab
 from agendaparse.models.minute_links import in_item
 from agendaparse.split.paper import Paper
 
-__all__ = ["build_minutes"]
-
 
 def build_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     """Build the minutes of one meeting from their structure.

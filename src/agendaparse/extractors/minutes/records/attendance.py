@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.minutes.attendance import Attendee, Roster
+from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.records.people import make_person
 from agendaparse.models import Attendance, Declaration

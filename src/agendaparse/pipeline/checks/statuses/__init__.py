@@ -4,7 +4,3 @@ The check compares the page with the finished rows, so it also covers forms that
 `in_tables` and `in_margins` find the statuses, `claims` gives them to rows, and `lost` judges the rest.
 `messages` words the warnings. Start at `check`.
 """
-
-from agendaparse.pipeline.checks.statuses.check import check_statuses
-
-__all__ = ["check_statuses"]
