@@ -30,6 +30,7 @@ from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of
 from agendaparse.models.overlap import reading_position
 from agendaparse.models.prose import with_number, without_repeats
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_SUMMARY_CHARS = 240  # of a report's own summary, in the summary of its pack
 MAX_OPENING_CHARS = 500  # of the lines of a summary or a reason that are in sight
@@ -113,13 +114,7 @@ def _contents(report: Report) -> list[Content]:
 
 
 def _under_main_headings(parts: Sequence[Part]) -> list[list[Part]]:
-    groups: list[list[Part]] = []
-    for part in parts:
-        if groups and groups[-1][0].heading and part.level > groups[-1][0].level:
-            groups[-1].append(part)
-        else:
-            groups.append([part])
-    return groups
+    return group_consecutive(parts, lambda group, part: group[0].heading and part.level > group[0].level)
 
 
 def _part(part: Part, under: Sequence[Content] = ()) -> Content:

@@ -21,6 +21,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.rows import are_level, start_level
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_NOTE_WORDS = 5  # in a minute's number or the owners of an action
 MIN_PROSE_WORDS = 8  # in a paragraph, or the longest of a cell, that has notes beside it
@@ -90,7 +91,7 @@ def _side_by_side(blocks: Sequence[Block]) -> Iterator[RowBlock]:
     """Put each block in the nearest column of the fullest row above. A lone block in the first column ends them."""
     edges: list[float] = []
     paragraph = None
-    for row in _rows(blocks):
+    for row in group_consecutive(blocks, lambda row, block: _is_beside(row[-1], block)):
         if paragraph is not None and len(row) == 1 and _is_in_margin_of(row[0], paragraph):
             yield RowBlock(row[0], beside=paragraph)
             continue
@@ -113,16 +114,6 @@ def _is_in_margin_of(note: Block, paragraph: Block) -> bool:
         return False
     is_level = any(are_level(line, note.lines[0]) for line in paragraph.lines)
     return is_level and all(line.box.x1 < note.left for line in paragraph.lines)
-
-
-def _rows(blocks: Sequence[Block]) -> list[list[Block]]:
-    rows: list[list[Block]] = []
-    for block in blocks:
-        if rows and _is_beside(rows[-1][-1], block):
-            rows[-1].append(block)
-        else:
-            rows.append([block])
-    return rows
 
 
 def _is_beside(block: Block, later: Block) -> bool:

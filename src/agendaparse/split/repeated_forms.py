@@ -6,7 +6,6 @@ meeting print their number in the same way, below the same kinds of line.
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice, pairwise
@@ -23,6 +22,7 @@ from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.assignment import Listing
 from agendaparse.split.candidates import Lines
 from agendaparse.split.starts import Start, is_marked
+from agendaparse.utils.grouping import group_by
 
 MIN_FORMS = 2
 MAX_LINES_ABOVE = 8  # of a form, above its number
@@ -39,9 +39,7 @@ def find_forms(items: Sequence[Item]) -> list[range]:
     """The lines of the form at the top of each report; none unless there are several."""
     if sum(map(_is_section, items)) < MIN_FORMS:
         return []
-    by_style: dict[object, list[_NumberedLine]] = defaultdict(list)
-    for line in _numbered_lines(items):
-        by_style[_style(items[line.at])].append(line)
+    by_style = group_by(_numbered_lines(items), lambda line: _style(items[line.at]))
     return max((_forms_at(items, lines) for lines in by_style.values()), key=len, default=[])
 
 

@@ -32,7 +32,7 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.models import AttendanceStatus
-from agendaparse.utils.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive, group_pairs
 
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
 _WORD = regex.compile(r"\p{L}+")
@@ -176,11 +176,7 @@ def _own_lines(found: Sequence[ListedPerson]) -> Iterator[Sequence[ListLine]]:
 
 
 def _lines_by_word(lines: Sequence[ListLine]) -> dict[str, list[ListLine]]:
-    found: dict[str, list[ListLine]] = {}
-    for line in lines:
-        for word in set(_WORD.findall(line.text)):
-            found.setdefault(word, []).append(line)
-    return found
+    return group_pairs((word, line) for line in lines for word in set(_WORD.findall(line.text)))
 
 
 def _attendee(
