@@ -17,7 +17,7 @@ from agendaparse.extractors.rag_tables.rows import HeadedRows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
-from agendaparse.grammar.tables.stated import group_status, stated_status, suggests_rating
+from agendaparse.grammar.tables.stated import group_status, names_grade, stated_status, suggests_rating
 from agendaparse.grammar.tables.status import GRADE_NAME, STATUSES, has_words, read_status
 
 ADDED_STATUS = "RAG"
@@ -68,14 +68,9 @@ def reshaped(header: TableHeader, rows: list[BodyRow]) -> HeadedRows:
     body = _pivot_value_rows(header, rows) or _pivot_stages(header, rows) or (header, rows)
     body = _titles_from_groups(*body) or body
     body = split_compound_columns(*body)
-    if any(column_role(name) == "status" and not _names_grade(_last_level(name)) for name in header.columns):
+    if any(column_role(name) == "status" and not names_grade(_last_level(name)) for name in header.columns):
         return body
     return _status_from_marks(*body) or _status_from_groups(*body) or body
-
-
-def _names_grade(text: str) -> bool:
-    word = read_status(text, leading=False)
-    return word is not None and word.status in GRADES
 
 
 def _last_level(name: str) -> str:
@@ -97,7 +92,7 @@ def with_status(header: TableHeader, rows: Sequence[BodyRow], statuses: Sequence
 def _status_from_marks(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read a tick, a fill or the row's whole amount in one of the columns "Red", "Amber" and "Green"."""
     names = [_last_level(name) for name in header.columns]
-    if sum(map(_names_grade, names)) < 2:
+    if sum(map(names_grade, names)) < 2:
         return None
     columns = [n for n, name in enumerate(names) if read_status(name, leading=False)]
     money = any("£" in text for text in (*header.columns, *(rows[0].text(n) for n in columns if rows)))
@@ -121,7 +116,7 @@ def _marked_column(row: BodyRow, columns: Sequence[int], *, money: bool) -> int 
 def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read the status from the heading row above each group."""
     statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
-    if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(_names_grade, {*statuses.values()})) < 2:
+    if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(names_grade, {*statuses.values()})) < 2:
         return None
     return with_status(header, rows, [statuses[row.group] for row in rows])
 

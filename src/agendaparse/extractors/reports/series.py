@@ -135,7 +135,7 @@ def _resumes(section: ReportSection, lines: Sequence[Block], below: Sequence[Blo
     is_next = series_of(section).is_next(clause.label)
     if is_next and is_list_label(clause.label):
         return True
-    if is_next or _is_under_section(section, clause):
+    if is_next or is_sub_number(clause, section):
         return _are_clauses(section, lines, below)
     return (is_first_label(clause.label) or clause.bullet) and _starts_group(section, lines, below)
 
@@ -251,7 +251,8 @@ def _series_of_headings(section: ReportSection, heading: Block) -> ClauseSeries:
     return ClauseSeries(block.label for block in earlier if _form(block) == _form(heading))
 
 
-def _is_under_section(section: ReportSection, block: Block) -> bool:
+def is_sub_number(block: Block, section: ReportSection) -> bool:
+    """Whether a block is numbered under a section, as 2.1 is under 2."""
     return section.number is not None and (block.numeral or "").startswith(f"{number_stem(section.number)}.")
 
 
@@ -337,7 +338,7 @@ def _own_series(section: ReportSection, below: Sequence[Block]) -> list[Block]:
     series = series_of(section)
     series.add(below[0].label)
     clauses = [below[0]]
-    is_apart = _is_under_section(section, below[0])
+    is_apart = is_sub_number(below[0], section)
     is_in_other_part = False
     for above, block in pairwise(below):
         is_in_other_part = is_in_other_part or (_is_subheading(block) and _starts_other_part(block))

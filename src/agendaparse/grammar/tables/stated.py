@@ -160,13 +160,14 @@ def stated_status(text: str) -> RatedText | None:
     lower = text.lower()
     if " " not in text or not (" rated " in lower or mentions_grade(lower)):
         return None
-    matches = (match for match in STATUSES.extend(_IN_SENTENCE).finditer(text) if _is_grade(match["status"]))
+    matches = (match for match in STATUSES.extend(_IN_SENTENCE).finditer(text) if names_grade(match["status"]))
     found = list(filter(None, map(_present_rating, matches)))
     found = [rated for rated in found if "overall" in rated.subject.lower()] or found
     return found[0] if len({rated.status.lower() for rated in found}) == 1 else None
 
 
-def _is_grade(words: str) -> bool:
+def names_grade(words: str) -> bool:
+    """Whether some words are only a status that means red, amber or green."""
     found = read_status(words, leading=False)
     return found is not None and found.status in GRADES
 

@@ -148,7 +148,7 @@ def check_decisions(minutes: Minutes, blocks: Blocks, reread: Set[int] = frozens
             _check_first_clause(item, texts),
             check_defeats(item, texts),
             _check_declarations(item, texts, declarers),
-            _check_applications(item, texts),
+            _check_applications(item),
             _check_extents(item, texts, labels, following),
         )
 
@@ -354,7 +354,7 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[s
         yield unclaimed("declaration-unclaimed", item, what, len(lost), 0, where)
 
 
-def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+def _check_applications(item: MinuteItem) -> Iterator[Diagnostic]:
     decided = any(
         _APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions if resolution.basis == "cue"
     )
