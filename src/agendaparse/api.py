@@ -301,9 +301,9 @@ def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
     return merge_packs(packs)
 
 
-def parse_document(document: Document, second: TableReader | None = None) -> AgendaPack:
-    """Lay out and parse a document that has been read. `second` reads the cells of its tables again."""
-    return parse_layout(_layout_of(document, second))
+def parse_document(document: Document) -> AgendaPack:
+    """Lay out and parse a document that has been read."""
+    return parse_layout(lay_out_pack(document))
 
 
 def parse_layout(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:

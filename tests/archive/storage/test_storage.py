@@ -199,7 +199,7 @@ def test_other_rows_of_a_replaced_chunk_are_carried_over(store):
     assert read_part(store, "files", chunk).num_rows == 2
 
 
-def test_an_older_part_is_read_with_the_current_columns():
+def test_an_older_part_is_read_with_the_current_columns(monkeypatch):
     schema = pa.schema([("id", pa.string()), ("pack", pa.string()), ("headline", pa.string())],
                        metadata={"schema_version": "0"})  # fmt: skip
     old = pa.table({"id": ["a"], "pack": ["b"], "headline": ["Budget"]}, schema=schema)
@@ -207,7 +207,8 @@ def test_an_older_part_is_read_with_the_current_columns():
     def rename(table):
         return table.rename_columns(["id", "pack", "title"])
 
-    new = upgrade("agenda_items", old, steps={0: {"agenda_items": rename}})
+    monkeypatch.setattr("agendaparse.archive.storage.migrations.STEPS", {0: {"agenda_items": rename}})
+    new = upgrade("agenda_items", old)
     assert new.schema.equals(TABLES["agenda_items"].schema)
     assert new.to_pylist()[0] | {"id": "a", "title": "Budget", "number": None} == new.to_pylist()[0]
 

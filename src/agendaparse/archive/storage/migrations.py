@@ -6,7 +6,7 @@ derived from the stored columns, such as a new table, needs `batch --redo`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator
 from typing import Any, Final
 
 import pyarrow as pa
@@ -41,19 +41,10 @@ DEFAULTS: Final[dict[str, dict[str, str]]] = {
 """Table → column → its value where an earlier version wrote a null, or no such column."""
 
 
-def upgrade(
-    name: str, table: pa.Table, *, steps: Mapping[int, Mapping[str, Step]] = STEPS, to: int = SCHEMA_VERSION
-) -> pa.Table:
-    """Convert a part to the current schema. Removed columns are dropped, and new ones get their default.
-
-    Args:
-        name: The table's name.
-        table: The part as it was written.
-        steps: The migrations to apply.
-        to: The target format version.
-    """
-    for version in range(version_of(table.schema), to):
-        if step := steps.get(version, {}).get(name):
+def upgrade(name: str, table: pa.Table) -> pa.Table:
+    """Convert a part of a table to the current schema. Removed columns are dropped, and new ones get their default."""
+    for version in range(version_of(table.schema), SCHEMA_VERSION):
+        if step := STEPS.get(version, {}).get(name):
             table = step(table)
     return _conform(name, table)
 

@@ -85,7 +85,6 @@ def read_scans(
 def read_pictures(
     document: pypdfium2.PdfDocument,
     pictures: Sequence[tuple[Page, Box]],
-    engine: OcrEngine | None = None,
     *,
     on_page: Callable[[Page], None] = lambda _: None,
 ) -> list[Notice]:
@@ -94,13 +93,12 @@ def read_pictures(
     Args:
         document: The open document.
         pictures: Each picture's page, which is changed in place, and its box.
-        engine: Tesseract unless given.
         on_page: Called with each page when its last picture is done.
 
     Returns:
         For each picture, the engine's confidence or why it was not read.
     """
-    engine = engine or find_tesseract()
+    engine = find_tesseract()
     if engine is None:
         return [picture_not_read(page, box, "OCR is not installed") for page, box in pictures]
     notices: list[Notice] = []
