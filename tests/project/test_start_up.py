@@ -42,7 +42,8 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     modules = modules_after("parse", str(FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf"))
     assert "agendaparse.extractors.meeting" in modules
     assert not modules & existing_modules("extractors.minutes", "extractors.reports", "extractors.rag_tables.tables")
-    assert not modules & existing_modules("archive", "batch", "corrections", "merge", "model_reader", "pipeline.model")
+    assert not modules & existing_modules("archive", "batch", "corrections", "model_reader")
+    assert not modules & existing_modules("pipeline.merge", "pipeline.model")
     matching = {name.removeprefix("agendaparse.matching.") for name in modules if ".matching." in name}
     assert matching == {"notices", "copies", "copies.editions", "titles"}  # for whether the meeting was called off
     assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}
