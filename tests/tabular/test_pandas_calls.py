@@ -16,6 +16,7 @@ import pytest
 
 from agendaparse import AgendaPack
 from agendaparse.archive.query.tables import TableReader
+from agendaparse.archive.storage import migrations
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.models.lists import RecordTuple
@@ -50,6 +51,9 @@ def check_ordinary_calls(frame):
 @pytest.mark.parametrize("name", TABLES)
 def test_the_frame_of_every_table(monkeypatch, name):
     monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
+    monkeypatch.setattr(
+        migrations, "open_table", lambda catalogue, table: filled_dataset(TableReader(table, catalogue))
+    )
     frame = TableReader(name, load_catalogue(MemoryStore())).to_frame(brief=False)
     assert list(frame) == list(TABLES[name].frame_columns)
     check_ordinary_calls(frame)

@@ -99,7 +99,7 @@ def _first_rows(table: TableReader) -> list[Row]:
     has_file = "file" in table.about.frame_columns
     first = read_columns(table.head(PREVIEW_ROWS), [*kinds, "pack", *(["file"] if has_file else [])])
     columns = {name: frame_cells(first[name].to_pylist(), kind) for name, kind in kinds.items()}
-    columns |= {"file": cited_files(first, table).to_pylist()} if has_file else {}
+    columns |= {"file": cited_files(first, table.catalogue).to_pylist()} if has_file else {}
     return [dict(zip(columns, values, strict=True)) for values in zip(*columns.values(), strict=True)]
 
 

@@ -80,7 +80,7 @@ def write_sheets(book: Any, rowset: Rowset, chosen: Sequence[str], rows_per_shee
         reader = rowset.reader(name)
         stored = _in_date_order(reader.to_arrow())
         if len(stored) or chosen:
-            named = with_lookups(stored, reader, reader.about.lookups)
+            named = with_lookups(stored, reader.catalogue, reader.about.lookups)
             contents.append(_contents_row(_write_table(book, reader.about, named, rows_per_sheet - 1)))
     for number, printed in enumerate(() if chosen else printed_tables(rowset), 1):
         contents.append(_contents_row(_write_printed_table(book, f"printed {number}", printed)))

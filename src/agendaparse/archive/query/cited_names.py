@@ -6,9 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+import pyarrow as pa
+import pyarrow.compute as pc
+
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.storage.migrations import stored_columns
 
 MAX_FOLDERS: Final = 3  # before a name; a longer path is harder to read than a hash
 HASH_CHARS: Final = 8
@@ -19,12 +22,19 @@ CitedNames = Mapping[tuple[str, str], str]
 _CACHE_KEY: Final = ("cited names",)
 
 
+def stored_files(catalogue: Catalogue) -> pa.Table:
+    """Return the columns of `files` that name the file of a row."""
+    return stored_columns(catalogue, "files", "pack", "source", "name", "status", "council")
+
+
 def cited_names(catalogue: Catalogue) -> CitedNames:
     """Return the names of the files that share theirs with a different paper."""
     cache = catalogue.lookup_tables
     if _CACHE_KEY not in cache:
-        parts = read_parts(catalogue, "files", ("pack", "source", "name"))
-        cache[_CACHE_KEY] = distinct_names([row for part in parts for row in part.to_pylist()])
+        files = stored_files(catalogue)
+        counts = files["name"].value_counts()
+        shared = counts.field("values").filter(pc.greater(counts.field("counts"), 1))
+        cache[_CACHE_KEY] = distinct_names(files.filter(pc.is_in(files["name"], shared)).to_pylist())
     names: CitedNames = cache[_CACHE_KEY]
     return names
 

@@ -43,13 +43,13 @@ def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
     wanted = {*names, *(name for name in _CITED if is_cited and name in about.frame_columns)}
     lookups = {name: lookup for name, lookup in about.lookups.items() if name in wanted}
     stored = wanted.difference(lookups, ["citation"] if is_cited else ()) | lookup_sources(about, lookups)
-    rows = with_lookups(reader.to_arrow(*sorted(stored)), reader, lookups)
+    rows = with_lookups(reader.to_arrow(*sorted(stored)), reader.catalogue, lookups)
     return rows.append_column("citation", _citations(rows, reader)) if is_cited else rows
 
 
 def _citations(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
     """What `cite_row` gives for each row."""
-    files = cited_files(rows, reader)
+    files = cited_files(rows, reader.catalogue)
     if "page" not in rows.column_names:
         return files
     page, first, last = (rows[name].cast(pa.string()) for name in ("page", "first_line", "last_line"))

@@ -8,7 +8,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import open_table
+from agendaparse.archive.storage.migrations import stored_columns
 from agendaparse.tabular.definitions.schema import PERSON_NAMES
 
 
@@ -23,15 +23,7 @@ def with_person_names(rows: pa.Table, table: str, catalogue: Catalogue) -> pa.Ta
     columns = dict(zip(rows.column_names, rows.columns, strict=True))
     for name, key in PERSON_NAMES[table].items():
         if name in columns and key in columns:
-            persons = _persons(catalogue)
+            persons = stored_columns(catalogue, "persons", "id", "name")
             found = persons["name"].take(pc.index_in(rows[key], value_set=persons["id"].combine_chunks()))
             columns |= {name: pc.coalesce(found, rows[name]), f"{name}_raw": rows[name]}
     return pa.table([columns[name] for name in rows.column_names], schema=rows.schema)
-
-
-def _persons(catalogue: Catalogue) -> pa.Table:
-    key = ("persons", "name")
-    if key not in catalogue.lookup_tables:
-        with catalogue.scanning("persons"):
-            catalogue.lookup_tables[key] = open_table(catalogue, "persons").to_table(["id", "name"])
-    return catalogue.lookup_tables[key]

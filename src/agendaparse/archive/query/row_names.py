@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.cited_names import cited_names
+from agendaparse.archive.query.cited_names import cited_names, stored_files
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import stored_columns
 from agendaparse.tabular.definitions.columns import FILE_NAME, ArchiveTable, Lookup
 from agendaparse.tabular.definitions.schema import PART_ID
-
-if TYPE_CHECKING:
-    from agendaparse.archive.query.tables import TableReader
 
 
 def lookup_sources(table: ArchiveTable, lookups: Mapping[str, Lookup]) -> set[str]:
@@ -22,11 +19,11 @@ def lookup_sources(table: ArchiveTable, lookups: Mapping[str, Lookup]) -> set[st
     return {name for lookup in lookups.values() for name in (lookup.key, "page_file") if name in table.names}
 
 
-def with_lookups(rows: pa.Table, reader: TableReader, lookups: Mapping[str, Lookup]) -> pa.Table:
+def with_lookups(rows: pa.Table, catalogue: Catalogue, lookups: Mapping[str, Lookup]) -> pa.Table:
     """Return some rows of a table with a column for each lookup."""
     for name, lookup in lookups.items():
         columns = {other.column for other in lookups.values() if other.table == lookup.table}
-        rows = rows.append_column(name, _names(rows, lookup, _read(reader, lookup.table, *sorted(columns))))
+        rows = rows.append_column(name, _names(rows, lookup, _other_table(catalogue, lookup.table, columns)))
     return rows
 
 
@@ -41,11 +38,11 @@ def _names(rows: pa.Table, lookup: Lookup, other: pa.Table) -> pa.ChunkedArray:
     return names
 
 
-def cited_files(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
+def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
     """The column `file` as citations have it: with a folder or a hash where different papers share a name."""
-    if not (names := cited_names(reader.catalogue)):
+    if not (names := cited_names(catalogue)):
         return rows["file"]
-    files = _read(reader, "files", "name", "source").to_pylist()
+    files = _other_table(catalogue, "files").to_pylist()
     shared = {
         f"{row['pack']}/{row['name']}": name for row in files if (name := names.get((row["pack"], row["source"])))
     }
@@ -54,14 +51,9 @@ def cited_files(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
     return pc.coalesce(pa.array(shared.values(), pa.string()).take(positions), rows["file"])
 
 
-def _read(reader: TableReader, table: str, *columns: str) -> pa.Table:
-    """The key and some columns of all the stored rows of another table. They are read once."""
-    cache = reader.catalogue.lookup_tables
-    key = (table, *columns)
-    if key not in cache:
-        other = replace(reader, name=table, condition=None, compute=None)
-        if table == "files":  # a duplicate has the same `pack` under another name
-            cache[key] = other.where(status="parsed").to_arrow("pack", *columns)
-        else:
-            cache[key] = other.to_arrow("id", *columns)
-    return cache[key]
+def _other_table(catalogue: Catalogue, table: str, columns: Iterable[str] = ()) -> pa.Table:
+    """The key, which is the first column, and some other columns of all the stored rows of a table."""
+    if table == "files":  # a duplicate has the same `pack` under another name
+        files = stored_files(catalogue)
+        return files.filter(pc.equal(files["status"], "parsed"))
+    return stored_columns(catalogue, table, "id", *sorted(columns))

@@ -96,6 +96,18 @@ def open_table(catalogue: Catalogue, table: str) -> ds.Dataset:
     return _with_state_of_minutes(found, catalogue) if table == "meetings" else found
 
 
+def stored_columns(catalogue: Catalogue, table: str, *columns: str) -> pa.Table:
+    """Read some columns that no migration changes, once for each snapshot."""
+    key = (table, *columns)
+    if key not in catalogue.lookup_tables:
+        parts = catalogue.parts(table)
+        with catalogue.scanning(table):
+            is_plain = parts and catalogue.repeats is None  # then the defaults of other columns need not be filled
+            found = catalogue.store.dataset(parts, TABLES[table].schema) if is_plain else open_table(catalogue, table)
+            catalogue.lookup_tables[key] = found.to_table(list(columns))
+    return catalogue.lookup_tables[key]
+
+
 def _needs_steps(catalogue: Catalogue, table: str) -> bool:
     versions = [manifest.schema_version for manifest in catalogue.chunks.values() if table in manifest.tables]
     return any(table in STEPS.get(step, {}) for version in versions for step in range(version, SCHEMA_VERSION))
