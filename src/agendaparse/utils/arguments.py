@@ -140,12 +140,14 @@ def _type_of(function: Callable[..., object], name: str) -> object:
 
 
 def _stand_in(value: Any) -> object:
-    """The plain value that is as good as one from NumPy or pandas, or as a time, a set or a generator."""
+    """The plain value that is as good as one from NumPy or pandas, or as a time or another collection."""
     if isinstance(value, dt.datetime):  # such as a cell of a frame's date column, which may be NaT
         return dt.date.min
     if hasattr(value, "tolist"):
         return value.tolist()
-    return [] if isinstance(value, Iterable) and not isinstance(value, Sequence) else value
+    if isinstance(value, str | bytes) or not isinstance(value, Iterable):
+        return value
+    return list(value) if isinstance(value, Sequence) else []  # an iterator must not be consumed
 
 
 def _fits(value: object, annotation: object) -> bool:
