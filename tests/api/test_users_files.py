@@ -175,7 +175,7 @@ def test_without_checksums_each_file_that_changes_is_backed_up(minutes, old_expo
     expected = add_files(old_export, "attendance.csv.bak") | {
         old_export / "attendance.csv.bak1": edit(old_export / "attendance.csv", b'"Elm"', b'"Bo Elm"'),
         old_export / "printed/table-001.csv.bak": edit(old_export / "printed/table-001.csv", b"500", b"550"),
-        old_export / "resolutions.csv.bak": edit(old_export / "resolutions.csv", b',"warning_codes"\n', b"\n"),
+        old_export / "resolutions.csv.bak": edit(old_export / "resolutions.csv", b',"warning_codes"', b""),
     }
     minutes.export(old_export)
     assert {path: path.read_bytes() for path in old_export.rglob("*.bak*")} == expected
