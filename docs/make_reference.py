@@ -189,10 +189,10 @@ def command_section(name: str, command: Any, shared: Sequence[tuple[str, str]]) 
 def commands() -> str:
     """An index of the commands, a section for each, and the options that several have."""
     by_name = typer.main.get_command(app).commands
-    index = [(f"[`{name}`](#{name})", summary(command.callback)) for name, command in by_name.items()]
+    index = ", ".join(f"[`{name}`](#{name})" for name in by_name)
     uses = Counter(row for command in by_name.values() for row in parameter_rows(command) if "--" in row[0])
     shared = [row for row, count in uses.items() if count >= MIN_COMMANDS_SHARING]
-    parts = [table(("command", "purpose"), index)]
+    parts = [f"The commands are {index}."]
     for name, command in by_name.items():
         parts += command_section(name, command, shared)
     return "\n\n".join([*parts, "## Shared options", table(("option", "meaning"), shared)])

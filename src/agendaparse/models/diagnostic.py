@@ -45,7 +45,7 @@ class Diagnostic(InMinute, Record):
         default=None,
         ge=0,
         description="Position, from 0, in the pack's `minutes` of the set that has its minute. Null if it is not about "
-        "one minute, and in results from before JSON 1.14.",
+        "one minute.",
     )
     item_index: int | None = Field(
         default=None, ge=0, description="Position, from 0, of its minute in the `items` of that set, or null."

@@ -42,7 +42,7 @@ MINUTES_TABLES: Final = (
             ("title", TEXT, "Heading, verbatim."),
             ("text", TEXT, "Its paragraphs, verbatim, one per line."),
             ("exempt", BOOLEAN, "True if the press and public are excluded."),
-            ("deferred", BOOLEAN, "True if the item was put off; null if parsed before 0.13."),
+            ("deferred", BOOLEAN, "True if the item was put off."),
             WARNING_CODES,
             ("position", INTEGER, "Index in printed order, from 0."),
             ("agenda_item", TEXT, "Agenda item it names."),

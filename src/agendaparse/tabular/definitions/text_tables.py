@@ -60,7 +60,7 @@ TEXT_TABLES: Final = (
             (
                 "minute",
                 TEXT,
-                "The `id` in `all_minutes` of the minute it is about. Null if none, or if parsed before 0.19.",
+                "The `id` in `all_minutes` of the minute it is about; null if none.",
             ),
         ],
         brief="code severity message minute_number minute_title",
