@@ -128,6 +128,38 @@ def test_words_marked_for_redaction(page, corners):
     assert words_of(with_annotations(PAGES[page](""), mark)) == (WITHOUT_NAME, True)
 
 
+STROKE = {"Subtype": Name.Line, "L": [149.5, 703, 186, 703]}
+POLYGON = {"Subtype": Name.Polygon, "Vertices": [149.5, 696, 186, 696, 186, 710, 149.5, 710]}
+
+
+@pytest.mark.parametrize(
+    ("mark", "expected"),
+    [
+        ({"Subtype": Name.Redact, "F": 32}, WITHOUT_NAME),
+        (STROKE | {"BS": {"/W": 13}}, WITHOUT_NAME),
+        (POLYGON | {"IC": [0, 0, 0]}, WITHOUT_NAME),
+        (STROKE, SENTENCE),
+        (POLYGON, SENTENCE),
+        (POLYGON | {"IC": [1, 1, 0], "CA": 0.3}, SENTENCE),
+        (POLYGON | {"IC": [0, 0, 0], "F": 32}, SENTENCE),
+        (POLYGON | {"IC": [0, 0, 0], "AP": "0 0 36 14 re S"}, SENTENCE),
+        (POLYGON | {"IC": [0, 0, 0], "Vertices": "damaged"}, SENTENCE),
+    ],
+)
+def test_marks_that_pdfium_does_not_draw(mark, expected):
+    data = with_annotations(pdf_of(LINE), {"Rect": NAME, "C": [0, 0, 0], **mark})
+    assert words_of(data) == (expected, expected != SENTENCE)
+
+
+def test_inserted_words_go_with_the_covered_words_around_them():
+    caret = {"Subtype": Name.Caret, "Rect": [165, 696, 171, 703], "Contents": "Maud"}
+    assert words_of(with_annotations(pdf_of(f"{LINE} {BOX} f"), caret)) == (WITHOUT_NAME, True)
+
+
+def test_the_tip_of_a_sign_goes_with_its_covered_number():
+    assert words_of(pdf_of(text("9%") + "1 0 0 rg 95 696 18 14 re f 1 g " + text("8%", 97))) == ("8%", True)
+
+
 def test_a_mark_on_a_scan_without_text_is_reported():
     data = with_annotations(pdf_of(PAGE_PICTURE, picture=SCAN), {"Subtype": Name.Redact, "Rect": NAME})
     assert words_of(data) == ("", True)

@@ -79,3 +79,9 @@ def test_an_item_whose_number_is_struck_with_its_title_is_withdrawn():
     strikes = f"100 663 8.4 0.6 re f 140 663 {x_after('Taxi fares') - 100} 0.6 re f"
     items = agendaparse.parse(pdf_of(content + strikes)).agenda
     assert [(item.number, item.withdrawn) for item in items] == [("1", False), ("2", False), ("3", True), ("4", False)]
+
+
+def test_close_lines_of_small_print_are_one_layer():
+    lines = "".join(text(line, y=690 - 5 * number, more="3 Tr /F1 4.5 Tf") for number, line in enumerate(3 * LINES))
+    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + lines, picture=Image.new("RGB", (2, 2)))
+    assert [run.text.strip() for run in page.runs] == 3 * LINES

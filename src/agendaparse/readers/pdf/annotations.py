@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import ctypes
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from functools import partial
+from itertools import islice
+from typing import Any
 
 import pikepdf
 import pypdfium2.raw as c
@@ -21,6 +23,7 @@ from agendaparse.readers.pdf.edits import Insertion
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.metadata import read_utf16
+from agendaparse.readers.pdf.objects import MAX_RULE_THICKNESS_PT
 from agendaparse.readers.pdf.textpage import Rect
 from agendaparse.runtime.interruptions import suppress_failures
 
@@ -36,24 +39,29 @@ MAX_ANNOTATIONS = 5_000  # on one page
 
 _TICK_BOXES = ("☐", "☒")
 _HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
+_SHAPES = (c.FPDF_ANNOT_LINE, c.FPDF_ANNOT_POLYLINE, c.FPDF_ANNOT_POLYGON)
+_MARKS = (c.FPDF_ANNOT_STRIKEOUT, c.FPDF_ANNOT_REDACT, c.FPDF_ANNOT_CARET, *_SHAPES)
 _NOT_COVERING = (c.FPDF_ANNOT_LINK, c.FPDF_ANNOT_POPUP, c.FPDF_ANNOT_TEXT, c.FPDF_ANNOT_CARET)  # a note's icon moves
+_COVERING = frozenset(range(c.FPDF_ANNOT_REDACT + 1)).difference(_NOT_COVERING)
 _FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
 
 
 def add_marks(page: c.FPDF_PAGE, to_page: Matrix, result: Page, structure: pikepdf.Pdf | None) -> list[Insertion]:
     """Add the strike-outs and marks for redaction of an open page to `result`, and return its insertions."""
     insertions = []
-    for annotation, kind in _visible(page):
+    for annotation, kind in _visible(page, _MARKS):
+        entries = _entries(structure, result.number, c.FPDFPage_GetAnnotIndex(page, annotation))
         if kind == c.FPDF_ANNOT_STRIKEOUT:
-            for left, bottom, right, top in _marked_areas(annotation):
+            for left, bottom, right, top in _marked_areas(annotation, entries):
                 middle = (bottom + top) / 2
                 result.shapes.append(Shape("rule", box_of(to_page, (left, middle - 0.25, right, middle + 0.25)), 0))
         elif kind == c.FPDF_ANNOT_REDACT:
-            position = c.FPDFPage_GetAnnotIndex(page, annotation)
-            areas = _areas_to_redact(structure, result.number, position) or [_rect(annotation)]
-            _paint_white(annotation, areas)
+            areas = _marked_areas(annotation, entries)
+            _paint_white(annotation, " ".join(f"{x:f} {y:f} {x1 - x:f} {y1 - y:f} re f" for x, y, x1, y1 in areas))
             result.redactions += [box_of(to_page, area) for area in areas]
-        elif kind == c.FPDF_ANNOT_CARET and (words := " ".join(_string_value(annotation, b"Contents").split())):
+        elif kind != c.FPDF_ANNOT_CARET:
+            _draw_cover(annotation, entries)
+        elif words := " ".join(_string_value(annotation, b"Contents").split()):
             insertions.append(Insertion(words, box_of(to_page, _rect(annotation))))
     return insertions
 
@@ -76,8 +84,8 @@ def add_typed_text(
     """
     left = limits.MAX_ANNOTATION_CHARACTERS
     own: set[tuple[str, Box]] | None = None
-    for annotation, kind in _visible(page):
-        if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT) and left >= 0:
+    for annotation, kind in _visible(page, (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT)):
+        if left >= 0:
             is_field = kind == c.FPDF_ANNOT_WIDGET
             text = _field_value(annotation, forms) if is_field else _string_value(annotation, b"Contents").strip()
             box = box_of(to_page, _rect(annotation))
@@ -120,27 +128,43 @@ def _as_shown(stored: str, runs: list[Run], *, is_covered: bool) -> str:
     return shown if is_covered or (is_legible and not is_as_stored and not is_same) else stored
 
 
-def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> Iterator[Box]:
+def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> list[Box]:
     """The boxes of the annotations that may be painted over the text of an open page."""
-    for annotation, kind in _visible(page):
-        if kind not in _NOT_COVERING:
-            yield box_of(to_page, _rect(annotation))
+    return [box_of(to_page, _rect(annotation)) for annotation, _ in _visible(page, _COVERING)]
 
 
-def _areas_to_redact(structure: pikepdf.Pdf | None, number: int, position: int) -> list[Rect]:
-    """The stretches of text that a mark on a PDF page covers. PDFium gives only one box around them all."""
+def _entries(structure: pikepdf.Pdf | None, number: int, position: int) -> dict[str, Any]:
+    """The dictionary of an annotation on a PDF page. PDFium gives only some of its entries."""
     with suppress_failures(*STRUCTURE_ERRORS):
-        numbers = list(map(float, structure.pages[number - 1].Annots[position].QuadPoints)) if structure else []
+        return dict(structure.pages[number - 1].Annots[position].items()) if structure else {}
+    return {}
+
+
+def _marked_areas(mark: c.FPDF_ANNOTATION, entries: dict[str, Any]) -> list[Rect]:
+    """The stretches of text that an annotation marks, or else its box."""
+    with suppress_failures(*STRUCTURE_ERRORS):
+        numbers = list(map(float, islice(entries.get("/QuadPoints", ()), 8 * MAX_ANNOTATIONS)))
         corners = [(numbers[at : at + 8 : 2], numbers[at + 1 : at + 8 : 2]) for at in range(0, len(numbers), 8)]
-        return [(min(xs), min(ys), max(xs), max(ys)) for xs, ys in corners]
-    return []
+        return [(min(xs), min(ys), max(xs), max(ys)) for xs, ys in corners] or [_rect(mark)]
+    return [_rect(mark)]
 
 
-def _paint_white(mark: c.FPDF_ANNOTATION, areas: list[Rect]) -> None:
+def _draw_cover(shape: c.FPDF_ANNOTATION, entries: dict[str, Any]) -> None:
+    """Draw an opaque polygon or thick line that has no appearance. Viewers do, but PDFium does not."""
+    with suppress_failures(*STRUCTURE_ERRORS):
+        x, y, *others = map(float, entries.get("/L") or entries["/Vertices"])
+        path = " ".join(f"{x:f} {y:f} l" for x, y in zip(others[::2], others[1::2], strict=True))
+        width = float(entries.get("/BS", {}).get("/W", 1))
+        is_filled = entries["/Subtype"] == "/Polygon" and len(entries.get("/IC", ())) > 0
+        if "/AP" not in entries and entries.get("/CA", 1) == 1 and (is_filled or width > MAX_RULE_THICKNESS_PT):
+            _paint_white(shape, f"{width:f} w {x:f} {y:f} m {path} {'b' if is_filled else 'S'}")
+
+
+def _paint_white(mark: c.FPDF_ANNOTATION, paths: str) -> None:
     """Make a mark a cover in the open document, so that neither the test of visibility nor OCR sees under it."""
-    boxes = " ".join(f"{x0:f} {y0:f} {x1 - x0:f} {y1 - y0:f} re f" for x0, y0, x1, y1 in areas)
-    stream = ctypes.create_string_buffer(f"1 g {boxes}\0".encode("utf-16-le"))
+    stream = ctypes.create_string_buffer(f"1 g 1 G {paths}\0".encode("utf-16-le"))
     c.FPDFAnnot_SetAP(mark, c.FPDF_ANNOT_APPEARANCEMODE_NORMAL, ctypes.cast(stream, c.FPDF_WIDESTRING))
+    c.FPDFAnnot_SetFlags(mark, c.FPDF_ANNOT_FLAG_NONE)
 
 
 def _rect(annotation: c.FPDF_ANNOTATION) -> Rect:
@@ -149,13 +173,14 @@ def _rect(annotation: c.FPDF_ANNOTATION) -> Rect:
     return rect.left, rect.bottom, rect.right, rect.top
 
 
-def _visible(page: c.FPDF_PAGE) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
-    """Yield each visible annotation and its subtype. It is open until the next is yielded."""
+def _visible(page: c.FPDF_PAGE, kinds: Container[int]) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
+    """Yield each visible annotation of some subtypes, and its subtype. It is open until the next is yielded."""
     for i in range(min(c.FPDFPage_GetAnnotCount(page), MAX_ANNOTATIONS)):
         if annotation := c.FPDFPage_GetAnnot(page, i):
             try:
-                if not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN:
-                    yield annotation, c.FPDFAnnot_GetSubtype(annotation)
+                kind = c.FPDFAnnot_GetSubtype(annotation)
+                if kind in kinds and (kind == c.FPDF_ANNOT_REDACT or not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN):
+                    yield annotation, kind
             finally:
                 c.FPDFPage_CloseAnnot(annotation)
 
@@ -188,12 +213,8 @@ def _field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE | None) -> s
         return _TICK_BOXES[state != "Off"]
     if _string_value(field, b"FT") in ("Btn", "Sig"):
         return ""
-    return (_string_value(field, b"V") or (_shared_field_value(field, forms) if forms else "")).strip()
-
-
-def _shared_field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE) -> str:
-    """The text of a field that is shown by several widgets, and is stored in their parent."""
-    return read_utf16(lambda buffer, size: c.FPDFAnnot_GetFormFieldValue(forms, field, buffer, size)).partition("\0")[0]
+    shared = partial(c.FPDFAnnot_GetFormFieldValue, forms, field)  # by several widgets, and stored in their parent
+    return (_string_value(field, b"V") or (read_utf16(shared).partition("\0")[0] if forms else "")).strip()
 
 
 def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
@@ -212,16 +233,6 @@ def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
             yield " ".join(words)
 
 
-def _marked_areas(annotation: c.FPDF_ANNOTATION) -> Iterator[Rect]:
-    """The stretches of text that an annotation marks."""
-    corners = c.FS_QUADPOINTSF()
-    for i in range(min(c.FPDFAnnot_CountAttachmentPoints(annotation), MAX_ANNOTATIONS)):
-        if c.FPDFAnnot_GetAttachmentPoints(annotation, i, corners):
-            xs = corners.x1, corners.x2, corners.x3, corners.x4
-            ys = corners.y1, corners.y2, corners.y3, corners.y4
-            yield min(xs), min(ys), max(xs), max(ys)
-
-
 def _string_value(annotation: c.FPDF_ANNOTATION, key: bytes) -> str:
     """The string or name that an annotation has for a key."""
-    return read_utf16(lambda buffer, size: c.FPDFAnnot_GetStringValue(annotation, key, buffer, size)).partition("\0")[0]
+    return read_utf16(partial(c.FPDFAnnot_GetStringValue, annotation, key)).partition("\0")[0]

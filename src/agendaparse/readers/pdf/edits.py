@@ -10,6 +10,7 @@ from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
+from operator import attrgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
@@ -35,11 +36,11 @@ def apply_edits(
 ) -> None:
     """Cut and complete the runs of a page. `parts` are those that were merged into its runs, in the same order."""
     rules = [shape.box for shape in page.shapes if shape.kind == "rule"]
-    rules = sorted([box for box in rules if box.x1 - box.x0 > box.bottom - box.top], key=_height)
+    rules = sorted([box for box in rules if box.x1 - box.x0 > box.bottom - box.top], key=attrgetter("mid_y"))
     if not rules and not insertions:
         return
-    heights = list(map(_height, rules))
-    carets = _carets_by_run(insertions, page.runs)
+    heights = [rule.mid_y for rule in rules]
+    carets = _carets_by_run(insertions, page.runs + page.invisible)  # a caret goes with the words beside it
     lowest, highest = STRIKE_HEIGHTS
     places: dict[int, int] = {}
     runs: list[Run] = []
@@ -55,10 +56,6 @@ def apply_edits(
         edges = _edges(run, list(_letter_boxes(own, characters, to_page)))
         runs += _pieces(run, edges, level, carets.get(id(run), [])) if edges else [run]
     page.runs = runs
-
-
-def _height(rule: Box) -> float:
-    return (rule.top + rule.bottom) / 2
 
 
 def _carets_by_run(insertions: Sequence[Insertion], runs: Sequence[Run]) -> dict[int, list[Insertion]]:

@@ -29,10 +29,10 @@ def _repeats(runs: Sequence[Run]) -> Iterator[bool]:
     """For each run, whether its centre is on the middle of an earlier one."""
     taken: set[tuple[int, int]] = set()
     for run in runs:
-        row = int(run.box.mid_y // CELL_PT)
-        yield (int(run.box.mid_x // CELL_PT), row) in taken
+        yield (int(run.box.mid_x // CELL_PT), int(run.box.mid_y // CELL_PT)) in taken
         columns = range(round(max(run.box.x0, 0) / CELL_PT), round(min(run.box.x1, MAX_WIDTH_PT) / CELL_PT))
-        taken.update(product(columns, (row - 1, row, row + 1)))
+        rows = (int((run.box.mid_y + side * min(CELL_PT, run.box.height / 4)) // CELL_PT) for side in (-1, 0, 1))
+        taken.update(product(columns, rows))
 
 
 def _length(runs: Sequence[Run]) -> int:

@@ -94,8 +94,8 @@ def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen: 
     unseen = {offset for offset, box in boxes.items() if not (in_middle if is_letter(raw[offset]) else anywhere)(box)}
     if run.hidden:  # elsewhere, a text layer may miss the words of its scan
         unseen = {offset for offset in unseen if any(cover.overlap(boxes[offset]) for cover in suspect.covers)}
-    if len(unseen) == len(boxes):
-        return unseen
+    if unseen.issuperset([offset for offset in boxes if is_letter(raw[offset])] or boxes):
+        return set(boxes)  # also a sign whose tip sticks out of the cover
     words = [set(range(*word.span())) for word in _WORD.finditer(raw)] if unseen else []
     illegible = set[int]().union(*(word for word in words if _is_illegible(len(word), len(word & unseen))))
     lost: set[int] = set()
