@@ -15,6 +15,7 @@ MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
 
 _UNDERSTOOD = ("/wordprocessingShape", "/wordprocessingGroup", "/wordprocessingCanvas", "/2010/wordml", ":vml")
 """The endings of the optional namespaces whose content is read."""
+ON = ("1", "true", "on")
 _OFF = frozenset({"0", "false", "off", "none"})
 
 

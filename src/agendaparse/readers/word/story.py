@@ -9,7 +9,7 @@ from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
 from agendaparse.readers.invisible import UNKNOWN, blends_in
-from agendaparse.readers.word.backgrounds import colour_behind, paper_colour
+from agendaparse.readers.word.backgrounds import colour_behind, has_shape_behind
 from agendaparse.readers.word.lines import PageStrip, set_paragraph
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
@@ -35,8 +35,8 @@ _BLOCKS = (f"{W}p", f"{W}tbl", f"{W}sdt", f"{W}altChunk")
 class Story:
     """Lays out one part of a file."""
 
-    def __init__(self, runs: RunReader, read_chunk: ReadChunk) -> None:
-        """Take the reader of the part's runs, and the function that reads embedded files."""
+    def __init__(self, runs: RunReader, read_chunk: ReadChunk, paper: int) -> None:
+        """Take the reader of the part's runs, the function that reads embedded files, and the colour of the pages."""
         self.runs = runs
         self._read_chunk = read_chunk
         self._styles = runs.styles
@@ -50,7 +50,7 @@ class Story:
         self._paragraphs = 0 if root is None else sum(1 for _ in root.iter(f"{W}p"))
         if self._paragraphs > limits.MAX_PARAGRAPHS:  # before any time is spent on them
             raise TooLargeError.beyond(self._budget.name, limits.MAX_PARAGRAPHS, "paragraphs")
-        self._paper = paper_colour(root) if root is not None and runs.part == runs.package.main else UNKNOWN
+        self._paper = UNKNOWN if root is None or has_shape_behind(root) else paper
 
     def strips(
         self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False

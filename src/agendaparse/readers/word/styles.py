@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
 from agendaparse.readers.invisible import UNKNOWN, WHITE
-from agendaparse.readers.word.markup import DRAWING, W, attribute_of, child_value, is_on, parse_number, parse_twips
+from agendaparse.readers.word.markup import DRAWING, ON, W, attribute_of, child_value, is_on, parse_number, parse_twips
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -21,9 +21,8 @@ HIGHLIGHTS = {
     "darkRed": 0x800000, "darkGreen": 0x008000, "darkBlue": 0x000080,
     "darkYellow": 0x808000, "darkCyan": 0x008080, "darkMagenta": 0x800080,
 }  # fmt: skip
-_SWITCHES = {
-    f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "webHidden", "specVanish")
-}
+_EFFECTS = ("outline", "shadow", "emboss", "imprint")  # which show white letters on white
+_SWITCHES = {f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "specVanish", *_EFFECTS)}
 
 
 class RunFormat(NamedTuple):
@@ -62,9 +61,8 @@ class Styles:
         self._run_defaults = self._run_formatting(run_defaults) | {"own_colour": None}  # table styles override it
         self._paragraph_defaults = paragraph_formatting(paragraph_defaults)
         self.language = child_value(run_defaults, "lang")
-        self.default = next(
-            (name for name, s in self._styles.items() if attribute_of(s, "type") == "paragraph" and _is_default(s)), ""
-        )
+        usual = (name for name, style in self._styles.items() if attribute_of(style, "default") in ON)
+        self.default = next((name for name in usual if attribute_of(self._styles[name], "type") == "paragraph"), "")
         self._run_cache: dict[tuple[str | None, str | None, bool], Formatting] = {}
         self._interned: dict[RunFormat, RunFormat] = {}
 
@@ -158,6 +156,8 @@ class Styles:
                 result["underlined"] = attribute_of(child) not in (None, "none")
             elif tag == f"{W}vertAlign":
                 result["superscript"] = attribute_of(child) == "superscript"
+            elif next(child.iter("{*}srgbClr", "{*}schemeClr"), None) is not None:  # a text effect of Word 2010
+                result["outline"] = True
         return result
 
 
@@ -167,7 +167,8 @@ def _ink_and_backdrop(formatting: Formatting) -> tuple[int, int | None]:
     if highlight is not None and highlight != "none":
         return formatting.get("colour") or 0, HIGHLIGHTS.get(highlight, UNKNOWN)
     ink = formatting.get("own_colour")
-    return UNKNOWN if ink is None else ink, backdrop_of(formatting.get(f"{W}shd"))
+    is_unknown = ink is None or (ink == WHITE and any(map(formatting.get, _EFFECTS)))
+    return UNKNOWN if is_unknown else ink or 0, backdrop_of(formatting.get(f"{W}shd"))
 
 
 def backdrop_of(element: Element | None) -> int | None:
@@ -181,11 +182,6 @@ def backdrop_of(element: Element | None) -> int | None:
 def shading(element: Element | None) -> int | None:
     """The colour of a `w:shd` element, or None."""
     return colour(attribute_of(element, "color" if attribute_of(element) == "solid" else "fill"))
-
-
-def _is_default(style: Element) -> bool:
-    """Whether a style is the default for elements that name none."""
-    return attribute_of(style, "default") in ("1", "true", "on")
 
 
 def paragraph_formatting(properties: Element | None) -> Formatting:
@@ -242,7 +238,7 @@ def _tab_stops(element: Element) -> dict[float, str]:
 def _spacing(element: Element) -> Iterator[tuple[str, float]]:
     for name in ("before", "after"):
         space = parse_twips(attribute_of(element, name))
-        if attribute_of(element, f"{name}Autospacing") in ("1", "true", "on"):
+        if attribute_of(element, f"{name}Autospacing") in ON:
             space = 14.0
         if space is not None:
             yield name, space
