@@ -33,18 +33,19 @@ def cell(content: str, properties: str = "") -> str:
     return table(row(f"<w:tc><w:tcPr>{properties}</w:tcPr>{content}</w:tc>"))
 
 
-def shape(kind: str) -> str:
-    return p(
-        f'<w:r><w:pict><v:{kind} xmlns:v="urn:schemas-microsoft-com:vml" style="position:absolute"/></w:pict></w:r>'
-    )
+def shape(kind: str, more: str = "") -> str:
+    drawn = f'<v:{kind} xmlns:v="urn:schemas-microsoft-com:vml" style="position:absolute" {more}/>'
+    return p(f"<w:r><w:pict>{drawn}</w:pict></w:r>")
 
 
-def logo(behind: int) -> str:
-    anchor = f'<d:anchor xmlns:d="urn:drawing" behindDoc="{behind}"><d:wrapNone/></d:anchor>'
+def logo(behind: int, width: int = 900_000) -> str:
+    content = f'<d:extent cx="{width}" cy="900000"/><d:wrapNone/>'
+    anchor = f'<d:anchor xmlns:d="urn:drawing" behindDoc="{behind}">{content}</d:anchor>'
     return p(f"<w:r><w:drawing>{anchor}</w:drawing></w:r>")
 
 
 WHITE = colour("FFFFFF")
+OUTLINE = '<e:textOutline xmlns:e="urn:effects">{}</e:textOutline>'
 
 
 @pytest.mark.parametrize(
@@ -64,10 +65,31 @@ WHITE = colour("FFFFFF")
         (cell(cell(sentence(WHITE)) + p(text_run("")), shading("1F3864")), True),
         (sentence(WHITE, shading("FFFFFF", "pct70")), True),
         (sentence(colour("808080") + shading("D9D9D9")), True),
+        (sentence(WHITE + "<w:outline/>"), True),
+        (sentence(WHITE + OUTLINE.format('<e:solidFill><e:srgbClr e:val="000000"/></e:solidFill>')), True),
+        (sentence(WHITE + OUTLINE.format("<e:noFill/>")), False),
+        (sentence(colour("000000") + "<w:shadow/>" + shading("000000")), False),
     ],
 )
 def test_word(body, is_seen):
     assert_read(docx(body), is_seen)
+
+
+@pytest.mark.parametrize(
+    ("body", "header", "is_seen"),
+    [
+        (sentence(WHITE), logo(behind=1, width=7_000_000), True),
+        (sentence(WHITE), shape("rect"), True),
+        (sentence(WHITE), logo(behind=1), False),
+        (sentence(WHITE), shape("shape", 'type="#_x0000_t136"'), False),
+        (p("One tenant has paid no rent."), sentence(WHITE), False),
+        (p("One tenant has paid no rent."), logo(behind=1) + sentence(WHITE), True),
+    ],
+    ids=["banner", "old banner", "logo", "watermark", "white header", "white header on its logo"],
+)
+def test_white_type_and_a_header(body, header, is_seen):
+    section = '<w:sectPr><w:headerReference w:type="default" r:id="header"/></w:sectPr>'
+    assert_read(docx(body + section, {"header": header}), is_seen)
 
 
 MARK = '<w:r><w:rPr>{}</w:rPr><w:footnoteReference w:id="2"/></w:r>'
@@ -109,6 +131,23 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("#name { visibility: hidden }", "", False),
         ("p > span.private { display: none }", "", False),
         (EXTERNAL, "color:red;background:red", False),
+        ("span { display: none !important }", "display:inline", False),
+        (":root { --paper: #fff }", "color:var(--paper)", False),
+        ("", "display:block;text-indent:-9999px", False),
+        ("", "color:white;background-image:none;text-shadow:none", False),
+        ("@media print, screen { .absent, .private { display: none } }", "", False),
+        ("span:not(.absent) { display: none }", "", False),
+        ("#name { display: none } span { display: inline !important }", "", True),
+        (":root { --ink: #fff } p { --ink: #000 }", "color:var(--ink)", True),
+        ("span { background-color: white; color: white }", "background:navy", True),
+        ("span { background: url(sea.png); background-color: white }", "color:white", True),
+        ("p { & span { background: navy } }", "color:white", True),
+        ("span, p:future { background: navy }", "color:white", True),
+        ("", "display:block;text-indent:-9999px;background:url(name.png)", True),
+        ("", "color:white;-webkit-text-stroke:1px black", True),
+        ("", "color:transparent;background:linear-gradient(red,blue);-webkit-background-clip:text", True),
+        ("", "color:white;box-shadow:inset 0 0 0 2em navy", True),
+        ("", "color:white;position:relative;top:-4em", True),
         (EXTERNAL, "color:white", True),
         ("", "font-size:0.9em;opacity:0.5", True),
         ("", "color:white;text-shadow:0 0 2px black", True),
@@ -140,6 +179,13 @@ def test_web_page(rules, style, is_seen):
         ('<p style="background:black"><a href="staff.html">Quigley</a></p>', True),
         ('<div style="opacity:0"><main>Quigley has paid no rent.</main></div>', True),
         ('<mark style="color:white">Quigley</mark>', True),
+        ('<table><col style="background:navy"><tr><td style="color:white">Quigley<td>Mill Lane</table>', True),
+        ('<table><colgroup><col bgcolor=navy></colgroup><tr><td style="color:white">Quigley</table>', True),
+        ('<table><col style="width:4em"><tr><td style="color:white">Quigley<td>Mill Lane</table>', False),
+        ('<div style="color:white"><p style="color:initial">Quigley</p></div>', True),
+        ('<div style="font-size:0"><font size=3>Quigley</font></div>', True),
+        ('<link rel=stylesheet href=a.css><div style="font-size:0"><div class=column>Quigley</div></div>', True),
+        ("<style>#arrears { display: none }</style><a aria-controls=arrears>More</a><p id=arrears>Quigley</p>", True),
         ('<a href="https://example.org/quigley">Mr <b style="background:black">Quigley</b></a>', False),
     ],
 )

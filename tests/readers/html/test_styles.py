@@ -33,7 +33,7 @@ def test_an_important_declaration_wins():
 def test_only_rules_for_a_class_on_every_screen_are_read():
     sheet = StyleSheet()
     sheet.read("<!-- .a, .b { color: red } p .c { color: red } @media print { .a { color: blue } } -->")
-    assert [sheet.named(name) for name in "abc"] == [{"color": "red"}, {"color": "red"}, {}]
+    assert [sheet.classes.get(name, {}) for name in "abc"] == [{"color": "red"}, {"color": "red"}, {}]
 
 
 @pytest.mark.parametrize("value", ["(" * 3000, "9" * 5000], ids=["brackets", "digits"])

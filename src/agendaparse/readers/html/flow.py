@@ -63,11 +63,6 @@ class HtmlFlow:
             self._walk(root, HtmlStyle())
         self._end_paragraph()
 
-    @property
-    def page_count(self) -> int:
-        """The number of pages that the source marks; 0 if it marks none."""
-        return self.page or 0
-
     def _walk(self, element: HtmlElement, style: HtmlStyle) -> None:
         if not isinstance(element.tag, str):
             self._comment(element)

@@ -10,13 +10,12 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-import tinycss2
-from cssselect2 import ElementWrapper, Matcher, SelectorError, compile_selector_list
+from cssselect2 import ElementWrapper
 from tinycss2.color4 import Color, parse_color
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.elements import BLOCK_TAGS, HEADING_LEVELS, SKIPPED_TAGS, is_site_furniture
-from agendaparse.readers.html.styles import UNREADABLE, Declarations, declarations_in, parse_declarations, read_colour
+from agendaparse.readers.html.styles import HIDING, UNREADABLE, Cascade, Declarations, read_colour
 from agendaparse.readers.invisible import UNKNOWN, WHITE, blends_in, is_black
 
 if TYPE_CHECKING:
@@ -24,12 +23,10 @@ if TYPE_CHECKING:
 
 _TRANSPARENT = -2
 _BLOCKS = frozenset({*BLOCK_TAGS, *HEADING_LEVELS, "li", "ul", "ol", "table"})
-_HIDING = ("none", "hidden", "collapse")
-_INHERITED = ("", "inherit", "initial", "currentcolor", "none")
-_SCREENS = ("", "all", "screen", "only screen")
+_INHERITED = ("", "inherit", "currentcolor", "none")
+_EFFECT = regex.compile(r"text-shadow|text-stroke|text-fill|background-clip")  # which shows text of any colour
 _TINY = regex.compile(r"(?:0++\.?0*+|\.0++)(?:[a-z]++|%)?(?![\w.])|(?:1|0?\.\d++)p[xt]")
 _OFF_SCREEN = regex.compile(r"-\d{4}|-\d{3}r?em")
-_EXTERNAL = "boolean(//link[contains(@rel, 'tylesheet')] | //style[contains(., '@import')])"
 
 
 class _Look(NamedTuple):
@@ -41,47 +38,26 @@ class _Look(NamedTuple):
     is_sizeless: bool = False
 
 
-def remove_invisible(root: HtmlElement) -> list[str]:
+def remove_invisible(root: HtmlElement, rules: Cascade) -> list[str]:
     """Take the invisible text out of a tree. Return it, except for that of the site's menus."""
-    rules = Matcher()
-    for sheet in root.xpath("//style[not(ancestor::noscript)]"):
-        with suppress(*UNREADABLE):
-            _add_rules(rules, sheet.text or "", sheet.get("media", ""))
-    is_complete = not root.xpath(_EXTERNAL)
-    look = _Look(0, WHITE if is_complete else UNKNOWN)
-    return list(_remove(ElementWrapper.from_html_root(root), rules, look, is_complete))
+    return list(_remove(ElementWrapper.from_html_root(root), rules, _Look(0, WHITE if rules.is_complete else UNKNOWN)))
 
 
-def _add_rules(rules: Matcher, sheet: str, media: str) -> None:
-    """Add the rules of a style sheet. One that holds only on some screens may show text, but hides none."""
-    for rule in tinycss2.parse_stylesheet(sheet, skip_comments=True) if media != "print" else ():
-        if rule.type == "at-rule" and rule.content:
-            condition = tinycss2.serialize(rule.prelude).strip() if media in _SCREENS else media
-            _add_rules(rules, tinycss2.serialize(rule.content), condition)
-        elif rule.type == "qualified-rule":
-            found = declarations_in(rule.content)
-            if media not in _SCREENS:
-                found = {name: "unknown" for name, value in found.items() if value not in _HIDING}
-            with suppress(SelectorError):
-                for selector in compile_selector_list(rule.prelude):
-                    rules.add_selector(selector, found)
-
-
-def _remove(node: ElementWrapper, rules: Matcher, around: _Look, is_complete: bool) -> Iterator[str]:
+def _remove(node: ElementWrapper, rules: Cascade, around: _Look) -> Iterator[str]:
     """Blank the invisible text in an element, and yield it."""
     element = node.etree_element
-    declared = _declared(node, rules)
-    if _is_not_shown(element, declared):
+    declared = rules.of(node)
+    if _is_not_shown(element, declared) and element.get("id") not in rules.panels:
         yield from element.xpath(".//text()[not(ancestor::script or ancestor::style)]")
         element.set("hidden", "")
         element.text = None
         del element[:]
         return
-    look = _look(element, declared, around, is_complete)
+    look = _look(element, declared, around, rules.is_complete)
     children = {child.etree_element: child for child in node.iter_children()}
     for holder, place in [(element, "text"), *((child, "tail") for child in element)]:
         if holder in children and holder.tag not in SKIPPED_TAGS:
-            removed = list(_remove(children[holder], rules, look, is_complete))
+            removed = list(_remove(children[holder], rules, look))
             yield from removed if removed and not is_site_furniture(holder) else ()
         if (text := getattr(holder, place)) and _is_invisible(text, look):
             yield text
@@ -90,24 +66,12 @@ def _remove(node: ElementWrapper, rules: Matcher, around: _Look, is_complete: bo
                 link.attrib.pop("href", None)
 
 
-def _declared(node: ElementWrapper, rules: Matcher) -> Declarations:
-    """The declarations that apply to an element. What `::before` or `::after` paints may be behind its text."""
-    declared: Declarations = {"background": "yellow"} if node.local_name == "mark" else {}
-    for *_, part, found in rules.match(node):
-        if not part:
-            declared |= found
-        elif any(name.startswith("background") for name in found):
-            declared["background-image"] = part
-    declared |= parse_declarations(node.etree_element.get("style", ""))
-    return {name: value.lower() for name, value in declared.items()}
-
-
 def _is_not_shown(element: HtmlElement, declared: Declarations) -> bool:
     """Whether an element is hidden with all that is in it. A script shows a hidden page, and text that fades in."""
     sizes = ("opacity", "height", "max-height", "width") if declared.get("overflow") == "hidden" else ("opacity",)
-    is_unseen = any(_TINY.match(declared[name]) for name in declared.keys() & sizes)
-    if "position" in declared:
-        is_unseen = is_unseen or any(_OFF_SCREEN.match(declared.get(side, "")) for side in ("left", "top"))
+    offsets = ("text-indent", "left", "top") if "position" in declared else ("text-indent",)
+    is_away = "background-image" not in declared and any(_OFF_SCREEN.match(declared.get(name, "")) for name in offsets)
+    is_unseen = is_away or any(_TINY.match(declared[name]) for name in declared.keys() & sizes)
     is_hidden = declared.get("display") == "none" or element.get("hidden") is not None
     is_moving = declared.keys() & {"transition", "animation", "animation-name"}
     return (is_hidden or (is_unseen and not is_moving)) and next(element.iter("body", "main"), None) is None
@@ -115,25 +79,27 @@ def _is_not_shown(element: HtmlElement, declared: Declarations) -> bool:
 
 def _look(element: HtmlElement, declared: Declarations, around: _Look, is_complete: bool) -> _Look:
     colour, fill, is_hidden, is_sizeless = around
-    background = declared.get("background-color") or declared.get("background") or element.get("bgcolor", "")
+    background = declared.get("background", "")
     own_fill = _colour(background)
     may_be_restyled = not is_complete and element.tag in _BLOCKS
     if own_fill is not None and own_fill != _TRANSPARENT:
         fill = own_fill
         colour = UNKNOWN if may_be_restyled else colour
-    elif may_be_restyled and element.get("class"):
-        fill = UNKNOWN
-    is_lifted = declared.get("position") in ("absolute", "fixed") and own_fill is None
-    if is_lifted or element.get("background") or declared.keys() & {"background-image", "text-shadow", "color-scheme"}:
+    elif "position" in declared or (may_be_restyled and element.get("class")):
         fill = UNKNOWN
     if element.get("href") and (not is_black(colour) or (is_black(around.fill) and element.getparent().tag in _BLOCKS)):
         colour = UNKNOWN  # a link has a colour of its own, but a black highlight is meant to hide it
-    if (own_colour := _colour(declared.get("color") or element.get("color") or element.get("text", ""))) is not None:
-        colour = UNKNOWN if "background-clip" in declared else own_colour
+    if (own_colour := _colour(declared.get("color", ""))) is not None:
+        colour = own_colour
+    set_values = [name for name, value in declared.items() if value != "none"]
+    if any(map(_EFFECT.search, set_values)):
+        colour = UNKNOWN
+    if "background-image" in set_values or "color-scheme" in declared or "inset" in declared.get("box-shadow", ""):
+        fill = UNKNOWN
     if "visibility" in declared and element.tag not in ("html", "body"):
-        is_hidden = declared["visibility"] in _HIDING
-    if size := declared.get("font-size") or declared.get("font"):
-        is_sizeless = _TINY.match(size) is not None
+        is_hidden = declared["visibility"] in HIDING
+    if "font-size" in declared or may_be_restyled:
+        is_sizeless = _TINY.match(declared.get("font-size", "")) is not None
     return _Look(colour, colour if background == "currentcolor" else fill, is_hidden, is_sizeless)
 
 

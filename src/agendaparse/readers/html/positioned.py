@@ -129,7 +129,7 @@ class _PageBuilder:
         if element.tag == "style":
             self._styles.read(element.text or "")
         elif element.tag == "fontspec":
-            self._styles.define(f"font{element.get('id')}", _font_declarations(element))
+            self._styles.classes[f"font{element.get('id')}"] = _font_declarations(element)
         elif element.tag == "word" and frame is not None:
             self._word(element)
         else:
@@ -207,7 +207,7 @@ def _declarations_of(element: HtmlElement, styles: StyleSheet) -> Declarations:
     declarations = {name: value for name in ("left", "top", "width", "height") if (value := element.get(name))}
     if element.tag == "page":
         return {name: declarations.get(name, "") for name in ("width", "height")}
-    return declarations | styles.named(f"font{element.get('font')}")
+    return declarations | styles.classes.get(f"font{element.get('font')}", {})
 
 
 def _font_declarations(element: HtmlElement) -> Declarations:

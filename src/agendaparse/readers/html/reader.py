@@ -20,7 +20,7 @@ from agendaparse.readers.html.item_table import is_named_table
 from agendaparse.readers.html.links import base_url, page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
-from agendaparse.readers.html.styles import inline_class_styles
+from agendaparse.readers.html.styles import Cascade, inline_class_styles
 from agendaparse.readers.html.tables import check_table_sizes
 from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.text.reader import read_text
@@ -65,8 +65,9 @@ def read_html(text: str) -> Document:
         document.drawn = False
         document.page_count = len(document.pages)
         return document
-    report_invisible(document, remove_invisible(root), root.xpath("//body//text()[not(parent::script)]"))
-    inline_class_styles(root)
+    rules = Cascade(root)
+    report_invisible(document, remove_invisible(root, rules), root.xpath("//body//text()[not(parent::script)]"))
+    inline_class_styles(root, rules.sheets)
     document.url = page_url(text, root)
     base = base_url(root, document.url)
     mark_menus_after_items(root)
@@ -83,7 +84,7 @@ def read_html(text: str) -> Document:
     ]
     document.is_meeting_page = bool(flow.meeting.rows or flow.meeting.attendees)
     document.notes += flow.meeting.notices()
-    document.page_count = flow.page_count
+    document.page_count = flow.page or 0
     document.paged = flow.page is not None
     return document
 
