@@ -28,7 +28,7 @@ def page_url(markup: str, root: HtmlElement) -> str | None:
     saved = _SAVED_FROM.search(markup, 0, _HEAD_CHARS)
     # A canonical address without the number or date of a meeting is that of the site's template.
     stated = [url.strip() for url in root.xpath("/*/head/link[@rel='canonical']/@href") if has_digits(url)]
-    return next((url for url in (saved[1] if saved else "", *stated) if _is_absolute(url)), None)
+    return next((url for url in (saved[1] if saved else "", *stated) if url.startswith(("http://", "https://"))), None)
 
 
 def base_url(root: HtmlElement, url: str | None) -> str:
@@ -56,7 +56,3 @@ def document_links(cells: Iterable[HtmlElement]) -> list[tuple[str, str]]:
         if target and title and (FILE_SIZE.search(text) or _DOCUMENT_URL.search(target)):
             found.setdefault(target.replace(" ", "%20"), title)
     return [(title, target) for target, title in found.items()]
-
-
-def _is_absolute(url: str) -> bool:
-    return url.startswith(("http://", "https://"))

@@ -20,7 +20,7 @@ MAX_SPAN = 200
 BlocksOf = Callable[["HtmlElement"], list[Block]]
 
 _BORDER = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
-_GIVEN: dict[str | None, Given] = {"start": "start", "continuation": "continuation"}
+_GIVEN: dict[str | None, Given] = {"start": "start", "continuation": "continuation"}  # marks of `readers.grids`
 _CELL_COUNT = "count(tr/*) + count(thead/tr/*) + count(tbody/tr/*) + count(tfoot/tr/*)"
 
 
@@ -58,12 +58,7 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
     height = number
     for cell in cells:
         cell.rowspan = min(cell.rowspan, height - cell.row)
-    return Table(cells, "source", _is_ruled(element), (page,), given=given_as(element))
-
-
-def given_as(element: HtmlElement) -> Given | None:
-    """How `readers.grids` has marked a table that another library read; None for any other."""
-    return _GIVEN.get(element.get("data-agendaparse-given"))
+    return Table(cells, "source", _is_ruled(element), (page,), given=_GIVEN.get(element.get("data-agendaparse-given")))
 
 
 def check_table_sizes(root: HtmlElement) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import replace
 
 from agendaparse.document import Notice, Page
@@ -46,7 +46,7 @@ def reread_with_pdfplumber(
         return
     from agendaparse.readers.pdf.plumber import PlumberReader  # slow to import and rarely needed
 
-    with suppress(*() if all_pages else (DamagedError,)), PlumberReader(source, password) as reader:
+    with suppress(*() if all_pages else (DamagedError,)), closing(PlumberReader(source, password)) as reader:
         for index in indices:
             checkpoint()
             page = replace(pages[index], runs=[])

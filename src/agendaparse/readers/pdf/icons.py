@@ -62,20 +62,8 @@ def _render(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, handle: c.FPDF_PAGEOBJ
 
 
 def _pixels(bitmap: c.FPDF_BITMAP) -> list[list[Pixel]]:
-    """The pixels of a bitmap, row by row."""
-    kind = c.FPDFBitmap_GetFormat(bitmap)
-    size = {c.FPDFBitmap_Gray: 1, c.FPDFBitmap_BGR: 3, c.FPDFBitmap_BGRx: 4, c.FPDFBitmap_BGRA: 4}.get(kind)
-    columns, row_count, stride = (
-        getter(bitmap) for getter in (c.FPDFBitmap_GetWidth, c.FPDFBitmap_GetHeight, c.FPDFBitmap_GetStride)
-    )
-    if size is None:
-        return []
-    pixels = ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), stride * row_count)
-    rows = (pixels[y * stride : y * stride + columns * size] for y in range(row_count))
-    red, green, blue = (2, 1, 0) if size > 1 else (0, 0, 0)
-    has_alpha = kind == c.FPDFBitmap_BGRA
-    opaque = b"\xff" * columns
-    return [
-        list(zip(row[red::size], row[green::size], row[blue::size], row[3::size] if has_alpha else opaque, strict=True))
-        for row in rows
-    ]
+    """The pixels of a rendered image, row by row. PDFium always gives it as blue, green, red and alpha."""
+    stride = c.FPDFBitmap_GetStride(bitmap)
+    pixels = ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), stride * c.FPDFBitmap_GetHeight(bitmap))
+    rows = (pixels[start : start + stride] for start in range(0, len(pixels), stride))
+    return [list(zip(row[2::4], row[1::4], row[::4], row[3::4], strict=True)) for row in rows]

@@ -28,12 +28,8 @@ class Mask:
     def along(self, line: Box, is_sideways: bool) -> Callable[[Box], bool]:
         """A test of whether a line has a difference along a box. What was not rendered is taken to have one."""
         left, top, right, bottom = self._raster.nearest_pixels(line)
-        left, top, right, bottom = (
-            max(left, 0),
-            max(top, 0),
-            min(right, self._mask.width),
-            min(bottom, self._mask.height),
-        )
+        left, top = max(left, 0), max(top, 0)
+        right, bottom = min(right, self._mask.width), min(bottom, self._mask.height)
         is_rendered = left < right and top < bottom
         differs = self._mask.crop((left, top, right, bottom)).getprojection()[is_sideways] if is_rendered else []
 
@@ -47,7 +43,7 @@ class Mask:
 
 
 def _picture(raster: Raster) -> Image.Image:
-    return Image.frombytes("RGB", raster.size, raster.pixels.translate(_ONE_BLACK), "raw", "BGRX")
+    return Image.frombytes("RGB", (raster.width, raster.height), raster.pixels.translate(_ONE_BLACK), "raw", "BGRX")
 
 
 def _difference(picture: Image.Image, other: Image.Image) -> Image.Image:

@@ -57,10 +57,7 @@ def page_matrix(page: c.FPDF_PAGE) -> Matrix:
     """The transformation from user space to points from the top left of the page as displayed."""
     rect = c.FS_RECTF()
     c.FPDF_GetPageBoundingBox(page, rect)
-    x0 = rect.left
-    y0 = rect.bottom
-    x1 = rect.right
-    y1 = rect.top
+    x0, y0, x1, y1 = rect.left, rect.bottom, rect.right, rect.top
     return (
         (1.0, 0.0, 0.0, -1.0, -x0, y1),
         (0.0, 1.0, 1.0, 0.0, -y0, -x0),

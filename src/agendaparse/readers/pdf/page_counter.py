@@ -35,9 +35,7 @@ class PageCounter:
 
     def count_unless_scanned(self, page: Page) -> None:
         """Report a page as read, unless OCR may still read it or a picture on it."""
-        if self.progress is None:
-            return
-        if not self.ocr or not _may_need_ocr(page):
+        if self.progress is not None and not (self.ocr and _may_need_ocr(page)):
             self.count(page)
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, Self
+from typing import Any
 
 import pdfplumber
 from pdfminer.layout import LTChar, LTContainer
@@ -29,6 +29,7 @@ from agendaparse.readers.pdf.geometry import (
     rotation_of,
     text_box,
 )
+from agendaparse.readers.pdf.matrix import Matrix, apply
 from agendaparse.readers.source import Source
 from agendaparse.runtime.interruptions import reraise_interruption
 
@@ -40,7 +41,7 @@ _UNMAPPED = regex.compile(r"\(cid:\d+\)")  # pdfminer's placeholder for a glyph 
 
 
 class PlumberReader:
-    """Reads the text of one file with pdfplumber. Use it as a context manager."""
+    """Reads the text of one file with pdfplumber. The caller closes it."""
 
     def __init__(self, source: Source, password: str | None = None) -> None:
         """Open the file.
@@ -62,11 +63,7 @@ class PlumberReader:
                 remedy="Read it with the engine 'pdfium', which repairs more.",
             ) from error
 
-    def __enter__(self) -> Self:
-        """Return the reader."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
+    def close(self) -> None:
         """Close the file."""
         self._pdf.close()
         self._stream.close()
@@ -143,7 +140,7 @@ class _PageTransform:
 
     def __init__(self, page: Any) -> None:
         x0, y0, x1, y1 = page.mediabox
-        self._rotation: tuple[float, ...] = {
+        self._rotation: Matrix = {
             90: (0, -1, 1, 0, -y0, x1),
             180: (-1, 0, 0, -1, x1, y1),
             270: (0, 1, -1, 0, y1, -x0),
@@ -158,8 +155,7 @@ class _PageTransform:
     def rectangle_box(self, rectangle: Iterable[float]) -> Box:
         """Convert a rectangle in user space."""
         x0, y0, x1, y1 = (float(value) for value in rectangle)
-        a, b, c, d, e, f = self._rotation
-        corners = [self.point(a * x + c * y + e, b * x + d * y + f) for x, y in ((x0, y0), (x1, y1))]
+        corners = [self.point(*apply(self._rotation, x, y)) for x, y in ((x0, y0), (x1, y1))]
         return Box.around(Box(x, y, x, y) for x, y in corners)
 
     def point(self, x: float, y: float) -> tuple[float, float]:

@@ -63,6 +63,7 @@ class Raster:
 
     Attributes:
         region: The region, in points.
+        width: In pixels, as is `height`.
         pixels: Blue, green, red and an unused byte for each pixel; empty if PDFium cannot allocate them.
     """
 
@@ -73,23 +74,17 @@ class Raster:
         self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
         self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
         self._left, self._top, right, bottom = self._in_pixels(region)
-        self._width = right - self._left
-        self._height = bottom - self._top
+        self.width, self.height = right - self._left, bottom - self._top
         self.pixels = self._render(handle)
-
-    @property
-    def size(self) -> tuple[int, int]:
-        """The width and height in pixels."""
-        return self._width, self._height
 
     def rows(self, box: Box) -> Iterator[bytes]:
         """The rows of the pixels that a box touches."""
         left, top, right, bottom = self._in_pixels(box)
         first = max(left - self._left, 0)
-        last = min(right - self._left, self._width)
+        last = min(right - self._left, self.width)
         if first < last:
-            for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
-                yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
+            for row in range(max(top - self._top, 0), min(bottom - self._top, self.height)):
+                yield self.pixels[4 * (row * self.width + first) : 4 * (row * self.width + last)]
 
     def nearest_pixels(self, box: Box) -> tuple[int, int, int, int]:
         """The edges of a box in pixels of the region. It has at least one."""
@@ -104,12 +99,12 @@ class Raster:
         return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
 
     def _render(self, handle: c.FPDF_PAGE) -> bytes:
-        bitmap = c.FPDFBitmap_Create(self._width, self._height, 0) if min(self._width, self._height) > 0 else None
+        bitmap = c.FPDFBitmap_Create(self.width, self.height, 0) if min(self.width, self.height) > 0 else None
         if not bitmap:
             return b""
         try:
-            c.FPDFBitmap_FillRect(bitmap, 0, 0, self._width, self._height, 0xFFFFFFFF)
+            c.FPDFBitmap_FillRect(bitmap, 0, 0, self.width, self.height, 0xFFFFFFFF)
             c.FPDF_RenderPageBitmap(bitmap, handle, -self._left, -self._top, *self._page_size, 0, self._flags)
-            return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
+            return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self.width * self.height)
         finally:
             c.FPDFBitmap_Destroy(bitmap)

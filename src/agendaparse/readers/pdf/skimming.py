@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ctypes
 import math
 from contextlib import closing
 from itertools import islice
@@ -69,14 +68,8 @@ def _skim(document: pypdfium2.PdfDocument, number: int) -> SkimmedPage | None:
 
 def _is_drawn(page: pypdfium2.PdfPage) -> bool:
     """Whether a page has a picture with enough pixels for a page of text, or enough shapes for outlined letters."""
-    pixels = sum(math.prod(_pixel_size(image)) for image in page.get_objects([pdfium.FPDF_PAGEOBJ_IMAGE]))
+    pixels = sum(math.prod(image.get_px_size()) for image in page.get_objects([pdfium.FPDF_PAGEOBJ_IMAGE]))
     if pixels >= MIN_SCAN_PIXELS:
         return True
     shapes = islice(page.get_objects([pdfium.FPDF_PAGEOBJ_PATH]), MIN_OUTLINED_GLYPHS)
     return len(list(shapes)) == MIN_OUTLINED_GLYPHS
-
-
-def _pixel_size(image: pypdfium2.PdfObject) -> tuple[int, int]:
-    width, height = ctypes.c_uint(), ctypes.c_uint()
-    pdfium.FPDFImageObj_GetImagePixelSize(image, width, height)
-    return width.value, height.value
