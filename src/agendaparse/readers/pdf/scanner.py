@@ -10,7 +10,7 @@ import ctypes
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from functools import cache, cached_property, partial
+from functools import cache, partial
 from itertools import repeat
 from math import sqrt
 
@@ -35,15 +35,7 @@ from agendaparse.readers.pdf.gaps import (
     split_at_typed_spaces,
     trimmed_box,
 )
-from agendaparse.readers.pdf.geometry import (
-    VerticalEdge,
-    is_askew,
-    is_slanted,
-    merge,
-    rotation_of,
-    text_box,
-    vertical_edges,
-)
+from agendaparse.readers.pdf.geometry import is_askew, is_slanted, merge, rotation_of, text_box, vertical_edges
 from agendaparse.readers.pdf.gradients import colour_gradients
 from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
 from agendaparse.readers.pdf.interleaving import interleave
@@ -113,15 +105,6 @@ class OpenPage:
     shadings: list[Shape] = field(default_factory=list)
     points: int = 0
 
-    @cached_property
-    def vertical_edges(self) -> list[VerticalEdge]:
-        """The edges that may separate cells. Only valid once all objects are read: borders may follow the text."""
-        return vertical_edges(self.result.shapes)
-
-    def report_too_many_objects(self) -> None:
-        """Record that the page was read only in part."""
-        self.result.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
-
 
 class PageScanner:
     """Reads the pages of an open PDFium document."""
@@ -177,7 +160,7 @@ class PageScanner:
         texts = self._read_objects(page)
         insertions = add_marks(page.handle, to_page, page.result, self._structure)
         texts = _without_invisible(texts, page)
-        edges = page.vertical_edges
+        edges = vertical_edges(page.result.shapes)
         parts: list[Part] = []
         widths = {font.name: widths for font, widths in page.fonts.values()}
         typed = SpaceCounter(characters, to_page, widths).typed_rows([part for part, _ in texts])
@@ -203,7 +186,7 @@ class PageScanner:
         after_space = False
         for count, (handle, kind, container, form) in enumerate(self._page_objects(page)):
             if count >= limits.MAX_PAGE_OBJECTS:
-                page.report_too_many_objects()
+                page.result.problem = f"The page has more than {count:,} objects; the rest was not read."
                 break
             if kind != c.FPDF_PAGEOBJ_TEXT:
                 self._read_graphic(page, handle, kind, container, form)
@@ -319,11 +302,8 @@ class PageScanner:
         for original, texts in recent:
             offset = abs(copy[4] - original[4]) + abs(copy[5] - original[5])
             if texts and SAME_PT < offset < MAX_COPY_OFFSET * texts[0][0][0].style.size:
-                self._make_bold(texts)
-
-    def _make_bold(self, texts: Iterable[DrawnText]) -> None:
-        for (run, _, _), _ in texts:
-            run.style = self._intern(run.style._replace(bold=True))
+                for (run, _, _), _ in texts:
+                    run.style = self._intern(run.style._replace(bold=True))
 
     def _intern(self, style: Style) -> Style:
         """Return the one object for equal styles, so that they can be compared with `is`."""
