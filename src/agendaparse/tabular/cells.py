@@ -17,7 +17,7 @@ _SIGNED_NUMBER = regex.compile(r"[+-]\s?[£$€]?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-
 
 def flat(value: Any) -> str | int | float | bool | None:
     """Convert an archive value to a scalar: dates and times to ISO text, and lists to JSON."""
-    if value is None or isinstance(value, str | bool | int | float):
+    if value is None or isinstance(value, (str, int, float)):  # a union would be built for each cell
         return value
     if isinstance(value, dt.date | dt.time):
         return value.isoformat()

@@ -6,8 +6,7 @@ The test for consecutive things, unlike the key of `itertools.groupby`, sees wha
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
-from itertools import islice
+from collections.abc import Callable, Iterable
 from typing import TypeVar
 
 K = TypeVar("K")
@@ -59,10 +58,3 @@ def join_consecutive(things: Iterable[T], continues: Callable[[T, T], object], j
         else:
             joined.append(thing)
     return joined
-
-
-def batched(things: Iterable[T], size: int) -> Iterator[list[T]]:
-    """Yield lists of `size` things, and a last one with the rest, like `itertools.batched` in Python 3.12."""
-    iterator = iter(things)
-    while batch := list(islice(iterator, size)):
-        yield batch

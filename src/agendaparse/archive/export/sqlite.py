@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from agendaparse.archive.export.ownership import database_checksum, is_users_database, journals_of
-from agendaparse.archive.export.rowsets import Rowset, rows
+from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.errors import SourceError
 from agendaparse.exporters.output_files.backups import backup_path
 from agendaparse.exporters.output_files.writing import is_stream, link_target, writing_output
@@ -26,9 +26,6 @@ from agendaparse.tabular.definitions.columns import (
 )
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.grouping import batched
-
-_INSERT_ROWS = 2_000  # that are inserted together
 
 FULL_TEXT_COLUMNS: Final = {
     "agenda_items": ("title", "description"),
@@ -107,8 +104,9 @@ def _fill_database(rowset: Rowset, tables: Sequence[ArchiveTable], temporary: Pa
             placeholders = ", ".join("?" * len(table.columns))
             columns = ", ".join(map(_quoted, table.names))
             insert = f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})"
-            for batch in batched(rows(rowset, table.name), _INSERT_ROWS):
-                db.executemany(insert, ([_value(row[name]) for name in table.names] for row in batch))
+            for batch in rowset.reader(table.name).batches():
+                values = (map(flat, batch[name].to_pylist()) for name in table.names)
+                db.executemany(insert, zip(*values, strict=True))
         if "packs" in names:
             db.execute(_PACKS.format(reference=_reference("meetings", names)))
             db.execute(_FILL_PACKS)
@@ -229,12 +227,6 @@ def _metadata(database: str, chosen: Sequence[ArchiveTable]) -> dict[str, Any]:
         "description": "Parsed by agendaparse from published council papers. Every row cites its page.",
         "databases": {database: {"tables": tables}},
     }
-
-
-def _value(value: Any) -> str | int | float | None:
-    flattened = flat(value)
-    # SQLite rejects lone surrogates, which damaged fonts can produce.
-    return flattened.encode("utf-8", "replace").decode() if isinstance(flattened, str) else flattened
 
 
 def _quoted(name: str) -> str:
