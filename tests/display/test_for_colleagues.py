@@ -58,7 +58,8 @@ def test_a_workbook_is_in_order_of_date_and_then_as_printed(tmp_path):
 
 def test_the_workbook_of_one_pack_is_as_printed(tmp_path):
     pack = PACKS[0].model_copy(update={"minutes": PACKS[0].minutes + PACKS[2].minutes})
-    assert sheet(PackRows(pack), tmp_path, "minutes", "meeting_date")[::2] == [("2030-04-02",), ("2029-12-04",)]
+    dates = sheet(PackRows(pack), tmp_path, "minutes", "meeting_date")[::2]
+    assert [f"{date:%Y-%m-%d}" for (date,) in dates] == ["2030-04-02", "2029-12-04"]
 
 
 def test_a_preview_has_sums_as_money_and_names_the_file():

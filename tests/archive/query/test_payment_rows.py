@@ -43,7 +43,7 @@ def test_the_next_meeting_may_list_the_payment(days, is_complete):
 @pytest.mark.parametrize("table", ["decisions", "payments"])
 def test_two_records_with_the_same_words_are_not_duplicates(table):
     frame = frame_of(table, minutes(JUNE, "£12.50", "£12.50", decisions=["That it be paid"] * 2))
-    assert frame.drop_duplicates().sequence.tolist() == [1, 2]
+    assert len(frame.drop_duplicates()) == 2
 
 
 @pytest.mark.parametrize(

@@ -40,10 +40,10 @@ def test_every_table_is_the_same_in_arrow_pandas_and_polars(archive: Archive) ->
     assert repr(archive).endswith(": 7 files, 8 meetings, 4 minutes, 8 rag_rows>")
 
 
-def test_pandas_takes_the_arrow_columns_without_a_copy(archive: Archive) -> None:
+def test_a_frame_has_the_types_of_pandas_and_the_table_those_of_arrow(archive: Archive) -> None:
     table = archive.tables.paragraphs.to_arrow()
     frame = archive.tables.paragraphs.to_frame("text", "page")
-    assert {str(kind) for kind in frame.dtypes} == {"string[pyarrow]", "int32[pyarrow]"}
+    assert [str(kind) for kind in frame.dtypes] in (["str", "Int64"], ["object", "Int64"])  # the second before pandas 3
     assert pa.table(archive.tables.paragraphs).equals(table)  # the Arrow C stream
 
 
