@@ -26,7 +26,7 @@ _PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
 _JSON_STRING = regex.compile(r'"(?:[^"\\]++|\\.)*+"?', regex.DOTALL)  # perhaps cut off
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
 _KEY = regex.compile(
-    r"""(?:invalid|incorrect|valid|expired)\ api[ _]key
+    r"""(?:invalid|incorrect|valid|expired)\ api[ _]key | expired[ _]key
       | api[ _]key [ _] (?:is\ |has\ )? (?:been\ )? (?:not\ valid|invalid|expired|revoked)     # "API_KEY_INVALID"
     """,
     regex.IX,
@@ -40,15 +40,16 @@ _MODEL = regex.compile(
     regex.IX,
 )
 _ACCOUNT = regex.compile(  # waiting does not help
-    r"""insufficient_quota | credit\ balance | billing_(?:hard_limit|not_active) | enable\ billing
-      | (?:reached|exceeded)\ (?:your|its)\ .{0,30} (?:spend(?:ing)?|specified\ api\ usage)\ (?:limit|cap)
-      | key\ limit\ exceeded
-      | (?:account|organi[sz]ation) [ _] (?:is\ |has\ been\ )? (?:deactivated|disabled|suspended)
-      | location\ is\ not\ supported
-      | \blimit:\ 0\b                                           # a quota of nothing
+    r"""insufficient [ _] (?:quota|credit|balance|funds) | credit\ balance | credits\ are\ (?:depleted|exhausted)
+      | billing_(?:hard_limit|not_active) | enable\ billing | key\ limit\ exceeded | location\ is\ not\ supported
+      | (?:reached|exceeded)\ (?:your|its)\ .{0,30} (?: (?:spend(?:ing)?|api\ usage)\ (?:limit|cap) | credits )
+      | budget [ _] (?:has\ been\ )? exceeded | exceeded\ ?budget
+      | (?:account|organi[sz]ation) [ _] (?:is\ |has\ been\ )? (?:deactivated|disabled|suspended|restricted|not\ active)
     """,
     regex.IX,
 )
+_NO_QUOTA = regex.compile(r"\blimit: 0(?![.,]?\d)")
+_PASSING = regex.compile(r"per (?:second|minute)|(?:try again|retry) (?:in|after) \d", regex.I)
 _TOKEN_RATE = regex.compile(r"token rate limit", regex.I)
 _DAILY = regex.compile(r"per ?day", regex.I)
 _TOO_LARGE = regex.compile(r"request too large", regex.I)
@@ -160,7 +161,8 @@ class Failure:
         text = self.text
         if status in (400, 403) and _FILTER.search(text):
             return "filter"
-        if status == 402 or _ACCOUNT.search(text):
+        may_be_account = status != 422 and not _PASSING.search(text)  # 422 quotes the paper, and a rate limit advises
+        if status == 402 or _NO_QUOTA.search(text) or (may_be_account and _ACCOUNT.search(text)):
             return "account"
         if status in (401, 403) or _KEY.search(text):
             return "key"
