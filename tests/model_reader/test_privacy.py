@@ -165,6 +165,28 @@ def test_an_exempt_minute_is_not_sent_and_keeps_the_rules_reading(tmp_path, clos
     assert "lumbago" in model.requests[-1].text
 
 
+@pytest.mark.parametrize("heading", ["", "### 4.1 Staffing\n\n"])
+def test_a_minute_that_goes_on_after_its_exclusion_is_not_sent(tmp_path, heading):
+    model, paper = Scripted(UNFAMILIAR_ANSWER), f"{UNFAMILIAR}\n{EXCLUSION}\n\n{heading}{STAFFING}\n"
+    pack = parse(paper, model, tmp_path)
+    assert "lumbago" not in model.requests[0].prompt
+    assert pack.minutes[0].items[-1] == agendaparse.parse_text(paper).minutes[0].items[-1]
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        "## 4. Exclusion of the public\n\nThere was no need to exclude the public.\n\nThe lamps were lit.",
+        f"## 3a. Lamps\n\nThe lamps were lit.\n\n{EXCLUSION}\n\n## 5. Staffing\n\nThe lamps were lit.",
+    ],
+    ids=["no exclusion", "the same words as an exempt minute"],
+)
+def test_open_text_beside_an_exclusion_is_sent(tmp_path, ending):
+    model = Scripted("{}")
+    parse(f"{UNFAMILIAR}\n{ending}\n", model, tmp_path)
+    assert model.requests[0].text.count("The lamps were lit") == 1
+
+
 def test_the_request_for_starts_does_not_show_an_exempt_minute(tmp_path):
     pages = (
         "Ambry Town Council|Minutes of the meeting held on 6 May 2031|Present: Cllrs Ash and Elm|1. Pier|"

@@ -14,7 +14,7 @@ from agendaparse.grammar.reports.markings import (
     mentions_exemption,
     read_markings,
 )
-from agendaparse.model_reader.merge.placement import LOCATING_WORDS, place_minutes
+from agendaparse.model_reader.merge.placement import LOCATING_WORDS, is_private, place_minutes
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
 from agendaparse.models import AgendaPack, MinuteItem
 from agendaparse.models.section import FRONT_KINDS
@@ -41,7 +41,7 @@ def is_withheld(pages: Sequence[PageLayout], paper: AgendaPack) -> bool:
     public_titles = [report.title for report in paper.reports if report.title and report.exempt is False]
     return (
         any(report.exempt for report in paper.reports)
-        or any(minutes.items and all(item.exempt for item in minutes.items) for minutes in paper.minutes)
+        or any(minutes.items and all(map(is_private, minutes.items)) for minutes in paper.minutes)
         or _is_private_file(paper.source.title or "")
         or any(_is_marked(page, public_titles, first=has_title_block and page is pages[0]) for page in pages)
     )
@@ -51,7 +51,7 @@ def exempt_entries(items: Sequence[MinuteItem], text: NumberedText) -> Iterator[
     """Yield the entries of the exempt minutes of a paper, each from its heading to the next."""
     headings = [minute.heading for minute in place_minutes(items, text)]
     for index, (item, start, _) in enumerate(headings):
-        if item.exempt:
+        if is_private(item):
             later = (heading.start.entry for heading in headings[index + 1 :] if heading.start < heading.end)
             # The next heading is found too early if the minute, or a list of contents, quotes it.
             last = max(next(later, text.entries[-1].number + 1) - 1, _last_entry(item, text, start))

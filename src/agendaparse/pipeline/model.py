@@ -11,7 +11,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.document import Box, DocumentLayout
+from agendaparse.document import Box, DocumentLayout, SourceLine
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
@@ -20,6 +21,7 @@ from agendaparse.model_reader.ground.starts import Start, ground_starts, recut_p
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.merge.items import same_items
 from agendaparse.model_reader.merge.parts import is_other_kind, merge_paper
+from agendaparse.model_reader.merge.placement import is_private
 from agendaparse.model_reader.merge.starts import merge_starts, rejection_of
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
@@ -46,8 +48,8 @@ from agendaparse.split.starts import Place
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
 
-_Print = tuple[str, tuple[tuple[int | None, Box | None], ...]]
-"""The text of a block and its boxes, which identify it under any split."""
+_Print = tuple[str, tuple[tuple[int | None, Box | None], ...], tuple[SourceLine, ...]]
+"""The text of a block and its boxes and source lines, which identify it under any split."""
 
 
 class _Rules(NamedTuple):
@@ -102,7 +104,7 @@ def merge_model_reading(
     withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
     exempt = set() if reader.selection.send_exempt else _exempt_blocks(rules)
 
-    starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, boxes in exempt for page, _ in boxes if page)})
+    starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, at, _ in exempt for page, _ in at if page)})
     if any(diagnostic.code == "model-unanswered" for diagnostic in starts.diagnostics):  # the papers may still change
         reader = reader.without_asking()
     rules = rules.under(starts.kinds)
@@ -132,14 +134,15 @@ def _exempt_blocks(rules: _Rules) -> set[_Print]:
     blocks: set[_Print] = set()
     for paper, own in rules.papers():
         items = [item for minutes in own.minutes for item in minutes.items]
-        if any(item.exempt for item in items):
+        if any(map(is_private, items)):
             text = NumberedText(entries_of(paper.items, paper.pages[0], {}, paged=rules.split.layout.paged))
             blocks.update(map(_print_of, exempt_entries(items, text)))
     return blocks
 
 
 def _print_of(entry: NumberedEntry) -> _Print:
-    return entry.text, tuple(entry.block.where if entry.block else ())
+    block = entry.block
+    return (entry.text, tuple(block.where), source_lines_of([block])) if block else (entry.text, (), ())
 
 
 def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int]) -> _Starts:
