@@ -13,6 +13,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.repeated_files import COMPARED_COLUMNS, is_same_paper
+from agendaparse.archive.query.editions import redacted_packs
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.batch.traces import read_results
@@ -46,11 +47,13 @@ class StoredPapers:
         return f"{meeting or 'unknown meeting'}: {title}"
 
     def are_versions(self, earlier: str, later: str) -> bool:
-        """Whether a content is an edition of the one that was saved over it, by the rules of linking."""
+        """Whether a content is an edition of the one that was saved over it, as for search and linking."""
         self._results |= {content: self._read(content) for content in {earlier, later} - self._results.keys()}
         old, new = self._results[earlier], self._results[later]
         if old is None or new is None:
             return False
+        if not old.agenda and redacted_packs(self._catalogue, [(earlier, later)]):  # an agenda is less than its pack
+            return True
         name = new.source.name or ""
         return is_same_paper(MeetingFile(old, name), MeetingFile(new, name), self._row(old), self._row(new))
 

@@ -38,6 +38,9 @@ def report(number, title, text):
 
 PACK = AGENDA + report(2, "Weir", "It leaks.")
 GATES = report(3, "Gates", "The gates are rusty. The warden has sciatica.")
+COUNCIL = "# Ambry Town Council\n"
+LETTER = "Dear Clerk,\n\nThe Gates of 12 Mill Lane are rusty.\n\nThe warden has sciatica.\n\nYours, A. Reed\n"
+UNDATED = MINUTES.replace(" held on 6 May 2031", "") + STAFFING
 
 
 def archive_of(folder, *editions):
@@ -61,9 +64,15 @@ def exports_with(word, archive, folder):
         (f"{AGENDA}4. The warden's sciatica\n", AGENDA),
         (PACK + GATES, PACK),
         (GATES, GATES.replace("sciatica", "[redacted]")),
+        (COUNCIL + GATES, COUNCIL + GATES.replace("has sciatica", "is unwell")),
+        (LETTER, LETTER.replace("sciatica", "[illness removed]")),
+        (UNDATED, UNDATED.replace("sciatica", "XXXX")),
     ],
-    ids=["a word", "a minute, in two steps", "an agenda item", "a report of a pack", "a word of a lone report"],
-)
+    ids=[
+        "a word", "a minute, in two steps", "an agenda item", "a report of a pack", "a word of a lone report",
+        "a council's reworded report", "a word of a letter", "a word of undated minutes",
+    ],
+)  # fmt: skip
 def test_what_was_taken_out_is_served_only_on_request(tmp_path, editions):
     with archive_of(tmp_path, *editions) as archive:
         assert not archive.search("sciatica")
@@ -82,13 +91,29 @@ def test_what_was_taken_out_is_served_only_on_request(tmp_path, editions):
         (PACK + GATES, MINUTES),
         (PACK + GATES, PACK.replace("## Agenda\n", "## Supplementary Agenda\n")),
         (MINUTES + STAFFING, MINUTES, MINUTES + STAFFING),
+        (LETTER, LETTER.replace("12", "14").replace("The warden has sciatica.", "")),
+        (LETTER, ""),
+        (f"{MINUTES}The next meeting is on 3 June.\n\n{STAFFING}", MINUTES.replace("6 May", "3 June")),
     ],
-    ids=["the next meeting", "minutes over a pack", "a supplement", "put back"],
+    ids=[
+        "the next meeting",
+        "minutes over a pack",
+        "a supplement",
+        "put back",
+        "another house",
+        "empty",
+        "no new word",
+    ],
 )
 def test_a_paper_that_no_edition_replaced_is_still_served(tmp_path, editions):
     with archive_of(tmp_path, *editions) as archive:
         assert archive.search("sciatica")
         assert len(exports_with(b"sciatica", archive, tmp_path)) == 4
+
+
+def test_a_removal_takes_the_edition_before_a_redaction_too(tmp_path):
+    archive_of(tmp_path, LETTER, LETTER.replace("sciatica", "[redacted]")).close()
+    assert len(agendaparse.remove_papers(tmp_path / "archive", "paper.md").earlier_versions) == 1
 
 
 def test_the_command_saves_every_hit(tmp_path):

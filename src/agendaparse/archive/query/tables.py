@@ -344,7 +344,7 @@ class Tables(ArchiveResult):
     @cached_property
     def withdrawn(self) -> set[str]:
         """The packs that a later edition was saved over. Only the `all_` tables have their records."""
-        return withdrawn_packs({name: TableReader(name, self.catalogue) for name in ("copies", "links", "files")})
+        return withdrawn_packs(lambda name: TableReader(name, self.catalogue))
 
     @cached_property
     def json_names(self) -> dict[str, str]:
