@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import errno
 import os
+import re
 from dataclasses import dataclass
 from itertools import takewhile
 from sys import platform
@@ -35,6 +36,14 @@ class ExitCode:
 
 
 _SQLITE_FULL: Final = 13  # SQLite's error code for a full disk
+_LOGIN: Final = re.compile(
+    r"""(?<=://) (?<!zip://) (?<!file://)
+    (?: [^/?#:\[\s]* : (?: [^/?#]* | (?!/|\d+[/?#]) [^:@]* ) @    # the password may have a "/", but is no port or ARN
+      | (?<!abfs://) (?<!abfss://) (?<!az://) [^/?#\s]* @ )       # a lone name may be a token; Azure's is a container
+    | (?<=Port\ could\ not\ be\ cast\ to\ integer\ value) \ as\ '[^']*'    # the start of such a password, in an error
+    """,
+    re.VERBOSE,
+)
 
 NOTHING_READ: Final = 7
 """Exit code of `batch` for a source that does not exist or in which nothing could be read."""
@@ -90,6 +99,11 @@ _BY_NUMBER = {entry.code: entry for entry in EXIT_CODES}
 _BY_NAME = {entry.name: entry for entry in EXIT_CODES}
 
 
+def without_login(text: str) -> str:
+    """Take the user name and password out of each URL in a text."""
+    return _LOGIN.sub("", text)
+
+
 class AgendaParseError(Exception):
     """Base class of the errors that the library raises on purpose.
 
@@ -108,7 +122,7 @@ class AgendaParseError(Exception):
             message: What happened, in a sentence, with the file's name if it is known.
             remedy: What to do next. The default is the remedy of the exit code.
         """
-        super().__init__(message)
+        super().__init__(without_login(message))
         self.remedy = remedy or _BY_NUMBER[self.exit_code].remedy
         self.add_note(f"What to do: {self.remedy}")
 

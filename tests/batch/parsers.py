@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 import os
+import re
 import time
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from agendaparse import models
+import agendaparse
+from agendaparse import errors, models
 from agendaparse.readers.source import open_source
+
+
+def keeping_logins(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
+    """Parse, and leave the logins in URLs from now on, as earlier releases did."""
+    errors._LOGIN = re.compile("(?!)")
+    return agendaparse.parse(source, **options)
 
 
 def quick(source: str | BinaryIO, **_: Any) -> models.AgendaPack:

@@ -14,6 +14,7 @@ import pyarrow.parquet as pq
 import pytest
 
 import agendaparse
+from agendaparse import errors
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
 from agendaparse.archive.manifest import vacuum
@@ -194,7 +195,7 @@ def test_a_proxy_is_used_unless_the_host_is_exempt(server, monkeypatch):
     monkeypatch.setenv("http_proxy", server.url)
     for exempt, body in [("", b"Through the proxy"), (f"127.0.0.1:{server.server_port}", b"Direct")]:
         monkeypatch.setenv("no_proxy", exempt)
-        assert fetch(url, "a.pdf").read() == body
+        assert fetch(url, "a.pdf")[0].read() == body
 
 
 def echo(header):
@@ -210,7 +211,7 @@ def test_only_the_proxy_gets_its_login(server, monkeypatch):
     }  # fmt: skip
     monkeypatch.setenv("http_proxy", server.url.replace("http://", "ann:sesame@"))
     monkeypatch.setenv("no_proxy", "127.0.0.1")
-    assert [fetch(f"{proxied}/{path}", "a").read() for path in ("a", "moved")] == [b"ann:sesame", b""]
+    assert [fetch(f"{proxied}/{path}", "a")[0].read() for path in ("a", "moved")] == [b"ann:sesame", b""]
 
 
 def test_a_tunnel_is_opened_with_the_login(server, monkeypatch):
@@ -244,7 +245,7 @@ def test_an_unusable_proxy_is_named_but_not_quoted(server, monkeypatch, value):
 def test_a_login_in_netrc_goes_only_to_its_machine(server, tmp_path, entry, in_url, sent):
     (tmp_path / "netrc").write_text(f"{entry} login ann password sesame\n", "utf8")
     server.replies["/a"] = [echo("Authorization")]
-    assert fetch(server.url.replace("//", f"//{in_url}") + "/a", "a").read() == sent
+    assert fetch(server.url.replace("//", f"//{in_url}") + "/a", "a")[0].read() == sent
 
 
 @pytest.mark.parametrize("pattern", ["Môr 5/Minutes *.txt", "M%C3%B4r%205/Minutes%20*.txt", "*/* May.txt"])
@@ -284,7 +285,7 @@ def test_a_login_in_a_url_is_used_and_not_stored(batch, private_site, tmp_path):
 @pytest.mark.parametrize("is_killed", [False, True])
 def test_the_next_run_takes_passwords_out_of_an_archive(server, batch, private_site, tmp_path, monkeypatch, is_killed):
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(input_files, "_LOGIN", re.compile("(?!)"))
+        earlier_release.setattr(errors, "_LOGIN", re.compile("(?!)"))
         batch(*private_site, "/open.pdf")
         server.url = server.plain_url
         batch("/open.pdf")
@@ -301,6 +302,24 @@ def test_the_next_run_takes_passwords_out_of_an_archive(server, batch, private_s
     assert rows["copy.pdf"]["duplicate_of"] == rows["a.pdf"]["id"]
     assert [rows[name]["status"] for name in ("a.pdf", "b.pdf", "open.pdf")] == ["parsed"] * 3
     assert len(table(open_store(tmp_path / "archive"), "files")) == len(rows)
+
+
+def test_a_password_that_looks_like_a_port_is_not_quoted(server):
+    (found,) = find([server.url.replace("//", "//ann:sesame/1@") + "/a.pdf"])
+    assert found.reason == "unreadable"
+    assert "sesame" not in repr(found)
+
+
+def test_a_token_is_taken_out_of_stored_results_and_their_links(server, batch, tmp_path, monkeypatch):
+    server.replies = {"/page.html": [reply(body=(FIXTURES / "forms/pages/publisher.html").read_bytes())]}
+    plain_url, server.url = server.url, server.url.replace("//", f"//{SECRET}@")
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(errors, "_LOGIN", re.compile("(?!)"))
+        batch("/page.html", parser="tests.batch.parsers:keeping_logins", engine="local", workers=1)
+    assert folders_with_secret(tmp_path / "archive") >= {"tables", "packs"}
+    summary, rows = batch("/page.html")
+    assert (summary.skipped, rows["page.html"]["url"]) == (1, f"{plain_url}/page.html")
+    assert not folders_with_secret(tmp_path / "archive")
 
 
 def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch, tmp_path):

@@ -427,7 +427,7 @@ class Archive(ArchiveResult):
             raise SourceError(f"The archive has no pack {sha256!r}.", remedy=remedy)
         for row in files:
             try:
-                file = open_source(fetch(row["source"], row["name"]))
+                file = open_source(fetch(row["source"], row["name"])[0])
             except SourceError:
                 continue
             if file.sha256 == sha256:

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Unpack
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.errors import MissingExtraError
+from agendaparse.errors import MissingExtraError, without_login
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
 from agendaparse.utils.arguments import check_option_names, checks_types, wrong_type
@@ -108,7 +108,6 @@ def run_batch(
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
         from agendaparse.archive.councillors.reading import read_councillors
-        from agendaparse.archive.inputs.files import without_login
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup

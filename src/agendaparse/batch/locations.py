@@ -6,11 +6,12 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from agendaparse.archive.inputs.files import address, without_login
+from agendaparse.archive.inputs.files import address
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.writing.locations import time_added
+from agendaparse.errors import without_login
 
 
 class ArchivedFile(NamedTuple):

@@ -1,45 +1,58 @@
-"""Take the logins out of the URLs that releases before 0.22 stored in the table `files`."""
+"""Take the logins out of the URLs that releases before 0.22 stored."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 
 import pyarrow as pa
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.inputs.files import without_login
-from agendaparse.archive.storage.folder import staged_name
+from agendaparse.archive.storage.compression import compress
+from agendaparse.archive.storage.folder import DamagedArchiveError, json_name, staged_name, stored_results
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, sweep, vacuum
-from agendaparse.archive.writing.writer import remove_files, rewrite_chunks, select_files
+from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.writer import remove_files, rewrite_parts, select_files
 from agendaparse.batch.jobs import file_id
 from agendaparse.batch.locations import archived_files
 from agendaparse.batch.unlisted_results import replaced_files
 from agendaparse.batch.work import read_staged
+from agendaparse.errors import without_login
 from agendaparse.tabular.collect import Row
+from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.rows import to_arrow
 
 
 def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
-    """Rewrite the rows that have a password, and delete their old copies. It can be repeated after a kill."""
+    """Rewrite the results and rows that have a login, and delete their old copies. It can be repeated after a kill."""
     store = catalogue.store
     for outcome in read_staged(store).values():
         if without_login(outcome.job.source) != outcome.job.source:
             store.remove(staged_name(outcome.job.id))
     files = (*archived_files(catalogue), *replaced_files(catalogue))
-    exposed = (file for file in files if without_login(file.source) != file.source)
+    exposed = [file for file in files if without_login(file.source) != file.source]
     new_ids = {file.id: file_id(without_login(file.source), file.pack) for file in exposed}
     if not new_ids:
         return catalogue
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import
 
+    packs = {file.pack for file in exposed}
+    for name in [json_name(pack, version) for pack, version in stored_results(store) if pack in packs]:
+        with suppress(DamagedArchiveError):
+            result = store.read_pack(name)
+            if (url := result.source.url or "") != without_login(url):
+                store.write(name, compress(with_url(result, url).to_json()), flush=True)
+
     def cleaned(row: Row) -> Row:
-        texts = {column: row[column] and without_login(row[column]) for column in ("source", "message")}
-        if row["name"] and f"://{row['name']}" in row["source"]:  # a URL without a path is named after its host
-            texts["name"] = row["name"].rpartition("@")[2]
-        return row | texts | {column: new_ids.get(row[column], row[column]) for column in ("id", "duplicate_of")}
+        changes: Row = {name: without_login(row[name]) for name in ("source", "message", "url") if row.get(name)}
+        if row.get("documents"):
+            changes["documents"] = list(map(cleaned, row["documents"]))
+        if f"://{row.get('name')}" in (row.get("source") or ""):  # a URL without a path is named after its host
+            changes["name"] = row["name"].rpartition("@")[2]
+        return row | changes | {name: new_ids[row[name]] for name in ("id", "duplicate_of") if row.get(name) in new_ids}
 
     def change(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
-        return {**tables, "files": to_arrow("files", list(map(cleaned, tables["files"].to_pylist())))}
+        return {name: to_arrow(name, list(map(cleaned, table.to_pylist()))) for name, table in tables.items()}
 
     # A file that was also found with another login, or with none, would have two rows with one id.
     found = select_files(catalogue, is_in("id", [*new_ids, *new_ids.values()]))
@@ -48,8 +61,8 @@ def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
     remove_files(store, {row["id"] for row in rows}.difference(kept.values()), run)
 
     catalogue = load_catalogue(store)
-    chunks = select_files(catalogue, is_in("id", new_ids) | is_in("duplicate_of", new_ids))
-    rewrite_chunks(catalogue, chunks, change, run)
+    with_urls = [name for name, table in TABLES.items() if {"url", "documents"}.intersection(table.schema.names)]
+    rewrite_parts(catalogue, catalogue.chunks, with_urls, change, run)
     remove_indexes(store)
     catalogue = load_catalogue(store)
     sweep(store, catalogue)

@@ -293,7 +293,7 @@ class KnownFiles:
             self.parsed.add(row["id"])
             if _has_ocr(row["version"]) and not is_partial(row):
                 self.whole.add(row["id"])
-        if is_older(_without_options(row["version"]), _without_options(self._version) or ""):
+        if is_older(row["version"], self._version.partition("+")[0]):
             self.from_older_parser.add(row["id"])
 
     def _missing_option(self, row: Mapping[str, Any]) -> str | None:
@@ -395,11 +395,6 @@ def corrected_papers(catalogue: Catalogue) -> set[str]:
     """Return the hashes of the papers whose stored result has corrections."""
     rows = (row for part in read_parts(catalogue, "files", ("pack", "version")) for row in part.to_pylist())
     return {row["pack"] for row in rows if mark_in(row["version"], CORRECTED)}
-
-
-def _without_options(version: str | None) -> str | None:
-    """The parser's own version, without "+ocr" and the mark of corrections."""
-    return version and version.partition("+")[0]
 
 
 def version_numbers(version: str) -> tuple[int, ...]:

@@ -15,7 +15,6 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.inputs.files import without_login
 from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
 from agendaparse.archive.removal import remove_rows
@@ -30,7 +29,7 @@ from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, l
 from agendaparse.batch.unlisted_results import unlisted_files
 from agendaparse.batch.work import read_staged
 from agendaparse.display.view import DisplayPart
-from agendaparse.errors import SourceError, UsageError
+from agendaparse.errors import SourceError, UsageError, without_login
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
 

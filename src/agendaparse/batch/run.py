@@ -39,6 +39,8 @@ from agendaparse.archive.storage.manifest import (
 from agendaparse.archive.storage.profiles import store_profile, stored_profiles
 from agendaparse.archive.storage.recovery import complete_records
 from agendaparse.archive.syncing import delete_repeats
+from agendaparse.archive.writing.locations import update_locations
+from agendaparse.archive.writing.writer import remove_files, set_council
 from agendaparse.batch.councillors import store_list
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
@@ -52,7 +54,7 @@ from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.repair import Repair, broken_parts
 from agendaparse.batch.supervisor import Killed, latest_heartbeats
 from agendaparse.batch.unfinished import count_unfinished
-from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
+from agendaparse.batch.work import commit, link, process, read_staged, write
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
@@ -347,12 +349,12 @@ class BatchRun:
     def _update_stored_files(self, plan: Planner) -> None:
         """Make the changes to `files` that need no parse."""
         if plan.superseded and not self._stop.is_set():
-            self._engine.submit(remove_failures, self._setup, plan.superseded).result()
+            self._engine.submit(write, self._setup, remove_files, plan.superseded).result()
         if plan.reassigned and not self._stop.is_set():
-            self._engine.submit(reassign, self._setup, plan.reassigned).result()
+            self._engine.submit(write, self._setup, set_council, plan.reassigned, self._setup.council).result()
             self._summary.reassigned = len(plan.reassigned)
         if (plan.moved or plan.restored) and not self._stop.is_set():
-            self._engine.submit(relocate, self._setup, plan.moved, plan.restored).result()
+            self._engine.submit(write, self._setup, update_locations, plan.moved, plan.restored).result()
             self._summary.moved = len(plan.moved)
 
     def _store_corrections(self, catalogue: Catalogue, *, reset: bool) -> dict[str, str]:

@@ -8,20 +8,18 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from importlib import import_module
-from typing import TYPE_CHECKING, Any, TypeVar
+from pkgutil import resolve_name
+from typing import TYPE_CHECKING, TypeVar
 
 from agendaparse.archive.identities import aliases_of
-from agendaparse.archive.inputs.files import without_login
-from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
+from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.urls import with_url
-from agendaparse.archive.writing.writer import remove_files, set_council, write_chunk
+from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.ocr_budget import OcrBudget
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
@@ -91,10 +89,10 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
-        file, url = fetch_with_url(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
+        file, url = fetch(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
         budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
         with monitoring_ocr(budget):
-            pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
+            pack = resolve_name(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
         pack = with_url(pack, job.source, url)
         data = compress(pack.to_json())
     except AnswersNeeded as needed:
@@ -111,7 +109,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         if fuller is None:
             setup.store.write(name, data)
         outcome = parsed_outcome(job, setup, version, fuller or pack)
-    outcome = _with_measurements(outcome, attempt, time.monotonic() - started)
+    outcome = replace(outcome, attempts=attempt, seconds=round(time.monotonic() - started, 3), peak_mb=_peak_mb())
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome
 
@@ -129,25 +127,10 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
             row["json"] = json_name(outcome.job.pack, outcome.version)
             row["council"] = setup.council
         rows.append(row)
-    lost = _write(setup, write_chunk, chunk, rows, replaces)
+    lost = write(setup, write_chunk, chunk, rows, replaces)
     for outcome in outcomes:
         setup.store.remove(staged_name(outcome.job.id))
     return lost
-
-
-def reassign(setup: Setup, files: list[str]) -> None:
-    """Set the user's council on stored papers, without parsing them again."""
-    _write(setup, set_council, files, setup.council)
-
-
-def remove_failures(setup: Setup, files: list[str]) -> None:
-    """Remove the rows of files that could not be read before, and have now been."""
-    _write(setup, remove_files, files)
-
-
-def relocate(setup: Setup, moved: dict[str, str], restored: list[str]) -> None:
-    """Record that files were moved, or were put back over the ones that had replaced them."""
-    _write(setup, update_locations, moved, restored)
 
 
 def link(setup: Setup) -> int:
@@ -157,7 +140,7 @@ def link(setup: Setup) -> int:
     state = LinkState.load(setup.store)
     if state.updated(catalogue.chunks_with("files"), aliases, setup.council) == state:
         return catalogue.rows("links")
-    return _write(setup, partial(update_links, aliases=aliases, council=setup.council))
+    return write(setup, partial(update_links, aliases=aliases, council=setup.council))
 
 
 def hash_files(found: list[FoundFile], seconds: float) -> list[str | SourceError]:
@@ -193,13 +176,12 @@ def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Ou
             job, "failed", reason=found.reason, message=found.message, remedy=remedy, form=found.kind, left=True
         )
     if error is not None:
-        message = without_login(str(error))
-        return Outcome(job, "failed", reason=failure_reason(error), message=message, remedy=error.remedy)
+        return Outcome(job, "failed", reason=failure_reason(error), message=str(error), remedy=error.remedy)
     remedy = found.remedy or "Check that the file exists and opens. If it does, unpack or copy it and run again."
     return Outcome(job, "failed", reason=found.reason, message=found.message, remedy=remedy)
 
 
-def _write(setup: Setup, function: Callable[..., T], *args: object) -> T:
+def write(setup: Setup, function: Callable[..., T], *args: object) -> T:
     """Call `function(store, *args, run)` in the child. Ctrl-C lets it finish, so that finished files are kept."""
     return _supervisor(setup).call(function, setup.store, *args, setup.run, budget=_UNBOUNDED, interruptible=False)
 
@@ -223,18 +205,14 @@ def _unread_images(pack: AgendaPack) -> int:
     return sum(diagnostic.counts["unread"] for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME)
 
 
-def _count_rejected_readings(pack: AgendaPack) -> int:
-    qualities = (section.quality for section in pack.sections if section.quality)
-    return sum("model-rejected" in quality.reasons for quality in qualities)
-
-
 def parsed_outcome(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
     """Return the outcome for a file that has a result."""
     form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
+    rejected = sum("model-rejected" in section.quality.reasons for section in pack.sections if section.quality)
     outcome = Outcome(
         job, "parsed", version, pages=pack.source.page_count, form=form,
         needs_review=None if pack.quality is None else pack.quality.needs_review,
-        unmatched=unmatched_in(pack, setup.profile), model_rejected=_count_rejected_readings(pack),
+        unmatched=unmatched_in(pack, setup.profile), model_rejected=rejected,
     )  # fmt: skip
     if unread := [diagnostic.message for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME]:
         return replace(outcome, partial=True, message=" ".join(unread), remedy=_REMEDIES["timeout"])
@@ -244,17 +222,13 @@ def parsed_outcome(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Ou
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
-    reason, message = failure_reason(error), without_login(str(error))
+    reason, message = failure_reason(error), str(error)
     if isinstance(error, NotAPdfError) and error.kind is not None:
         return Outcome(job, "failed", setup.version, reason, message, error.remedy, form=error.kind, left=True)
     if isinstance(error, AgendaParseError):
         return Outcome(job, "failed", setup.version, reason, message, error.remedy)
     logger.error("%r could not be parsed", job.name, exc_info=error)
     return Outcome(job, "failed", setup.version, reason, f"{type(error).__name__}: {message}", _REMEDIES[reason])
-
-
-def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcome:
-    return replace(outcome, attempts=attempt, seconds=round(seconds, 3), peak_mb=_peak_mb())
 
 
 def _with_hash(job: Job, sha: str) -> Job:
@@ -270,8 +244,3 @@ def _peak_mb() -> int | None:
 
     used = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     return int(used >> 20) if sys.platform == "darwin" else int(used >> 10)
-
-
-def _import_parser(name: str) -> Any:
-    module, _, function = name.partition(":")
-    return getattr(import_module(module), function)

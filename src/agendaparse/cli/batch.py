@@ -13,7 +13,7 @@ from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls
-from agendaparse.errors import NOTHING_READ
+from agendaparse.errors import NOTHING_READ, without_login
 from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.utils.plurals import plural
 
@@ -109,7 +109,7 @@ def batch(
             reset_corrections=reset_corrections, restore_removed=restore_removed, councillors=councillors,
             **model_options,
         )  # fmt: skip
-        for line in _closing_lines(summary, out, council):
+        for line in _closing_lines(summary, without_login(out), council):
             typer.echo(escape_controls(line))
     if summary.interrupted:
         raise typer.Exit(130)

@@ -10,10 +10,9 @@ import fsspec
 import pytest
 from fsspec.implementations.memory import MemoryFileSystem
 
-from agendaparse.archive.inputs.files import without_login
 from agendaparse.archive.inputs.sources import digest, find
 from agendaparse.archive.storage.folder import Store
-from agendaparse.errors import SourceError
+from agendaparse.errors import SourceError, without_login
 
 pytestmark = pytest.mark.extended
 
@@ -96,16 +95,19 @@ def test_a_file_keeps_the_host_of_its_url_and_is_read_with_its_login(tmp_path, e
     assert "wrong" not in repr(refused)
 
 
-@pytest.mark.parametrize("login", ["ann:sesame", "ann@example.org:se@same", ":sesame", "ann:se/sa#me", "ann:1 2"])
+@pytest.mark.parametrize(
+    "login", ["ann:sesame", "ann@example.org:se@same", ":sesame", "ann:se/sa#me", "ann:1 2", "t0ken", "ann:1a/b"]
+)
 def test_a_login_is_taken_out(login):
     assert without_login(f"zip://a.pdf::ftp://{login}@files/a@b.zip") == "zip://a.pdf::ftp://files/a@b.zip"
+    assert str(SourceError(f"'ftp://{login}@files' is full.")) == "'ftp://files' is full."
 
 
 @pytest.mark.parametrize(
     "source",
     [
         "abfs://papers@account.example/a.pdf",
-        "sftp://ann@files:22/a@b.pdf",
+        "sftp://files:22/a@b.pdf",
         "http://[::1]:80/a@b.pdf",
         "https://files/a?to=c:d@e",
         "s3://arn:aws:s3:eu:1:accesspoint/a@b.pdf",
@@ -113,5 +115,5 @@ def test_a_login_is_taken_out(login):
         "file://C:\\a@b.pdf",
     ],
 )
-def test_an_address_without_a_password_is_unchanged(source):
+def test_an_address_without_a_login_is_unchanged(source):
     assert without_login(source) == source

@@ -110,7 +110,7 @@ def test_zip_files_are_listed(folder):
     found = [one for one in find([str(folder)]) if one.source.startswith("zip://")]
     assert [one.name for one in found] == ["a.pdf", "z.pdf", "readme.txt"]
     assert digest(found[0]) == hashlib.sha256(b"a").hexdigest()
-    content = fetch(found[0].source, found[0].name)
+    content, _ = fetch(found[0].source, found[0].name)
     assert (content.read(), content.name) == (b"a", "a.pdf")
 
 
@@ -184,7 +184,7 @@ def contents(*given: object) -> list[tuple[str, bytes]]:
 
 
 def read(found: sources.Found) -> bytes:
-    content = fetch(found.source, found.name)
+    content, _ = fetch(found.source, found.name)
     return Path(content).read_bytes() if isinstance(content, str) else content.read()
 
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import io
 import math
 import os
-import re
 import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -22,7 +21,6 @@ from typing import Any, BinaryIO, Final
 from urllib.parse import unquote_to_bytes
 
 from agendaparse.errors import SourceError
-from agendaparse.readers.containers import BROKEN
 from agendaparse.utils.extras import install_command
 
 MAX_FILE_BYTES: Final = 1 << 30
@@ -35,8 +33,6 @@ MIN_RANGED_BYTES: Final = 32 << 20
 _RANGE_BYTES: Final = 1 << 20
 _LOCAL: Final = "file://"
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
-# The second form of password has a "/", "?" or "#" that was not escaped. It is neither a port nor part of an ARN.
-_LOGIN: Final = re.compile(r"(?<=://)(?<!zip://)(?<!file://)[^/?#:\[]*:(?:[^/?#]*|[^\d:/][^:@]*)@")
 
 
 def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
@@ -88,11 +84,6 @@ def list_files(
                 on_error(info["name"], error)
 
 
-def without_login(text: str) -> str:
-    """Take the user name and password out of each URL in a text that has both."""
-    return _LOGIN.sub("", text)
-
-
 def address(path: str) -> str:
     """The address of an absolute local path."""
     try:
@@ -138,7 +129,7 @@ def opened(source: str, seconds: float = DOWNLOAD_SECONDS) -> Iterator[BinaryIO]
         seconds: The time limit for a download.
 
     Raises:
-        SourceError: It cannot be opened.
+        SourceError: It cannot be opened or read.
     """
     with _as_source_errors(source):
         if source.startswith("zip://"):
@@ -148,8 +139,14 @@ def opened(source: str, seconds: float = DOWNLOAD_SECONDS) -> Iterator[BinaryIO]
         elif "://" not in source or _is_encoded_path(source):
             with open(_path(source), "rb") as file:
                 yield file
+        elif is_web(source):
+            with TemporaryFile() as copy:
+                web_client().download(source, copy, seconds, MAX_FILE_BYTES)
+                copy.seek(0)
+                yield copy
         else:
-            with _downloaded(source, seconds) if is_web(source) else _open_remote(source) as remote:
+            filesystem, path = filesystem_of(source)  # `fsspec.open` would treat "[" in a name as a glob
+            with filesystem.open(path, "rb") as remote:
                 yield remote
 
 
@@ -166,31 +163,15 @@ def opened_zip(source: str, seconds: float = DOWNLOAD_SECONDS) -> Iterator[zipfi
 
 @contextmanager
 def _as_source_errors(source: str) -> Iterator[None]:
-    """Report a file that is missing or a damaged zip file as a `SourceError`, which does not stop a batch."""
+    """Report a failure to open or read a file as a `SourceError`, which does not stop a batch."""
     try:
         yield
+    except SourceError:
+        raise
     except OSError as error:
         raise SourceError.for_path(source, error) from error
-    except (*BROKEN, KeyError) as error:  # KeyError: the zip file no longer has the member
+    except Exception as error:  # each filesystem and compression library has its own exceptions
         raise SourceError(f"{source!r} could not be read: {error}.") from error
-
-
-def _open_remote(source: str) -> Any:
-    try:
-        filesystem, path = filesystem_of(source)  # `fsspec.open` would treat "[" in a name as a glob
-        return filesystem.open(path, "rb")
-    except OSError:
-        raise
-    except Exception as error:  # each filesystem has its own exceptions
-        raise SourceError(f"{source!r} could not be read: {error}.") from error
-
-
-@contextmanager
-def _downloaded(url: str, seconds: float) -> Iterator[BinaryIO]:
-    with TemporaryFile() as file:
-        web_client().download(url, file, seconds, MAX_FILE_BYTES)
-        file.seek(0)
-        yield file
 
 
 def _open_web_zip(url: str, seconds: float) -> BinaryIO:

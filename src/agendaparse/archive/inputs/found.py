@@ -11,12 +11,8 @@ from pathlib import Path, PurePosixPath
 from typing import Final
 from urllib.parse import unquote
 
-from agendaparse.archive.inputs.files import (
-    DOWNLOAD_SECONDS,
-    opened,
-    without_login,
-)
-from agendaparse.errors import SourceError, failure_reason
+from agendaparse.archive.inputs.files import DOWNLOAD_SECONDS, opened
+from agendaparse.errors import SourceError, failure_reason, without_login
 from agendaparse.readers import FORMS
 from agendaparse.readers.source import HEAD_SIZE, identify, readable_name
 

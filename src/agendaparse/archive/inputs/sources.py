@@ -41,7 +41,7 @@ from agendaparse.errors import DownloadTimeoutError, SourceError
 from agendaparse.readers.source import decode, readable_name
 from agendaparse.utils.paths import expand_home
 
-__all__ = ["FoundFile", "decode_list", "digest", "fetch", "fetch_with_url", "find", "listed_sources"]
+__all__ = ["FoundFile", "decode_list", "digest", "fetch", "find", "listed_sources"]
 
 _READ_BYTES: Final = 1 << 20
 
@@ -107,17 +107,11 @@ class _NamedBytes(BytesIO):
     name: str = ""
 
 
-def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> str | BinaryIO:
-    """Return an input for `parse`: the path of a local file, or else the content as a file object called `name`.
+def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> tuple[str | BinaryIO, str | None]:
+    """Return an input for `parse`, and the URL that a file on the web came from after redirects.
 
-    Raises:
-        SourceError: As for `digest`.
+    The input is the path of a local file, or else a file object called `name`. Errors are as for `digest`.
     """
-    return fetch_with_url(source, name, seconds)[0]
-
-
-def fetch_with_url(source: str, name: str, seconds: float) -> tuple[str | BinaryIO, str | None]:
-    """As `fetch`, but also return the URL that a file on the web came from after redirects."""
     if "://" not in source:
         return source, None
     content = _NamedBytes()
@@ -136,20 +130,13 @@ def _read_blocks(source: str, seconds: float) -> Iterator[bytes]:
     deadline = time.monotonic() + seconds
     is_remote = "://" in source.removeprefix("zip://")
     with opened(source, seconds) as file:
-        while block := _read_block(file, source):
+        while block := file.read(_READ_BYTES):
             size += len(block)
             if size > MAX_FILE_BYTES:
                 raise SourceError(f"{source!r} is larger than {MAX_FILE_BYTES >> 20} MB.")
             if is_remote and time.monotonic() > deadline:
                 raise DownloadTimeoutError.after(source, seconds)
             yield block
-
-
-def _read_block(file: BinaryIO, source: str) -> bytes:
-    try:
-        return file.read(_READ_BYTES)
-    except Exception as error:  # each filesystem and compression library has its own exceptions
-        raise SourceError(f"{source!r} could not be read: {error}.") from error
 
 
 def _glob(pattern: str) -> Iterator[FoundFile]:

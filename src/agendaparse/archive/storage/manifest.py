@@ -266,7 +266,7 @@ def sweep(store: Store, catalogue: Catalogue, *, keep_file_lists: bool = False) 
 def delete_stale_records(catalogue: Catalogue) -> None:
     """Delete the recovery records of deleted chunks. The caller must hold the lock, and no manifest may be lost."""
     stale = chunks_with_records(catalogue.store).difference(catalogue.chunks, catalogue.replaced)
-    _delete(catalogue.store, map(recovery_name, filter(is_chunk_name, stale)))
+    _delete(catalogue.store, [recovery_name(chunk) for chunk in stale if is_chunk_name(chunk)])
 
 
 def vacuum(store: Store, catalogue: Catalogue) -> int:
@@ -316,12 +316,10 @@ def read_manifest(store: Store, chunk: str) -> Manifest | None:
     return _decode(store, name, store.read(name)) if store.exists(name) else None
 
 
-def _delete(store: Store, names: Iterable[str]) -> int:
-    count = 0
+def _delete(store: Store, names: Collection[str]) -> int:
     for name in names:
         store.remove(name)
-        count += 1
-    return count
+    return len(names)
 
 
 def _decode(store: Store, name: str, data: bytes) -> Manifest:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.archive.inputs.files import without_login
+from agendaparse.errors import without_login
 from agendaparse.models import AgendaItem, AgendaPack
 from agendaparse.readers.html.links import resolved
 
@@ -15,11 +15,11 @@ def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> Ag
     """
     if "://" not in source or source.startswith(("zip://", "file://")):
         return pack
-    url, base = without_login(source), without_login(redirected or source)
+    url, base = without_login(source), redirected or source
     agenda = tuple(_with_full_links(item, base) if item.documents else item for item in pack.agenda)
     return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url}), "agenda": agenda})
 
 
 def _with_full_links(item: AgendaItem, base: str) -> AgendaItem:
-    links = tuple(link.model_copy(update={"url": resolved(link.url, base)}) for link in item.documents)
+    links = tuple(link.model_copy(update={"url": without_login(resolved(link.url, base))}) for link in item.documents)
     return item.model_copy(update={"documents": links})
