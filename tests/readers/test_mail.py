@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from email.message import EmailMessage
 
 import pytest
 
@@ -13,6 +12,7 @@ from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers import read
 from agendaparse.readers.mail import is_mail, open_mail
 from agendaparse.readers.source import open_source
+from tests.readers.mails import mail
 from tests.readers.pdf.build import pdf_of, text
 
 pytestmark = pytest.mark.extended
@@ -37,15 +37,6 @@ LINES = [
 ]
 MINUTES = pdf_of("".join(text(line, y=700 - 30 * index) for index, line in enumerate(LINES)))
 PICTURE = b"\x89PNG\r\n\x1a\n" + bytes(40)
-
-
-def mail(body: str = "Please find the papers attached.", **files: bytes) -> EmailMessage:
-    message = EmailMessage()
-    message["From"], message["To"], message["Subject"] = "clerk@x.example", "members@x.example", "Papers"
-    message.set_content(body)
-    for name, data in files.items():
-        message.add_attachment(data, "application", "octet-stream", filename=name)
-    return message
 
 
 def test_one_attachment():

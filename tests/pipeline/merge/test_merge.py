@@ -13,7 +13,7 @@ from agendaparse.models import AgendaPack
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.matching.papers import agenda, minutes, report
-from tests.readers.test_mail import mail
+from tests.readers.mails import mail
 
 NAME = "brackenshire-scrutiny"
 SHORT_AGENDA = b"# Elmbury Council\n\n## Cabinet\n\n7 March 2031\n\n## Agenda\n\n1. Apologies\n2. Minutes\n3. Budget\n"
