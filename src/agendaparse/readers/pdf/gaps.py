@@ -64,7 +64,9 @@ def trimmed_box(part: Part, characters: TextPage, to_page: Matrix) -> Box:
         return box
     low, high = (last_ink, first_ink) if run.rotation in (180, 270) else (first_ink, last_ink)
     if run.rotation in (0, 180):
-        return new_box((max(box.x0, left_of(to_page, low)), box.top, min(box.x1, right_of(to_page, high)), box.bottom))
+        x0, top, x1, bottom = box
+        left, right = left_of(to_page, low), right_of(to_page, high)
+        return new_box((left if left > x0 else x0, top, right if right < x1 else x1, bottom))  # faster than `max`
     top, bottom = box_of(to_page, low).top, box_of(to_page, high).bottom
     return Box(box.x0, max(box.top, top), box.x1, min(box.bottom, bottom))
 
