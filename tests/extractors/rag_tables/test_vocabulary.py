@@ -79,3 +79,11 @@ def test_no_other_file_lists_the_colours_or_the_discs():
 @pytest.mark.parametrize("words", [["Overdue", "Slightly behind", "On track"], ["🟥", "🟩"], ["Coch", "Gwyrdd"]])
 def test_headings_need_no_english_colour(words):
     assert len(read_tables(*printed("heading", words))[0][0].rows) == len(words)
+
+
+def test_a_table_that_was_refused_is_read_again_with_other_words():
+    items = printed("cell", ["Becalmed"] * 4)
+    assert not read_tables(*items)[0]
+    with using(PROFILE):
+        (found,), _ = read_tables(*items)
+    assert [row.status for row in found.rows] == ["amber"] * 4

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from weakref import WeakKeyDictionary
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
@@ -38,11 +39,15 @@ from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import group_status, stated_status
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.typed_rows import LISTED
+from agendaparse.grammar.vocabulary import Vocabulary, active
 
 _ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
 _OF_WHOLE_ROW: tuple[ColumnRole, ...] = ("status", "direction")
 _PER_PERIOD: tuple[ColumnRole | None, ...] = ("status", "target", "actual", "direction", None)
 """Roles of the columns that are repeated for each period."""
+
+_OBJECTIONS: WeakKeyDictionary[Table, tuple[tuple[Key, Vocabulary], Objection]] = WeakKeyDictionary()
+"""Why each table is no RAG table. The choice of a paper's kind, the labelling and the checks all ask."""
 
 
 @dataclass
@@ -87,6 +92,15 @@ def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
 
 def structure_or_objection(table: Table, key: Key) -> RagStructure | Objection:
     """The structure of a RAG table, or the reason why a table is not one."""
+    context = key, active()
+    if (known := _OBJECTIONS.get(table)) and known[0] == context:
+        return known[1]
+    if isinstance(found := _read(table, key), Objection):
+        _OBJECTIONS[table] = context, found
+    return found
+
+
+def _read(table: Table, key: Key) -> RagStructure | Objection:
     if table.given:
         key = replace(key, lacks_colours=True)
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
