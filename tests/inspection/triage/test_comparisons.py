@@ -109,7 +109,7 @@ def test_control_characters_in_a_file_name_are_escaped(tmp_path):
 @pytest.mark.parametrize(
     ("council", "is_inferred", "codes"),
     [
-        ("Elmbury Annual Parish Council", False, []),
+        ("Elmbury with Ambry Parish Council", False, []),
         ("Oakshire County Council", True, []),
         ("Oakley Parish Council", False, ["minutes-missing"]),
     ],
