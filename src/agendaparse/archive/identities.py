@@ -1,49 +1,93 @@
-"""The people of an archive: which mentions are resolved together, what profiles say of them, and their ids."""
+"""The people of an archive: which mentions are resolved together, what the user says of them, and their ids."""
 
 from __future__ import annotations
 
 import hashlib
-from collections import ChainMap, Counter
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from functools import lru_cache
-from typing import Any
 
+from agendaparse.archive.councillors.listing import CouncillorList
+from agendaparse.archive.councillors.reading import term_of
+from agendaparse.archive.linking.files import rows_in
+from agendaparse.archive.linking.state import Aliases, LinkState
 from agendaparse.archive.query.persons import ArchivedPerson
+from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.grammar.names.keys import surname_of
+from agendaparse.tabular.collect import Row
 from agendaparse.tabular.names import ID_HASH_CHARS, canonical_name
 from agendaparse.tabular.people.clusters import FULLNESS, Cluster, cluster_mentions, mention_order, plain_name
 from agendaparse.tabular.people.councillors import Councillor, seat_of
 from agendaparse.tabular.people.mentions import Mention
-
-Aliases = Mapping[str, Mapping[str, str]]
-"""Council, or "" for any → a spelling → the name of the person that a profile says it is."""
+from agendaparse.utils.grouping import group_by
 
 
-def namesakes_key(row: Mapping[str, Any], aliases: Aliases, unnamed: Mapping[str, str]) -> tuple[str, str]:
-    """Return the council and surname of a row that names a person. People are resolved among the rows that share these.
+class KnownPeople:
+    """What the user's list and profiles say of people. Rows need `council` and `pack`."""
 
-    A document without a council has the one that `unnamed` gives its pack, or else is a council of its own.
-    Surnames that a profile joins count as one.
-    """
-    surname = surname_of(row["name"])
-    if aliases:
-        surname = _joined_surnames(tuple(stated_names(row["council"], aliases).items())).get(surname, surname)
-    return scope_of(row["council"], unnamed.get(row["pack"], row["pack"])), surname
+    def __init__(self, catalogue: Catalogue, state: LinkState) -> None:
+        """Read the list. The rows of a council are interpreted when it is first asked for."""
+        self.listed = CouncillorList.load(catalogue.store)
+        self.state = state
+        self._by_scope: dict[str, dict[str, Councillor]] = {}
+        self._surnames: dict[str, dict[str, str]] = {}
+        packs = set(self.listed.packs)
+        files = rows_in(catalogue, "files", "pack", "council") if packs else ()
+        self._scopes_of_packs = {self.scope(row) for row in files if row["pack"] in packs}
+
+    def scope(self, row: Row) -> str:
+        """What identifies a row's council. A paper without one may be known by its members, or else is by itself."""
+        return _scope(row["council"], self.state.unnamed_packs.get(row["pack"], row["pack"]))
+
+    def councillors(self, row: Row) -> dict[str, Councillor]:
+        """The councillors of a row's council, by `person_id`."""
+        if (scope := self.scope(row)) not in self._by_scope:
+            unnamed = self.listed.councils[""] if scope in self._scopes_of_packs else []
+            terms = map(term_of, self.listed.rows_of(row["council"] or "") or unnamed)
+            by_id = group_by(terms, lambda term: _person_id(scope, plain_name(term.name)))
+            self._by_scope[scope] = {key: Councillor(key, own[0].name, tuple(own)) for key, own in by_id.items()}
+        return self._by_scope[scope]
+
+    def councillor(self, row: Row) -> Councillor | None:
+        """The councillor whom a row's `person_id` is matched with."""
+        return self.councillors(row).get(row["person_id"])
+
+    def seat(self, row: Row) -> dict[str, str | None]:
+        """Their `party` and `ward` on its `meeting_date`."""
+        return seat_of(self.councillor(row), row["meeting_date"])
+
+    def key(self, row: Row, name: str | None = None) -> tuple[str, str]:
+        """The council and surname of a row, or of another name there. Surnames that the user joins count as one."""
+        if (scope := self.scope(row)) not in self._surnames:
+            terms = [term for one in self.councillors(row).values() for term in one.terms]
+            listed = [(term.name, form) for term in terms for form in term.spellings]
+            self._surnames[scope] = _joined_surnames([*self._stated(row).items(), *listed])
+        surname = surname_of(name or row["name"])
+        return scope, self._surnames[scope].get(surname, surname)
+
+    def resolve(self, row: Row, mentions: Iterable[Mention]) -> list[ArchivedPerson]:
+        """Return the people among the mentions that have a row's key."""
+        namesakes = [one for one in self.councillors(row).values() if self.key(row, one.name) == self.key(row)]
+        return resolve_people(mentions, self._stated(row), namesakes)
+
+    def _stated(self, row: Row) -> dict[str, str]:
+        return {**self.state.aliases.get("", {}), **self.state.aliases.get(row["council"] or "", {})}
 
 
-@lru_cache(maxsize=64)
-def _joined_surnames(stated: tuple[tuple[str, str], ...]) -> dict[str, str]:
-    """Map each surname in a profile to the first of those that the profile connects it with."""
+def known_people(catalogue: Catalogue) -> KnownPeople:
+    """Return those of a linked archive. They are read once for each snapshot."""
+    if (key := ("people",)) not in catalogue.lookup_tables:
+        catalogue.lookup_tables[key] = KnownPeople(catalogue, LinkState.load(catalogue.store))
+    found: KnownPeople = catalogue.lookup_tables[key]
+    return found
+
+
+def _joined_surnames(stated: Iterable[tuple[str, str]]) -> dict[str, str]:
+    """Map each surname in some pairs of spellings to the first of those that the pairs connect it with."""
     groups: dict[str, set[str]] = {}
     for pair in stated:
         joined = {surname for name in pair for surname in groups.get(surname_of(name), {surname_of(name)})}
         groups |= dict.fromkeys(joined, joined)
     return {surname: min(group) for surname, group in groups.items()}
-
-
-def stated_names(council: str | None, aliases: Aliases) -> Mapping[str, str]:
-    """Return what profiles say about the people of a council."""
-    return ChainMap(aliases.get(council or "", {}), aliases.get("", {}))  # type: ignore[arg-type]
 
 
 def aliases_of(council: str | None, people: Mapping[str, Iterable[str]]) -> Aliases:
@@ -93,17 +137,17 @@ def _person_ids(people: Sequence[Cluster]) -> dict[Cluster, str]:
             person.spellings, key=lambda spelling: (FULLNESS[spelling.fullness], len(spelling.name), spelling.name)
         )
         mention = fullest.mentions[0]
-        key = scope_of(mention.council, mention.citation.pack), plain_name(fullest.name)
+        key = _scope(mention.council, mention.citation.pack), plain_name(fullest.name)
         seen[key] += 1
-        ids[person] = id_of_person(*key, seen[key])
+        ids[person] = _person_id(*key, seen[key])
     return ids
 
 
-def id_of_person(scope: str, name: str, number: int = 0) -> str:
+def _person_id(scope: str, name: str, number: int = 0) -> str:
     """Return the id of one of the people of a name. Number 0 is the one on the list of councillors."""
     return hashlib.sha256(f"{scope}|{name}|{number}".encode()).hexdigest()[:ID_HASH_CHARS]
 
 
-def scope_of(council: str | None, pack: str) -> str:
+def _scope(council: str | None, pack: str) -> str:
     """Return what identifies a council: its name, or else a pack that stands for it."""
     return plain_name(council) if council else pack

@@ -18,7 +18,8 @@ from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistories, find_histories
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
-from agendaparse.archive.query.people import ArchivedPerson, find_people
+from agendaparse.archive.query.people import find_people
+from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
@@ -320,8 +321,9 @@ class Archive(ArchiveResult):
         from agendaparse.inspection.check_report import CheckReport
         from agendaparse.inspection.checks.papers import check_papers  # the checks are slow to import
 
-        unmatched = unmatched_councillors(self.tables.catalogue)
-        return CheckReport(tuple(check_papers(self)), unmatched_councillors=unmatched)
+        return CheckReport(
+            tuple(check_papers(self)), unmatched_councillors=unmatched_councillors(self.tables.catalogue)
+        )
 
     @checks_types()
     def pack(self, sha256: str) -> AgendaPack:

@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.archive.councillors.listing import CouncillorList, store_list
+from agendaparse.archive.councillors.reading import Cells
 from agendaparse.archive.councillors.unmatched import unmatched_councillors
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import (
@@ -41,7 +43,6 @@ from agendaparse.archive.storage.recovery import complete_records
 from agendaparse.archive.syncing import delete_repeats
 from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.writer import remove_files, set_council
-from agendaparse.batch.councillors import store_list
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
@@ -59,7 +60,6 @@ from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
-from agendaparse.tabular.people.councillors import Term
 
 if TYPE_CHECKING:
     from agendaparse.batch.model import WaitingFiles
@@ -199,7 +199,7 @@ class BatchRun:
         chunk: int = FILES_PER_CHUNK,
         waiting: WaitingFiles[Any] | None = None,
         sources: Sequence[str] = (),
-        councillors: dict[str, list[Term]] | None = None,
+        councillors: dict[str, list[Cells]] | None = None,
     ) -> None:
         """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need.
 
@@ -284,9 +284,12 @@ class BatchRun:
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
-                if self._councillors:
-                    store_list(self._councillors, self._setup, {file.source for file in found}, self._link)
-                self._summary.links = self._link()
+                if self._councillors and "" in self._councillors:
+                    self._engine.submit(link, self._setup).result()  # this decides the councils of the papers
+                    store_list(self._councillors[""], store, {file.source for file in found}, self._setup.council)
+                elif self._councillors:
+                    CouncillorList(self._councillors).save(store)
+                self._summary.links = self._engine.submit(link, self._setup).result()
                 self._summarise_archive(load_catalogue(store))
                 self._summary.unmatched_entries = (
                     self._unmatched.entries if self._setup.profile and not plan.skipped else ()
@@ -298,9 +301,6 @@ class BatchRun:
         if still_lost and not self._summary.interrupted:
             self._lost.report(still_lost, self._progress.note)
         return self._summary
-
-    def _link(self) -> int:
-        return int(self._engine.submit(link, self._setup).result())
 
     def _repair(self, found: Iterable[FoundFile], *, may_drop: bool) -> Iterable[FoundFile]:
         """Restore what is missing or damaged. Return the input files, since a repair uses up their iterator."""

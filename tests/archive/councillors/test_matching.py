@@ -84,9 +84,31 @@ def test_an_officer_or_a_visitor_is_not_their_namesake(tmp_path, entry):
 
 
 @pytest.mark.parametrize(
+    ("entry", "party"),
+    [
+        ("Also present: County Councillor Ash", None),
+        ("Also present: Parish Councillor A Ash", None),
+        ("Apologies: Mr A Ash (Head of Finance)", None),
+        ("Apologies: PC A Ash", None),
+        ("Also present: County Councillor Ann Ash", "Tide"),
+        ("Also present: District Councillor Ash", "Tide"),
+        ("Also present: Ward Councillor Ash", "Tide"),
+        ("Apologies: Mrs A Ash (Leader of the Council)", "Tide"),
+        ("Apologies: Mrs A Ash (Cabinet Member for Finance)", "Tide"),
+    ],
+)
+def test_at_a_district_a_visitor_with_a_members_surname_has_no_party(tmp_path, entry, party):
+    assert parties(with_list(tmp_path, [held("March", f"{OTHERS}Di Fir\n\n{entry}")], ANN)) == [party]
+
+
+@pytest.mark.parametrize(
     ("council", "listed", "party"),
     [
         ("Quillby District Council", "Quillby", "Tide"),
+        ("Quillby Council", "Quillby Metropolitan Borough Council", "Tide"),
+        ("Quillby City Council", "Quillby, City of", "Tide"),
+        ("Quillby District Council", "Quillby County Council", None),
+        ("Quillby District Council", "North Quillby", None),
         ("Quillby Town Council", "Quillby", None),
         ("Quillby District Council", "Quillby Town Council", None),
     ],

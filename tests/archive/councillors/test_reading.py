@@ -5,26 +5,32 @@ import datetime as dt
 import pandas as pd
 import pytest
 
-from agendaparse.archive.councillors.reading import read_councillors
+from agendaparse.archive.councillors.reading import read_councillors, term_of
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.tabular.people.councillors import Term
 
 ZOE = Term("Zoë Ash", "Tide", "Quay", dt.date(2030, 5, 2), None, ())
 SAVED = {
     "plain": "name,party,ward,from,to\nZoë Ash,Tide,Quay,2030-05-02,\n".encode(),
+    "timestamp": "name,party,ward,from\nZoë Ash,Tide,Quay,2030-05-02T00:00:00\n".encode(),
     "title": "Councillors;;\r\n;;\r\nMember;Group;Division;Start date\r\n\r\nZoë Ash;Tide;Quay;02/05/2030".encode(
         "cp1252"
     ),
     "tabs": "Ward Name\tCouncillor Name\tParty Name\tFrom\nQuay\tCllr Zoë Ash OBE\tTide\t2 May 2030\n".encode("utf-16"),
     "two columns": "First name,Surname,Party,Ward,From,To\nZoë,Ash,Tide,Quay,2030/05/02,present\n".encode("utf-8-sig"),
     "reversed": 'Name,Party,Ward,From (d/m/y)\n"Ash, Zoë (Mayor)", Tide ,Quay,02/05/2030\nVacant,,Mill,\n'.encode(),
+    "carriage returns": "name,party,ward,from\rZoë Ash,Tide,Quay,02-May-2030\r".encode(),
     "header twice": "name|party|ward|from\nZoë Ash|Tide|Quay|2030-05-02 00:00:00\nname|party|ward|from\n".encode(),
 }
 
 
+def terms(source):
+    return {council: list(map(term_of, rows)) for council, rows in read_councillors(source).items()}
+
+
 def read(folder, data):
     (folder / "list.csv").write_bytes(data)
-    return read_councillors(folder / "list.csv")
+    return terms(folder / "list.csv")
 
 
 @pytest.mark.parametrize("form", SAVED)
@@ -37,14 +43,32 @@ def test_only_a_name_is_required(tmp_path, data):
     assert read(tmp_path, data) == {"": [Term("Ann Ash", None, None, None, None, ())]}
 
 
+@pytest.mark.parametrize(
+    ("printed", "name"),
+    [
+        ("Cllr Ann Ash M.B.E.", "Ann Ash"),
+        ("County Councillor Mrs Ann Ash, OBE, JP", "Mrs Ann Ash"),
+        ("Ann Ash BSc (Hons)", "Ann Ash"),
+        ("Ash MBE, Ann", "Ann Ash"),
+        ("Ann Ash - Leader", "Ann Ash"),
+        ("ASH Ann Mary", "Ann Mary ASH"),
+        ("MRS Ann Ash", "MRS Ann Ash"),
+        ("AM Ash", "AM Ash"),
+        ("JP Van Ash", "JP Van Ash"),
+        ("Wei Li Ma", "Wei Li Ma"),
+        ("Ma, Wei", "Wei Ma"),
+    ],
+)
+def test_a_name_loses_its_office_and_honours_and_has_the_usual_order(printed, name):
+    assert terms(pd.DataFrame({"name": [printed]}))[""][0].name == name
+
+
 def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
     columns = {"council": ["ELM BOROUGH COUNCIL"], "from": pd.to_datetime(["2030-05-02"]), "to": [pd.NaT]}
     frame = pd.DataFrame(
         {"name": ["Zoë Ash"], "party": "Tide", "ward": "Quay", "spellings": [["Z Fir", "Zo Ash"]], **columns}
     )
-    assert read_councillors(frame.set_index("name")) == {
-        "elm borough council": [ZOE._replace(spellings=("Z Fir", "Zo Ash"))]
-    }
+    assert terms(frame.set_index("name")) == {"elm borough council": [ZOE._replace(spellings=("Z Fir", "Zo Ash"))]}
 
 
 @pytest.mark.parametrize(

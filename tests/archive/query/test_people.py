@@ -7,7 +7,8 @@ import datetime as dt
 import pytest
 
 from agendaparse import UsageError
-from agendaparse.archive.query.people import ArchivedPerson, resolve_people
+from agendaparse.archive.identities import resolve_people
+from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.reader import Archive
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.tabular.citation import Citation

@@ -1,32 +1,27 @@
-"""Keep a list of councillors in an archive, and look up those of a council."""
+"""Keep a list of councillors in an archive, and find the rows for a council."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection
 from typing import Final, NamedTuple
 
 from pydantic import TypeAdapter
 
-from agendaparse.archive.identities import Aliases, id_of_person, scope_of
+from agendaparse.archive.councillors.reading import Cells, refusal
 from agendaparse.archive.linking.files import rows_in
-from agendaparse.archive.linking.state import LinkState, mark_unlinked
+from agendaparse.archive.linking.state import mark_unlinked
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.grammar.meetings.names import is_local_council
-from agendaparse.grammar.names.keys import surname_of
-from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import normalise_name, place_of
-from agendaparse.tabular.people.clusters import plain_name
-from agendaparse.tabular.people.councillors import Councillor, Term
-from agendaparse.utils.grouping import group_by
+from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.tabular.names import canonical_name, normalise_name
 
 _FILE: Final = "councillors/list.json"
+_OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal".split())
 
 
 class CouncillorList(NamedTuple):
     """The rows of a list, by the normalised name of their council. Those under "" are for the councils of `packs`."""
 
-    councils: dict[str, list[Term]]
+    councils: dict[str, list[Cells]]
     packs: tuple[str, ...] = ()
 
     @classmethod
@@ -42,66 +37,26 @@ class CouncillorList(NamedTuple):
             mark_unlinked(store)
             store.write(_FILE, data, flush=True)
 
-    def terms_of(self, council: str) -> list[Term]:
-        """The rows for a council. A place alone, such as "Elmbury", is never its town or parish council."""
-        name, place = normalise_name(council), place_of(council)
-        keys = (
-            name,
-            name.removesuffix(" council"),
-            *(() if is_local_council(council) else (f"{place} council", place)),
-        )
-        return next((self.councils[key] for key in keys if key and key in self.councils), [])
+    def rows_of(self, council: str) -> list[Cells]:
+        """The rows for a council. Either name may leave out its kind, unless that is a town or parish."""
+        name = normalise_name(council)
+        own = set(name.split())
+        shared = {key: {"council", *key.split()} for key in self.councils if key}
+        found = [key for key, words in shared.items() if words ^ own <= _OPTIONAL_WORDS and words | own in (words, own)]
+        return self.councils.get(found[0] if len(found) == 1 else name, []) if name else []
 
 
-class Councillors:
-    """Looks up councillors for rows that have `council` and `pack`. A council's are indexed on first use."""
-
-    def __init__(self, catalogue: Catalogue, unnamed: Mapping[str, str]) -> None:
-        """Read the list. `unnamed` has the council of each pack, if that is known only by its members."""
-        self.listed = CouncillorList.load(catalogue.store)
-        self._unnamed = unnamed
-        self._by_scope: dict[str, dict[str, Councillor]] = {}
-        packs = set(self.listed.packs)
-        files = rows_in(catalogue, "files", "pack", "council") if packs else ()
-        self._scopes_of_packs = {self.scope(row) for row in files if row["pack"] in packs}
-
-    def scope(self, row: Row) -> str:
-        """What identifies a row's council."""
-        return scope_of(row["council"], self._unnamed.get(row["pack"], row["pack"]))
-
-    def of_council(self, row: Row) -> dict[str, Councillor]:
-        """The councillors of a row's council, by `person_id`."""
-        if (scope := self.scope(row)) not in self._by_scope:
-            unnamed = self.listed.councils[""] if scope in self._scopes_of_packs else []
-            terms = self.listed.terms_of(row["council"] or "") or unnamed
-            listed = self._by_scope[scope] = {}
-            for key, own in group_by(terms, lambda term: id_of_person(scope, plain_name(term.name))).items():
-                listed[key] = Councillor(key, own[0].name, sum((term.spellings for term in own), ()), tuple(own))
-        return self._by_scope[scope]
-
-    def of_person(self, row: Row) -> Councillor | None:
-        """The councillor whom a row's `person_id` is matched with."""
-        return self.of_council(row).get(row["person_id"])
-
-    def namesakes(self, rows: Sequence[Row], stated: Mapping[str, str]) -> list[Councillor]:
-        """The councillors who have a surname of some rows of one council, as printed or as a profile states it."""
-        surnames = {surname_of(stated.get(plain_name(name), name)) for name in {row["name"] for row in rows}}
-        everybody = self.of_council(rows[0]).values()
-        return [one for one in everybody if not surnames.isdisjoint(map(surname_of, (one.name, *one.spellings)))]
-
-    def joining_surnames(self, aliases: Aliases, councils: Iterable[str | None]) -> Aliases:
-        """Add the list's spellings to a profile's aliases, so that `namesakes_key` joins a person's two surnames."""
-        joined = dict(aliases)
-        for council in councils:
-            terms = self.listed.terms_of(council or "") or self.listed.councils.get("", [])
-            if stated := {form: term.name for term in terms for form in term.spellings}:
-                joined[council or ""] = {**aliases.get(council or "", {}), **stated}
-        return joined
-
-
-def councillors_of(catalogue: Catalogue) -> Councillors:
-    """Return the councillors of a linked archive. They are read once for each snapshot."""
-    if (key := ("councillors",)) not in catalogue.lookup_tables:
-        catalogue.lookup_tables[key] = Councillors(catalogue, LinkState.load(catalogue.store).unnamed_packs)
-    found: Councillors = catalogue.lookup_tables[key]
-    return found
+def store_list(rows: list[Cells], store: Store, sources: Collection[str], named: str | None) -> None:
+    """Store a list for the council of some linked papers, or for the named one of several. Others keep theirs."""
+    files = list(rows_in(load_catalogue(store), "files", "source", "pack", "status", "council"))
+    packs = {row["pack"] for row in files if row["source"] in sources}
+    parsed = [row for row in files if row["pack"] in packs and row["status"] == "parsed"]
+    names = {row["council"] for row in parsed if row["council"]}
+    names = names & {canonical_name(named)} or names
+    if len(names) > 1 or not parsed:
+        problem = f"was not stored. It names no council, and the papers are of {' and '.join(sorted(names)) or 'none'}"
+        raise refusal(problem, 'Run again with --council "NAME", or add the column `council`. Nothing is parsed again.')
+    stored = CouncillorList.load(store)
+    unnamed = tuple(sorted(row["pack"] for row in parsed if not row["council"]))
+    keys = [*map(normalise_name, names), *([""] if unnamed else [])]
+    CouncillorList(stored.councils | dict.fromkeys(keys, rows), unnamed or stored.packs).save(store)

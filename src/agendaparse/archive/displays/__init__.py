@@ -13,7 +13,7 @@ from agendaparse.archive.displays.timeline import events_view, timeline_view
 from agendaparse.archive.query.frames import read_columns
 from agendaparse.archive.query.history import RagHistory, RagPoint
 from agendaparse.archive.query.meetings import ArchivedMeeting
-from agendaparse.archive.query.people import ArchivedPerson
+from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.query.row_names import cited_files
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.table_notes import note_on_table

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.archive.displays.parties import parties_of, with_parties
+from agendaparse.archive.displays.motions import parties_of
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.display import minutes_views
 from agendaparse.display.citations import citation_line
@@ -14,6 +14,7 @@ from agendaparse.display.view import (
     Entry,
     Heading,
     Line,
+    Tally,
     fold,
     labelled,
     not_shown,
@@ -33,7 +34,7 @@ def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
             for minutes, source in meeting._sets_of_minutes
         ] or _agenda(meeting, Line("No minutes of this meeting were read.", "faint"))  # fmt: skip
         parties = parties_of(meeting.tables["people"])
-        body = [with_parties(part, parties) for part in body]
+        body = [_with_parties(part, parties) for part in body]
     except SourceError as error:
         body = _agenda(meeting, Line(f"Its minutes cannot be shown. {error}", "flagged"))
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
@@ -41,6 +42,15 @@ def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
         body = list(body[0].body)
     conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
     return DisplayPart(title, [*body, *conflicts, _papers(meeting)], call="meeting.tables")
+
+
+def _with_parties(content: Content, parties: dict[str, str]) -> Content:
+    """A view whose votes know the parties of their voters."""
+    if isinstance(content, Entry) and isinstance(content.note, Tally):
+        content = content._replace(note=content.note._replace(parties=parties))
+    if isinstance(content, Entry | DisplayPart):
+        return content._replace(body=[_with_parties(part, parties) for part in content.body])
+    return content._replace(parties=parties) if isinstance(content, Tally) else content
 
 
 def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:

@@ -6,10 +6,10 @@ import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from agendaparse.archive.displays.parties import parties_of
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
 from agendaparse.display.view import OutlineLine, Tally
 from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
@@ -61,6 +61,14 @@ def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bo
             summary = _summary(item.motions, index, with_names=with_names)
             summaries[row["id"]] = summary._replace(tally=summary.tally and summary.tally._replace(parties=parties))
     return summaries
+
+
+def parties_of(mentions: TableReader) -> dict[str, str]:
+    """The party of each voter in one meeting's rows of `people`, by printed name. Namesakes must agree."""
+    known = known_people(mentions.catalogue)
+    rows = mentions.as_printed().where(record_table="votes").rows() if known.listed.councils else []
+    parties = {name: {known.seat(row)["party"] for row in own} for name, own in grouped(rows, "name").items()}
+    return {name: party for name, own in parties.items() for party in own if party and len(own) == 1}
 
 
 def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:

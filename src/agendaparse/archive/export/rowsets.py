@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.identities import Aliases
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.linking.state import Aliases
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk

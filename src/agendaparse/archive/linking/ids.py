@@ -9,10 +9,9 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.councillors.listing import Councillors
+from agendaparse.archive.identities import KnownPeople
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
 from agendaparse.tabular.names import ID_HASH_CHARS
-from agendaparse.tabular.people.councillors import seat_of
 from agendaparse.tabular.rows import with_column
 
 _OWNER: Final = r"^([^/]+/(?:minutes/\d+/items/\d+|[^/]+/\d+|meeting)).*$"
@@ -36,14 +35,14 @@ class Ids:
         matters: `item_id` → `matter_id`.
         persons: `people.id` → `person_id`.
         indicators: `rag_rows.id` → `indicator_id`.
-        councillors: The list that gives `attendance` its parties and wards.
+        people: What gives `attendance` its parties and wards.
     """
 
     items: LinkedItems
     matters: Mapping[str, str | None]
     persons: Mapping[str, str | None]
     indicators: Mapping[str, str]
-    councillors: Councillors
+    people: KnownPeople
 
     def fill(self, tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
         """Return the tables of a chunk with the ids filled in."""
@@ -64,8 +63,7 @@ class Ids:
         return filled
 
     def _with_seats(self, table: pa.Table) -> pa.Table:
-        rows = table.select(["council", "pack", "person_id", "meeting_date"]).to_pylist()
-        seats = [seat_of(self.councillors.of_person(row), row["meeting_date"]) for row in rows]
+        seats = list(map(self.people.seat, table.select(["council", "pack", "person_id", "meeting_date"]).to_pylist()))
         for column in ("party", "ward"):
             table = with_column(table, column, pa.array([seat[column] for seat in seats], pa.string()))
         return table

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Sequence
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.councillors.listing import councillors_of
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
@@ -20,8 +20,6 @@ from agendaparse.tabular.people.posts import has_outside_post, is_visitor, may_b
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings
 MAX_UNDATED: Final = dt.timedelta(days=366)  # of a term beyond somebody's mentions, where the list gives no date
-
-_ENTRY_COLUMNS: Final = ("meeting", "council", "committee", "person_id", "name", "office", "status")
 
 
 class Membership:
@@ -36,12 +34,13 @@ class Membership:
         read = tables["meetings"].where(attendance_read=True).rows("id", "pack", "council", "committee", "meeting_date")
         self._read = {row["id"]: row | {"meeting": row["id"]} for row in read if row["meeting_date"]}
         self._by_body = grouped(self._read.values(), body_of)
-        listed = tables["attendance"].as_printed().filter(is_in("status", MEMBER_STATUSES)).rows(*_ENTRY_COLUMNS)
-        self._namesakes = grouped(listed, lambda row: (row["meeting"], surname_of(row["name"])))
+        attendance = tables["attendance"].as_printed().filter(is_in("status", MEMBER_STATUSES))
+        listed = attendance.rows("meeting", "council", "committee", "person_id", "name", "office", "status")
+        self._namesakes = grouped(listed, lambda row: surname_of(row["name"]))
         known = {row["person_id"] for row in listed if row["office"] or row["status"] in ATTENDING}
         self._known = grouped((row for row in listed if row["person_id"] in known), body_of)
         self._guests: dict[str, set[str]] = {}
-        self._councillors = councillors_of(tables["members"].catalogue)
+        self._people = known_people(tables["members"].catalogue)
 
     def was_member(self, in_year: Sequence[Row], at_body: Sequence[Row], anywhere: Sequence[Row]) -> bool:
         """Whether somebody was a member of a body in one year.
@@ -51,7 +50,7 @@ class Membership:
         """
         if body_of(at_body[0]) in map(body_of, self._summons[at_body[0]["person_id"]]):
             return True
-        listed = self._councillors.of_person(at_body[0])
+        listed = self._people.councillor(at_body[0])
         at_council = (row for row in in_year if row["committee"] == row["council"])
         if listed and any(listed.may_serve(row["meeting_date"]) for row in at_council):
             return True
@@ -71,33 +70,31 @@ class Membership:
                 return len(seats) >= len(visits)
         return False
 
-    def missed(
-        self, person: Row, entries: Sequence[Row], as_member: Sequence[Row], as_visitor: Sequence[Row]
-    ) -> list[Row]:
+    def missed(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[Row]:
         """The meetings that a person belonged to, and that list neither them nor a namesake who may be them."""
-
-        def namesakes(meetings: Iterable[str]) -> set[str | None]:
-            surname = surname_of(person["name"])
-            return {row["person_id"] for meeting in meetings for row in self._namesakes[meeting, surname]}
-
         summoned = {row["meeting"] for row in self._summons[person["person_id"]] if row["role"] != "substitute"}
         listing = {row["meeting"] for row in entries}
-        missed = sorted(summoned.union(self._in_term(person, as_member, as_visitor)) - listing)
-        others = (namesakes(listing) - {None}).union(self._councillors.of_council(person))
-        return [self._read[meeting] for meeting in missed if meeting in self._read and namesakes([meeting]) <= others]
+        missed = sorted(summoned.union(self._in_term(person, entries, as_member)) - listing)
+        namesakes = self._namesakes[surname_of(person["name"])]
+        others = {
+            *self._people.councillors(person),
+            *(row["person_id"] for row in namesakes if row["meeting"] in listing),
+        }
+        doubtful = {row["meeting"] for row in namesakes if not row["person_id"] or row["person_id"] not in others}
+        return [self._read[meeting] for meeting in missed if meeting in self._read and meeting not in doubtful]
 
-    def _in_term(self, person: Row, as_member: Sequence[Row], as_visitor: Sequence[Row]) -> list[str]:
+    def _in_term(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[str]:
         """The meetings of the whole council in a person's term."""
         first, last = person["first_date"], person["last_date"]
         if not (person["person_id"] and person["council"] and first):
             return []
         whole = body_of(person | {"committee": person["council"]})
         meetings = self._by_body[whole]
+        years = set(map(body_and_year, as_member))
         terms = [(first, last)] if whole in map(body_of, as_member) else []
-        if listed := self._councillors.of_person(person):
+        if listed := self._people.councillor(person):
             terms = [(term.start or first - MAX_UNDATED, term.end or last + MAX_UNDATED) for term in listed.terms]
-        elif whole in map(body_of, as_visitor):  # then a mention may be outside their term
-            years = set(map(body_and_year, as_member))
+        elif any(body_of(row) == whole and body_and_year(row) not in years for row in entries):  # a visit is no term
             meetings = [row for row in meetings if body_and_year(row) in years]
         return [row["id"] for start, end in terms for row in meetings if start <= row["meeting_date"] <= end]
 
@@ -130,7 +127,9 @@ class Membership:
         members = self._known[body_of(entries[0])]
         by_presence = grouped(members, lambda row: row["status"] in ATTENDING).values()
         titled = sum(sum(bool(row["office"]) for row in rows) >= MIN_SHARE_TITLED * len(rows) for rows in by_presence)
-        has_own_honorific = bool(titled and _honorifics(entries) - _honorifics(members))
+        people = (filter(None, map(parse_person, {row["name"] for row in rows})) for rows in (entries, members))
+        own, usual = ({person.honorific for person in group if person.honorific} for group in people)
+        has_own_honorific = bool(titled and own - usual)
         return titled + has_own_honorific > 1 and entries[0]["person_id"] not in self._voters
 
     def _untitled_guests(self, council: str) -> set[str]:
@@ -166,11 +165,6 @@ def body_of(row: Row) -> tuple[str, str]:
 def body_and_year(row: Row) -> tuple[tuple[str, str], int | None]:
     """Return the body of a row, and the year of its meeting."""
     return body_of(row), row["meeting_date"] and row["meeting_date"].year
-
-
-def _honorifics(entries: Sequence[Row]) -> set[str]:
-    people = filter(None, map(parse_person, {row["name"] for row in entries}))
-    return {person.honorific for person in people if person.honorific}
 
 
 def _position(entry: Row) -> int:

@@ -12,6 +12,7 @@ from agendaparse.grammar.text import folded_words
 
 # The initials after the first: the "B" of "A B Ash", "A. B. Ash" or "A.B. Ash".
 _LATER_INITIALS: Final = regex.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
+_BEFORE_PLAIN_SURNAME: Final = regex.compile(r" (?=[^ -]+$)")
 
 
 @lru_cache(maxsize=8192)
@@ -25,13 +26,8 @@ def spellings_agree(a: str, b: str) -> str | None:
 
 def names_agree(a: str, b: str) -> bool:
     """Whether two spellings agree, if a double surname may also have its hyphen in only one."""
-    if _has_hyphen(a) != _has_hyphen(b):
-        a, b = (name if _has_hyphen(name) else "-".join(name.rsplit(" ", 1)) for name in (a, b))
-    return spellings_agree(a, b) is not None
-
-
-def _has_hyphen(name: str) -> bool:
-    return "-" in name.rpartition(" ")[2]
+    hyphenated = (_BEFORE_PLAIN_SURNAME.sub("-", name) for name in (a, b))
+    return bool(spellings_agree(a, b) or ("-" in a + b and spellings_agree(*hyphenated)))
 
 
 def _length_without_honorifics(name: str) -> int:

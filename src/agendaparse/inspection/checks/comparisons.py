@@ -26,10 +26,10 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.inspection.checks.approvals import YEAR, Approval, find_approvals
-from agendaparse.inspection.checks.voters import absent_voters
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.pipeline.checks.minutes import stems_and_counts
+from agendaparse.pipeline.checks.votes import absent_voters
 from agendaparse.tabular.citation import lines_of_row
 from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.utils.grouping import group_by, group_pairs
@@ -85,7 +85,7 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
         by_pack[meeting.row["pack"]].append(diagnostic)
     for pack in set(archive.tables["people"].where(record_table="votes").to_arrow("pack")["pack"].to_pylist()):
         with suppress(OSError, ValueError, KeyError):  # a damaged result must not stop the check
-            by_pack[pack] += absent_voters(archive.pack(pack))
+            by_pack[pack] += absent_voters(archive.pack(pack).minutes)
     return by_pack
 
 

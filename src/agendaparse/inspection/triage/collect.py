@@ -28,13 +28,13 @@ from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.archive.open import archive_needed
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.inspection.check_report import CheckedPaper, CheckReport, with_findings
-from agendaparse.inspection.checks.voters import absent_voters
 from agendaparse.inspection.triage.compare import Comparer
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.older_results import json_lacks
 from agendaparse.models.pack import load_json
 from agendaparse.models.seriousness import warnings_in
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries, unmatched_in
+from agendaparse.pipeline.checks.votes import absent_voters
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
@@ -272,16 +272,12 @@ def _from_pack(
         source, council, quality.needs_review, quality.reasons, quality.coverage,
         load=load, review=review, _warnings=tuple(warnings_in(pack.diagnostics)),
     )  # fmt: skip
-    unread = [
-        minutes
-        for minutes in pack.minutes
-        if not any(entry.status in ("present", "virtual") for entry in minutes.attendance)
-    ]
     findings = [
         Diagnostic(code="nobody-present", message="Nobody was read as present.", where=minutes.where)
-        for minutes in unread
+        for minutes in (pack.minutes if "field-missing" in quality.reasons else ())
+        if not any(entry.status in ("present", "virtual") for entry in minutes.attendance)
     ]
-    return with_findings(paper, [*(findings if "field-missing" in quality.reasons else ()), *absent_voters(pack)])
+    return with_findings(paper, [*findings, *absent_voters(pack.minutes)])
 
 
 def _failed(source: str, error: Exception) -> CheckedPaper:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.votes import Side, names_special_majority, outcome_by_majority
 from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.spellings import names_agree
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, Motion, Vote, VoteSide
 from agendaparse.models.minute_links import in_item
 
@@ -18,6 +19,18 @@ def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     """Yield `vote-count-mismatch`, `voter-on-two-sides` and `vote-outcome-mismatch`, in printed order."""
     for index, item in enumerate(minutes.items):
         yield from in_item(index, _check_item(item, minutes))
+
+
+def absent_voters(sets_of_minutes: Iterable[Minutes]) -> Iterator[Diagnostic]:
+    """Yield `voter-not-present` for `check`, unless nobody was read as present."""
+    for minutes in sets_of_minutes:
+        present = [entry.person.name for entry in minutes.attendance if entry.status in ("present", "virtual")]
+        votes = [motion.vote for item in minutes.items for motion in item.motions if motion.vote and present]
+        sides = ((side, vote) for vote in votes for side in (vote.ayes, vote.noes, vote.abstentions))
+        voters = {person.name: vote.where for side, vote in sides for person in side.people}
+        if absent := [name for name in voters if not any(names_agree(name, other) for other in present)]:
+            message = f"Named in a vote, but not listed as present: {', '.join(absent)}."
+            yield Diagnostic(code="voter-not-present", message=message, where=voters[absent[0]])
 
 
 def _check_item(item: MinuteItem, minutes: Minutes) -> Iterator[Diagnostic]:

@@ -21,7 +21,7 @@ from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
 from agendaparse.tabular.people.councillors import Councillor, candidates_for, stated_name
 from agendaparse.tabular.people.mentions import Mention, MergeEvidence
-from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 _Forms = Mapping[str, Sequence[str]]
 
@@ -217,11 +217,9 @@ class Cluster:
 
     def is_rival(self, listed: Cluster, spelling: _Spelling) -> bool:
         """Whether this is a member whom the list lacks, and who sat with one that it has. Lists go out of date."""
-        if self.councillor or not listed.councillor:
-            return False
+        sat_with = listed.councillor is not None and any(map(listed.councillor.may_serve, self.dates or [None]))
         own = [one for one in self.spellings if one.within_term(spelling) or not (one.dates and spelling.dates)]
-        dates = self.dates or [None]
-        return any("councillor" in one.capacities for one in own) and any(map(listed.councillor.may_serve, dates))
+        return sat_with and not self.councillor and any("councillor" in one.capacities for one in own)
 
     def evidence_of_list(self, spelling: _Spelling) -> MergeEvidence | None:
         """Return the list's evidence that a compatible spelling is this councillor. A guest's needs a given name."""
@@ -275,9 +273,7 @@ def _spellings(mentions: list[Mention], stated: Mapping[str, str], listed: Seque
     for mention, name in zip(mentions, _names_in_meeting(mentions, names, forms), strict=True):
         fullness = _fullness(name)
         is_officer = mention.part in _OFFICER_ROLES and not mention.office
-        candidates = (
-            candidates_for(mention, name, listed, fullness == "given name") if listed and not is_officer else ()
-        )
+        candidates = candidates_for(mention, name, () if is_officer else listed, fullness == "given name")
         # A full name identifies one person. Initials and surnames are separated by capacity and by term.
         key = (plain_name(name), is_officer and fullness != "given name", candidates)
         if key in groups and (fullness == "given name" or _within_term(groups[key].mentions[-1], mention)):
@@ -337,19 +333,14 @@ def _minutes_id(mention: Mention) -> str:
 
 def _with_evidence(spelling: _Spelling, stated: Mapping[str, str]) -> _Spelling:
     """Add evidence for the mentions whose spelling differs from the one that their meeting or a profile gives."""
-    others = group_pairs(
-        (mention.name, mention)
-        for mention in spelling.mentions
-        if plain_name(mention.name) != plain_name(spelling.name)
-    )
-    for name, mentions in others.items():
+    others = (mention for mention in spelling.mentions if plain_name(mention.name) != plain_name(spelling.name))
+    for name, mentions in group_by(others, lambda mention: mention.name).items():
         meetings = len({mention.meeting_key or _minutes_id(mention) for mention in mentions})
         where = "a meeting" if meetings == 1 else f"{meetings} meetings"
         kind = spellings_agree(spelling.name, name) or "surname"
         reason = f"named in the minutes of {where} whose list has nobody else of that name"
         if plain_name(name) in stated:
-            kind = "profile"
-            reason = "the profile says so"
+            kind, reason = "profile", "the profile says so"
         elif name in spelling.stated_forms:
             kind, reason = "list", "the list of councillors says so"
         bodies = tuple(sorted({mention.committee for mention in mentions if mention.committee}))

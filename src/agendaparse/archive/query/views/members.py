@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
-from agendaparse.archive.councillors.listing import councillors_of
+from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.tabular.definitions.minutes_tables import IN_ATTENDANCE
 from agendaparse.tabular.names import is_meeting_of_electors
-from agendaparse.tabular.people.councillors import seat_of
 from agendaparse.tabular.people.posts import may_be_member
 
 _ATTENDANCE_COLUMNS: Final = (
@@ -24,13 +23,13 @@ def member_votes(tables: Readers) -> Iterator[Row]:
     """Yield each named vote with the motion that it was cast on."""
     minutes = by_id(tables["minutes"], "title", "matter_id", "warning_codes")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
-    seats = _Seats(tables)
+    seat_at = _seats(tables)
     for row in tables["people"].where(record_table="votes").rows():
         motion = motions[row["record"].removesuffix("/vote")]
         yield minutes[motion["minute"]] | row | {
             "vote": row["part"], "motion": motion["id"],
             "motion_kind": motion["kind"], "motion_text": motion["text"], "outcome": motion["outcome"],
-            **seats.at(row, row["meeting_date"]),
+            **seat_at(row),
         }  # fmt: skip
 
 
@@ -38,7 +37,7 @@ def attendance_rates(tables: Readers) -> Iterator[Row]:
     """Yield the rates of the members. A spelling that may be several people has rows of its own."""
     persons = by_id(tables["persons"], "name", "council", "pack", "first_date", "last_date")
     counter = AttendanceCounter(tables)
-    seats = _Seats(tables)
+    seat_at = _seats(tables)
     entries = tables["attendance"].as_printed().rows(*_ATTENDANCE_COLUMNS)
     by_person = grouped(entries, lambda row: row["person_id"] or f"{row['council']}|{row['person_key']}")
     for key in dict.fromkeys((*by_person, *persons)):
@@ -48,27 +47,23 @@ def attendance_rates(tables: Readers) -> Iterator[Row]:
         person = persons[key] | {"person_id": key} if key in persons else own[0] | span
         for rate in counter.rates(own, person):
             row_id = f"{key}|{rate['committee']}|{rate['year']}"
-            seat = seats.at(person, rate["meeting_date"])
+            seat = seat_at(person | {"meeting_date": rate["meeting_date"]})
             yield rate | seat | {"id": row_id, "name": person["name"], "person_id": person["person_id"]}
 
 
-class _Seats:
-    """What the list of councillors says of each person, and the wards that membership lists print."""
+def _seats(tables: Readers) -> Callable[[Row], Row]:
+    """Return a lookup of the party and ward at a meeting. If the list has no ward, it is the last printed by then."""
+    known = known_people(tables["members"].catalogue)
+    listed = tables["members"].rows("person_id", "meeting_date", "ward")
+    complete = (row for row in listed if row["ward"] and row["person_id"] and row["meeting_date"])
+    by_person = grouped(sorted(complete, key=lambda row: (row["meeting_date"], row["ward"]), reverse=True), "person_id")
 
-    def __init__(self, tables: Readers) -> None:
-        self._councillors = councillors_of(tables["members"].catalogue)
-        listed = tables["members"].rows("person_id", "meeting_date", "ward")
-        complete = (row for row in listed if row["ward"] and row["person_id"] and row["meeting_date"])
-        latest_first = sorted(complete, key=lambda row: (row["meeting_date"], row["ward"]), reverse=True)
-        self._by_person = grouped(latest_first, lambda row: row["person_id"])
+    def seat_at(row: Row) -> Row:
+        seat, date = known.seat(row), row["meeting_date"]
+        printed = (one["ward"] for one in by_person[row["person_id"]] if date and one["meeting_date"] <= date)
+        return seat | {"ward": seat["ward"] or next(printed, None)}
 
-    def at(self, person: Row, date: dt.date | None) -> Row:
-        """A person's party and ward on a date. If the list has no ward, it is the one that was last printed by then."""
-        seat = seat_of(self._councillors.of_person(person), date)
-        listed = self._by_person.get(person["person_id"], ()) if date else ()
-        return seat | {
-            "ward": seat["ward"] or next((row["ward"] for row in listed if row["meeting_date"] <= date), None)
-        }
+    return seat_at
 
 
 class AttendanceCounter:
@@ -81,7 +76,7 @@ class AttendanceCounter:
         identified = (row for row in self._unread.values() if row["meeting_key"] and row["council"])
         self._unread_by_body = grouped(identified, body_of)
         self._to_review = set(by_id(meetings.where(needs_review=True)))
-        self._membership = Membership(tables, self._unread)
+        self._members = Membership(tables, self._unread)
 
     def rates(self, entries: Sequence[Row], person: Row) -> list[Row]:
         """Return the counts by committee and year, from a person's rows of `attendance` and their row of `persons`.
@@ -89,11 +84,9 @@ class AttendanceCounter:
         Only the committees and years in which they were a member count. A meeting of electors has no members,
         so it counts only for those of another body.
         """
-        as_member: list[Row] = []
-        as_visitor: list[Row] = []
-        for in_year, at_body in self._years(entries, person):
-            (as_member if self._membership.was_member(in_year, at_body, entries) else as_visitor).extend(in_year)
-        rows = sorted((*as_member, *self._membership.missed(person, entries, as_member, as_visitor)), key=_by_date)
+        years = self._years(entries, person)
+        as_member = [row for own, at_body in years if self._members.was_member(own, at_body, entries) for row in own]
+        rows = sorted((*as_member, *self._members.missed(person, entries, as_member)), key=_by_date)
         rates = [self._counts(in_year) for in_year in grouped(rows, body_and_year).values()]
         return [] if all(is_meeting_of_electors(row["committee"], row["council"]) for row in rates) else rates
 
