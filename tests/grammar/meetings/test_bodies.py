@@ -158,6 +158,7 @@ def test_job_titles_are_not_committees() -> None:
         ("ACCOUNTS OF AMBRY PARISH COUNCIL", "AMBRY PARISH COUNCIL"),
         ("History of Ambry Council", "Ambry Council"),
         ("Functions of the Vale of Arle District Council", "Vale of Arle District Council"),
+        ("Role of Ambry Community Council", "Ambry Community Council"),
         ("Standing Orders Ambry Town Council", "Ambry Town Council"),
         ("Working with Ambry Town Council", "Ambry Town Council"),
         ("Ambry Annual Parish Council", "Ambry Parish Council"),
@@ -169,7 +170,15 @@ def test_a_name_has_no_words_of_a_heading(heading: str, name: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["Forest of Arle District Council", "East Riding of Arle Council", "Haugh of Arle Community Council"]
+    "name",
+    [
+        "Forest of Arle District Council",
+        "East Riding of Arle Council",
+        "Haugh of Arle Community Council",
+        "Braes of Arle Community Council",
+        "Hundred of Arle Parish Council",
+        "St Mary of Arle Parish Council",
+    ],
 )
 def test_the_name_of_a_place_may_have_of(name: str) -> None:
     assert find_council_name(name) == name
