@@ -26,6 +26,7 @@ def paid(header, *rows):
         # The VAT is included, or there is none
         ("Payee|Amount|VAT", "Oak Ltd|60.00|10.00", 60),
         ("Payee|Gross|VAT", "Oak Ltd|50.00|10.00", 50),
+        ("Payee|Amount paid|VAT", "Oak Ltd|50.00|3.10", 50),
         ("Payee|Amount|Goods|VAT", "Oak Ltd|53.10|50.00|3.10", 53.1),
         ("Payee|Amount|VAT No", "Oak Ltd|50.00|10", 50),
         ("Payee|Amount|Balance", "Oak Ltd|50.00|10.00", 50),
@@ -54,6 +55,8 @@ def test_one_row_shows_that_the_amounts_of_a_list_include_their_vat():
     [
         (["Oak Ltd|-50.00", "Elm Ltd|-6.00"], [50, 6]),
         (["Oak Ltd|-50.00", "Elm Ltd|-6.00", "Fir Ltd|9.00"], [50, 6, None]),
+        (["Annual return|-50.00"], [50]),
+        (["Credit card|-50.00"], [50]),
         (["Oak Ltd|50.00", "Elm Ltd|-6.00"], [50, -6]),
         (["Oak Ltd refund|-50.00", "Elm Ltd credit note|-6.00"], [-50, -6]),
     ],

@@ -11,9 +11,9 @@ from agendaparse.grammar.tables.payments import ADDED_VAT, PENNY, is_vat_on, pou
 
 _VAT_HEADER = regex.compile(r"(?i)(?:vat|taw)\b(?!\W*(?:no|num|reg|rate|code|inc|%))")
 _NET_HEADER = regex.compile(r"(?i)\bnett?\b(?!\s(?:pay|sal|wage))|\b(?:ex\w*|before)\W*vat\b")
-_GROSS_HEADER = regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b")
+_GROSS_HEADER = regex.compile(r"(?i)\b(?:gross|total|paid|cyfanswm|inc\w*\W*vat)\b")
 _VAT_BESIDE = regex.compile(r"(?i)^(?:\(?vat:? ?)?(-?£?[\d,]+\.\d\d|£\d+)\W*$")  # "10.00", "(VAT £10)"
-_CREDIT = regex.compile(r"(?i)\b(?:refund|credit|rebate|return|cancel|revers|cr\b)")
+_CREDIT = regex.compile(r"(?i)\b(?:refund|credit(?!\scard)|rebate|returned|cancel|revers|cr\b)")
 
 
 class PrintedPayment(NamedTuple):
