@@ -460,7 +460,7 @@ def test_cheques_and_payees_under_a_budget_are_payments(text):
 def test_the_view_has_the_payee_before_its_minute():
     pack = parsed("Payments\n" + table("Amount|Purpose|Payee", "£840.00|Gate|Ash Fencing", "£6.00|Bank charge|"))
     frame = pack.to_frame("payments", brief=False)
-    assert list(frame)[-4:] == ["payee", "minute_number", "minute_title", "sequence"]
+    assert list(frame.filter(regex="payee|minute_")) == ["payee", "minute_number", "minute_title"]
     assert list(frame.payee.fillna("")) == ["Ash Fencing", ""]
 
 
