@@ -43,13 +43,10 @@ def parse_count(text: str) -> int | None:
 
 def with_plain_counts(text: str) -> str:
     """Rewrite counts in the forms that all the patterns for votes know. Spaces keep the offsets of the other words."""
-    if not (_is_about_votes(text.lower()) and _MARK.search(text)):
+    is_about_votes = (lower := text.lower()).startswith("for") or contains_any(lower, VOTING_WORDS)
+    if not (is_about_votes and _MARK.search(text)):
         return text
     return _VARIANT.sub(lambda match: _plain_form(match).ljust(len(match.group())), text)
-
-
-def _is_about_votes(lower: str) -> bool:
-    return lower.startswith("for") or contains_any(lower, VOTING_WORDS)
 
 
 def _plain_form(match: regex.Match[str]) -> str:

@@ -136,7 +136,8 @@ def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | N
 
     A name alone is such a line only `below_label`.
     """
-    may_stand_alone = len(text) <= MAX_NAME_CHARS and (below_label or _may_be_serial(text))
+    may_be_serial = text.count(" ") < MAX_SERIAL_WORDS and has_digits(text)
+    may_stand_alone = len(text) <= MAX_NAME_CHARS and (below_label or may_be_serial)
     if not (may_stand_alone or contains_any(text[:MAX_LINE_CHARS].lower(), _LABEL_STEMS)):
         return None
     if text[:1] in _QUOTATION_MARKS:  # only an outcome is read in quotation marks; anything else is being cited
@@ -152,10 +153,6 @@ def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | N
         if (end := _END.match(text, at)) is not None:
             return MotionLine(tuple(tokens), end.end())
     return None
-
-
-def _may_be_serial(text: str) -> bool:
-    return text.count(" ") < MAX_SERIAL_WORDS and has_digits(text)
 
 
 @lru_cache(maxsize=2048)

@@ -140,7 +140,8 @@ def find_move_cues(text: str) -> tuple[MoveCue, ...]:
     cues: list[MoveCue] = []
     skipped = -1  # the end of a cue that is denied or to come: "was not moved and seconded"
     for match in _CUE.finditer(text):
-        if text[max(skipped, 0) : match.start()] in (" and ", " or ") or _did_not_happen(text, match.start()):
+        is_to_come = _TO_COME.match(text, max(0, match.start() - MAX_CHARS_BEFORE_CUE), match.start())
+        if text[max(skipped, 0) : match.start()] in (" and ", " or ") or is_to_come or is_denied(text, match.start()):
             skipped = match.end()
         elif not _has_other_sense(match):
             cues.append(_cue(match))
@@ -162,10 +163,6 @@ def _cue(match: regex.Match[str]) -> MoveCue:
     role, _, form = (match.lastgroup or "").partition("_")
     passive = _PASSIVE.match(match.string, max(0, match.start() - MAX_CHARS_BEFORE_CUE), match.start()) is not None
     return MoveCue(*match.span(), match.group().lower(), role == "seconder", cast("CueForm", form), passive)
-
-
-def _did_not_happen(text: str, start: int) -> bool:
-    return _TO_COME.match(text, max(0, start - MAX_CHARS_BEFORE_CUE), start) is not None or is_denied(text, start)
 
 
 def _has_other_sense(match: regex.Match[str]) -> bool:
