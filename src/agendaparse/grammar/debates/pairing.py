@@ -10,7 +10,6 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import aim_of
 from agendaparse.grammar.decisions.kinds import decision_kind
-from agendaparse.grammar.reports.appendices import cited_appendices
 from agendaparse.grammar.text import fold, words_in
 
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
@@ -23,13 +22,8 @@ NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
-_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=([bgmnprt]))\1)?(?:ing|ed|e?s|e)$")  # "let|ting", "rais|ed"
-_REFERS_TO_PROPOSAL = regex.compile(
-    r"""\b(?: (?<! \b(?: an? | to )\  ) (?: recommend | motion | propos | resolution | amend )  # not "a proposal"
-            | accordingly | above
-            | the\ (?:\S+\ ){0,2} (?: report | advice | option | request | quot ) )  # not "to get a quote" """,
-    regex.IX,
-)
+_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=([bgmnprt]))\1)?(?:ing|i?ed|ies|e?s|e|y)$")  # "let|ting", "rais|ed"
+_REFERS_TO_PROPOSAL = regex.compile(r"(?i)\b(?:recommend|motion|propos|resolution|amend|accordingly|above|the report)")
 _ADOPTS_MOTION = regex.compile(
     r"""  accordingly\b | as\ (?:moved|proposed|above)\b | in\ terms\ of\ the\ (?:motion|amendment)\b
         | (?: (?!not\b)\w+\ ){0,4} (?:approve|adopt|agree|accept|support)[sd]?\ (?:\w+\ ){1,3} (?:motion|amendment)\b
@@ -184,13 +178,8 @@ def are_unrelated(motion: str, decision: str) -> bool:
     words, others = _stems(motion), _stems(decision)
     if min(len(words), len(others)) < MIN_SUBJECT_WORDS or not words.isdisjoint(others):
         return False
-    adopts_proposal = refers_to_proposal(decision) and decision_kind(decision) != "noted"
-    return not (refers_to_proposal(motion) or adopts_proposal)
-
-
-def refers_to_proposal(text: str) -> bool:
-    """Return whether a text may adopt words that are printed elsewhere: "that the recommendations be agreed"."""
-    return _REFERS_TO_PROPOSAL.search(text) is not None or bool(cited_appendices([text]))
+    adopts_proposal = _REFERS_TO_PROPOSAL.search(decision) and decision_kind(decision) != "noted"
+    return not (_REFERS_TO_PROPOSAL.search(motion) or adopts_proposal)
 
 
 def adopts_motion(decision: str) -> bool:

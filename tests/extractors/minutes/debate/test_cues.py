@@ -302,6 +302,7 @@ def test_what_did_not_happen_is_not_recorded(text, motions):
         (f"{LET} | RESOLVED to take no further action.", "Elm/Oak"),
         (f"{LET} | RESOLVED to defer the decision.", "Elm/Oak"),
         ("Cllr Elm moved that the offer be declined, seconded by Cllr Oak. | RESOLVED not to take the offer.", "Elm/Oak"),
+        ("Cllr Elm moved that the offer be declined, seconded by Cllr Oak. | RESOLVED not to accept the offer.", "Elm/Oak carried"),
         ("Cllr Elm moved that the offer be declined, seconded by Cllr Oak. | RESOLVED to reject the offer.", "Elm/Oak carried"),
         ("Cllr Elm moved that it be deferred, seconded by Cllr Oak. | RESOLVED to defer it.", "Elm/Oak carried"),
         ("Cllr Elm moved approval, seconded by Cllr Oak. The application was refused by 4 votes to 2.", "Elm/Oak; -/- carried 4-2"),
