@@ -150,10 +150,14 @@ OTHER_MEETINGS = {
     "council": PIER.replace("Elmbury", "Ambry"),
     "sitting": agenda("Ferry", "Market", time="9 am"),
     "supplement": agenda("Ferry", day=11, top="SUPPLEMENTARY AGENDA"),
+    "standing items": agenda("Pier Lease", "Quay Wall", day=11),
+    "revision": agenda("Pier Lease", "Ferry", day=11, top="REVISED AGENDA"),
 }
 SAME_MEETING = {
     "revision": agenda("Pier Lease", time="6 pm", top="REVISED AGENDA"),
     "new date": agenda("Pier Lease", "Quay Wall", day=11, top="Postponed from 4 June 2030"),
+    "supplement with its date of issue": agenda("Quay Wall", day=1, top="SUPPLEMENTARY AGENDA"),
+    "misprinted revision": agenda("Pier Lease", top="REVISED AGENDA").replace("Elmbury", "Elmbery"),
     "no date": PIER.replace("on 4 June 2030 ", ""),
     "earlier minutes": minutes({"Ferry": "it be sold"}, day=1),
     "translation": agenda("Prydles y Pier", "Adroddiad y Cadeirydd ar y Cei", "Cofnodion y cyfarfod blaenorol").replace(
@@ -173,6 +177,13 @@ def test_the_agendas_of_two_meetings_are_refused(case):
 @pytest.mark.parametrize("case", SAME_MEETING)
 def test_the_papers_of_one_meeting_are_not_refused(case):
     assert len(agendaparse.parse([PIER.encode(), SAME_MEETING[case].encode()]).source.files) == 2
+
+
+@pytest.mark.parametrize(("old", "new"), [("", "REVISED AGENDA"), ("MEETING POSTPONED", "")])
+def test_an_agenda_that_is_published_again_gives_the_new_date(old, new):
+    papers = [agenda("Pier Lease", top=old), agenda("Pier Lease", "Ferry", day=11, top=new)]
+    meeting = agendaparse.parse([paper.encode() for paper in papers]).meeting
+    assert (meeting.date.day, meeting.not_held) == (11, None)
 
 
 @pytest.mark.parametrize("step", [1, -1])

@@ -126,7 +126,9 @@ def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) 
         else:
             files[pack.source.sha256] = MeetingFile(from_file(pack, name), pack.source.name or "")
     changes = (change_in(notice_in(pack, pack.source.name), _date_of(pack)) for pack in packs)
-    old_dates = {change.date for change in changes if change and change.date and change.moved_to}
+    last = max((pack.meeting.date for pack in packs if pack.meeting and pack.meeting.date), default=dt.date.min)
+    moves = (change for change in changes if change and change.kind == "moved")
+    old_dates = {move.date for move in moves if move.date and (move.moved_to or move.date < last)}
     return [replace(file, for_old_date=_date_of(file.pack) in old_dates) for file in files.values()]
 
 

@@ -6,17 +6,30 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations
 
 from agendaparse.errors import UsageError
-from agendaparse.matching.copies.editions import MeetingFile
-from agendaparse.matching.sittings import Outline, are_two_meetings, find_sittings, has_item_for, start_of
+from agendaparse.matching.copies.editions import Edition, MeetingFile
+from agendaparse.matching.sittings import (
+    Outline,
+    are_two_meetings,
+    find_sittings,
+    has_item_for,
+    shared_business,
+    start_of,
+)
 from agendaparse.matching.titles import same_body, spaced_stem
 from agendaparse.models import AgendaPack, Diagnostic, Meeting
 from agendaparse.pipeline.merge.agendas import merge_diagnostic
 
 
 def require_one_meeting(files: Sequence[MeetingFile]) -> None:
-    """Raise `UsageError` if two agendas are for different meetings. One that was moved may have either date."""
+    """Raise `UsageError` if two agendas are for different meetings.
+
+    One that was moved has another date. A revision or a supplement with the same business may have another heading.
+    """
     agendas = [agenda for agenda in _agendas(files) if not agenda[0].for_old_date]
     for (file, meeting, outline), (other_file, other, other_outline) in combinations(agendas, 2):
+        issues = {(either.is_supplement, Edition(either).marks.version) for either in (file, other_file)}
+        if len(issues) > 1 and shared_business(outline, other_outline) == 1:
+            continue
         has_same_names = same_body(meeting.committee, other.committee) and same_body(meeting.council, other.council)
         is_other_body = not has_same_names and outline.is_welsh == other_outline.is_welsh
         if len({meeting.date, other.date} - {None}) > 1 or is_other_body or are_two_meetings(outline, other_outline):
