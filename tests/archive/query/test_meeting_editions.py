@@ -54,6 +54,13 @@ def test_agendas_that_do_not_conflict(meeting_of, name, other):
     assert titles(meeting) == ["Apologies", "Pier", "Quay", "Crane Sale"]
 
 
+@pytest.mark.parametrize(("top", "late_top"), [("", ""), ("REVISED AGENDA", ""), ("", "Published 3 June 2030")])
+def test_an_agenda_with_only_other_items_is_no_edition(meeting_of, top, late_top):
+    late = agenda("Staff Pay", top=late_top).replace("1. Apologies", "4. Ferry").replace("2. Staff", "5. Staff")
+    meeting = meeting_of({"/a.md": agenda("Pier", "Quay", top=top or "Published 1 June 2030"), "/b.md": late})
+    assert sorted(titles(meeting)) == ["Apologies", "Ferry", "Pier", "Quay", "Staff Pay"]
+
+
 def lease(pounds, top=""):
     return minutes({"Pier": "it be mended", "Slipway": f"it be let for £{pounds}"}, top=top)
 

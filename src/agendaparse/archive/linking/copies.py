@@ -22,7 +22,7 @@ from agendaparse.archive.linking.files import DOUBTFUL_DATE, LINK_WARNINGS, Stor
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, in_order
-from agendaparse.matching.copies.records import conflicting_agendas, find_copies, is_bound_with, name_of
+from agendaparse.matching.copies.records import additions, conflicting_agendas, find_copies, is_bound_with, name_of
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
@@ -141,6 +141,8 @@ class Comparison:
         full = [row for row in rows if _is_full_agenda(row)]
         editions = {Edition(file): row for row in full if len(full) > 1 and (file := self._file(row))}
         self._loaded.clear()
+        for edition in additions(list(editions)):
+            editions.pop(edition)["supplement"] = True
         current_first = in_order(list(editions))
         for copy in conflicting_agendas(current_first):
             own, other = editions[copy.edition], editions[copy.preferred]
@@ -285,7 +287,7 @@ def _links(key: str | None, agendas: Sequence[Row], documents: Sequence[Row]) ->
         return
     for row in agendas:
         if row["supplement"]:
-            yield _link("supplement", key, row, editions[-1], "It says that it adds to the agenda of this meeting.")
+            yield _link("supplement", key, row, editions[-1], "It adds to the agenda of this meeting.")
     linked = {row["pack"] for row in agendas}
     for kind, evidence in _FOLLOW_UPS.items():
         for row in documents:

@@ -113,14 +113,21 @@ def conflicting_agendas(editions: Sequence[Edition]) -> Iterator[Copy]:
     """Yield the agendas with business that the first lacks, if nothing prefers that. Two formats are not read alike."""
     for edition in editions[1:]:
         first, pack = editions[0], edition.file.pack
-        is_comparable = (
-            pack.source.media_type == first.file.pack.source.media_type and edition.is_welsh == first.is_welsh
-        )
-        if is_comparable and why_preferred(first, edition) is None:
+        has_same_format = pack.source.media_type == first.file.pack.source.media_type
+        if has_same_format and edition.is_welsh == first.is_welsh and why_preferred(first, edition) is None:
             titles = Outline(tuple(item.title for item in pack.agenda if item.title)).business
             own = [title for title in titles if not any(is_same_entry(title, i.title) for i in first.file.pack.agenda)]
             if own:
                 yield Copy(edition, first, None, conflicts=[f"only one has {_quote(title)}" for title in own])
+
+
+def additions(agendas: Sequence[Edition]) -> Iterator[Edition]:
+    """Yield the agendas that have no item of the fullest, and so are no editions: the exempt part, or late business."""
+    ordered = sorted(agendas, key=fuller_first)
+    for fullest, other in product(ordered[:1], ordered[1:]):
+        pairs = product(fullest.file.pack.agenda, other.file.pack.agenda)
+        if other.is_welsh == fullest.is_welsh and not any(is_same_entry(a.title, b.title) for a, b in pairs):
+            yield other
 
 
 def changes_between(edition: Edition, other: Edition) -> list[str]:
