@@ -87,6 +87,8 @@ def entries_for(entries: Iterable[T], who: str | Person) -> Iterator[T]:
 
 def _are_listed_apart(a: str, b: str, listed: Sequence[str]) -> bool:
     """Whether a list has two names as different people: "T Ash" is not "Tom J Ash" if it has "T Ash" and "T J Ash"."""
+    if a in listed and b in listed and " " in b:  # a surname alone still finds all who have it
+        return a != b
     own, others = (_closest(name, listed) for name in (a, b))
     return bool(own and others) and own.isdisjoint(others)
 
