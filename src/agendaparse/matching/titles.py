@@ -209,9 +209,13 @@ def same_body(a: str | None, b: str | None) -> bool:
     first, second = terms_of(a) - _BODY_WORDS, terms_of(b) - _BODY_WORDS
     if not (a and b and first and second):
         return True
-    if not (first <= second or second <= first):
-        return False
-    return not (_differ(_letter_of(a), _letter_of(b)) or (first != second and _differ(_noun_of(a), _noun_of(b))))
+    has_other_noun = first != second and _differ(_noun_of(a), _noun_of(b))
+    return not (diverge(first, second) or _differ(_letter_of(a), _letter_of(b)) or has_other_noun)
+
+
+def diverge(first: frozenset[object], second: frozenset[object]) -> bool:
+    """Whether each has something that the other lacks."""
+    return not (first <= second or second <= first)
 
 
 def _differ(a: str | None, b: str | None) -> bool:

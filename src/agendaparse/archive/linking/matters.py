@@ -23,6 +23,7 @@ from agendaparse.matching.titles import (
     ROUTINE_WORDS,
     STAGE_WORDS,
     Terms,
+    diverge,
     is_procedural,
     same_body,
     terms_of,
@@ -75,7 +76,7 @@ class _Title:
         if _CASE_KINDS.isdisjoint(self.words | other.words):
             return True
         own, others = self.words - _CASE_WORDS, other.words - _CASE_WORDS
-        return bool(own and others) and not _differ(own, others)
+        return bool(own and others) and not diverge(own, others)
 
 
 @dataclass(eq=False)
@@ -203,9 +204,9 @@ def _with_similar_titles(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item,
 
 def _title_evidence(earlier: _Item, later: _Item) -> str | None:
     """Why the titles of two items show that they are one matter; None if they do not."""
-    if _differ(earlier.titles[0].period, later.titles[0].period) or _name_different_places(earlier, later):
+    if diverge(earlier.titles[0].period, later.titles[0].period) or _name_different_places(earlier, later):
         return None
-    pairs = [(a, b) for a in earlier.titles for b in later.titles if not _differ(a.period, b.period)]
+    pairs = [(a, b) for a in earlier.titles for b in later.titles if not diverge(a.period, b.period)]
     pairs = [(a, b) for a, b in pairs if a.may_be_case_of(b)]
     is_one_body = (earlier.row["committee"] or "").casefold() == (later.row["committee"] or "").casefold()
     return (_evidence_at_one_body if is_one_body else _evidence_across_bodies)(earlier, later, pairs)
@@ -245,18 +246,13 @@ def _name_different_places(item: _Item, other: _Item) -> bool:
     ) and not any(a == b and a.words & _PLACE_WORDS for a in item.titles for b in other.titles)
 
 
-def _differ(a: Terms, b: Terms) -> bool:
-    """Whether two titles are about different years, quarters, months or phases."""
-    return not (a <= b or b <= a)
-
-
 def _is_distinctive(title: _Title) -> bool:
     return len(title.words - ROUTINE_WORDS) >= DISTINCTIVE_WORDS
 
 
 def _say_the_same(a: _Title, b: _Title) -> bool:
     dice = 2 * len(a.words & b.words) / (len(a.words) + len(b.words) or 1)
-    return dice >= (MIN_DICE_OF_LONG_TITLES if _differ(a.words, b.words) else MIN_DICE)
+    return dice >= (MIN_DICE_OF_LONG_TITLES if diverge(a.words, b.words) else MIN_DICE)
 
 
 def _contains(a: _Title, b: _Title) -> bool:
@@ -264,4 +260,4 @@ def _contains(a: _Title, b: _Title) -> bool:
     if _say_the_same(a, b):
         return True
     min_shared_words = 1 if a.period & b.period else 2
-    return not _differ(a.words, b.words) and len(a.words & b.words) >= min_shared_words
+    return not diverge(a.words, b.words) and len(a.words & b.words) >= min_shared_words

@@ -20,7 +20,7 @@ from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in
 from agendaparse.grammar.tables.status import RAG_NAMES
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.copies.editions import OPENING_BLOCKS, Edition
-from agendaparse.matching.titles import spaced_stem, terms_of
+from agendaparse.matching.titles import diverge, spaced_stem, terms_of
 from agendaparse.models import Contact, Minutes, Person, RagTable, Report, Section, Signatory, WorkPlan
 from agendaparse.models.common import Model
 from agendaparse.models.texts import texts_in
@@ -38,9 +38,9 @@ _NO_SUBJECT: Final = regex.compile(  # "All wards", "[redacted]"
 _ONE_WARD: Final = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?: (?!AND )\p{Lu}[\p{L}'’.-]*+)*+")  # "Quay North"; not a list
 _CAPITALISED: Final = regex.compile(r"\b\p{Lu}\p{L}{2,}+\b")
 _NAME: Final = regex.compile(r"(?<=[\p{L}\d,:–-] )\p{Lu}\p{L}{2,}+\b")  # "to Elm Scouts", but not a first word
-_HOUSE: Final = regex.compile(  # "at 12a Weir Road", but not the number of a heading
-    r"(?<=(?:\b\p{Ll}+|[,:–-]|\bNo\.?) )\d{1,3}\p{L}? (?:\p{Lu}[\p{L}'’]+ ){1,3}"
-    rf"(?i:{regex.any_of(STREET_WORDS)})\b"
+_HOUSE: Final = regex.compile(  # the numbers in "at 12a and 14 Weir Road", but not that of a heading
+    r"(?<=(?:\b\p{Ll}+|[,:–-]|\bNo\.?) |\d[–-])\d{1,3}\p{L}?(?=(?:(?:, | and | to |[–-])\d{1,3}\p{L}?){0,5},? "
+    rf"(?:\p{{Lu}}[\p{{L}}'’]+ ){{1,3}}(?i:{regex.any_of(STREET_WORDS)})\b)"
 )
 _NOT_NAMES: Final = frozenset({*MONTHS, *WEEKDAYS, *RAG_NAMES, "yes", "version", "published", "issued", "redacted"})
 _BEFORE_QUARTER: Final = regex.compile(r"(?=Q[1-4]\b)")  # "TrackerQ2"
@@ -88,14 +88,14 @@ class Subject:
         if not (self._is_alone and other._is_alone):
             return False
         title = terms_of(getattr(self.edition.record, "title", None))
-        return _differ(terms_of(self._file_name) - title, terms_of(other._file_name) - title)
+        return diverge(terms_of(self._file_name) - title, terms_of(other._file_name) - title)
 
     def has_other_field(self, other: Subject) -> bool:
         """Whether they give another ward, site or recipient. "Quay" may be revised to "Quay and Elm"."""
         if self._extends_ward_of(other) or other._extends_ward_of(self):
             return True
         return any(
-            all(_differ(*values) for values in product(self._fields[label], other._fields[label]))
+            all(diverge(*values) for values in product(self._fields[label], other._fields[label]))
             for label in self._fields.keys() & other._fields.keys()
         )
 
@@ -105,9 +105,8 @@ class Subject:
         return is_longer and "".join(self._ward) not in "".join(folded_words(other._text))
 
     def _prints(self, name: str) -> bool:
-        """Whether it has each word of a name, or a house number together with its street."""
-        words = folded_words(name)
-        return self._vocabulary.issuperset(["".join(words[:2])] if name[0].isdecimal() else words)
+        """Whether it has each word of a name, or a house of some number."""
+        return name in self._names if name[0].isdecimal() else self._vocabulary.issuperset(folded_words(name))
 
     @cached_property
     def _is_alone(self) -> bool:
@@ -183,7 +182,7 @@ def name_other_periods(names: Iterable[str], others: Iterable[str]) -> bool:
     """Whether the file names of two papers give different parts of a year: "Payments May" and "payments-june"."""
     periods = set(filter(None, map(_period_in, names)))
     pairs = list(product(periods, filter(None, map(_period_in, others)))) if periods else []
-    return bool(pairs) and all(_differ(*pair) for pair in pairs)
+    return bool(pairs) and all(diverge(*pair) for pair in pairs)
 
 
 def person_not_in(record: Model, text: str) -> str | None:
@@ -224,8 +223,3 @@ def _period_in(name: str) -> frozenset[object]:
 def _proper_names(words: list[str]) -> list[str]:
     """Leave out the capitalised words for dates, statuses and editions: "June", "Amber", "Draft"."""
     return [word for word in dict.fromkeys(words) if word.casefold() not in _NOT_NAMES and name_without_marks(word)]
-
-
-def _differ(first: frozenset[object], second: frozenset[object]) -> bool:
-    """Whether each has something that the other lacks."""
-    return not (first <= second or second <= first)
