@@ -91,6 +91,9 @@ CASES = {
     "a standing committee elsewhere": ([held("abcdefg", postcode=HALL), held("abcde", PLANNING, "July", ANNEXE)], "01"),
     "most of one elsewhere": ([held("abcdefg", postcode=HALL), held("abcdeh", PLANNING, "July", ANNEXE)], "0 1"),
     "a body changes its hall": ([held("abcdef", postcode=HALL), held("abcdeg", "Cabinet", "July", ANNEXE)], "01"),
+    "a parish of five changes its hall": ([parish("abcde", "June", HALL), parish("abcdf", "July", ANNEXE)], "01"),
+    "a committee of four elsewhere": ([held("abcdefg", postcode=HALL), held("abcd", PLANNING, "July", ANNEXE)], "01"),
+    "six surnames in two halls": ([surnames("abcdef", "June", HALL), surnames("abcdef", "July", ANNEXE)], "01"),
     "a small body changes its hall": ([held("abc", postcode=HALL), held("abc", "Cabinet", "July", ANNEXE)], "01"),
     "two small meetings in two halls": (
         [parish("abcd", "June", "Elm Hall"), parish("abce", "July", "Oak Hall")],
@@ -178,6 +181,7 @@ def test_which_meetings_are_of_one_council(tmp_path, case):
         ("town", "district", "0 1"),
         ("elm/cabinet", "oak/planning", "0 1"),
         ("cabinet/2030-06-04", "planning/2030-07-04", "01"),
+        ("m101", "m102", "01"),
         ("minutes/june_2030", "draft/july_2030", "01"),
     ],
 )

@@ -145,14 +145,9 @@ class _MemberIndex:
         return {council for council in possible if self._fits(roster, council)}
 
     def _fits(self, roster: Roster, council: str) -> bool:
-        lists = self._lists_near(roster, council)
-        return any(roster.fits(other) and not roster.is_of_neighbour(other) for other in lists)
-
-    def _lists_near(self, roster: Roster, council: str) -> Iterator[Roster]:
-        own = _year_of(roster)
-        for year, rosters in self._by_year[council].items():
-            if own is None or year is None or abs(year - own) <= _MAX_YEARS_APART:
-                yield from rosters
+        own, by_year = _year_of(roster), self._by_year[council]
+        near = (year for year in by_year if own is None or year is None or abs(year - own) <= _MAX_YEARS_APART)
+        return any(roster.fits(other) and not roster.is_of_neighbour(other) for year in near for other in by_year[year])
 
 
 def _year_of(roster: Roster) -> int | None:

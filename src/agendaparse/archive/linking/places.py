@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.text import POSTCODE, folded_words
+from agendaparse.matching.titles import diverge
 
 _ROOMS: Final = frozenset("the council chamber committee meeting room".split())
 _ONLINE: Final = frozenset("online virtual virtually remote remotely zoom teams video".split())
@@ -27,10 +28,10 @@ class Place(NamedTuple):
 
     def distance(self, other: Place) -> int:
         """Count 1 for another hall and 1 for another folder, but -1 for the same postcode."""
-        has_other_folder = _differ(self.folder, other.folder)
+        has_other_folder = diverge(self.folder, other.folder)
         if self.postcodes and other.postcodes:
             return has_other_folder + (1 if self.postcodes.isdisjoint(other.postcodes) else -1)
-        return has_other_folder + _differ(self.hall, other.hall)
+        return has_other_folder + diverge(self.hall, other.hall)
 
 
 def postcodes(venue: str | None) -> frozenset[str]:
@@ -39,8 +40,4 @@ def postcodes(venue: str | None) -> frozenset[str]:
 
 
 def _words(text: str) -> frozenset[str]:
-    return frozenset(word for word in folded_words(text.replace("_", " ")) if not word[0].isdecimal())
-
-
-def _differ(first: frozenset[str], second: frozenset[str]) -> bool:
-    return not (first <= second or second <= first)
+    return frozenset(word for word in folded_words(text.replace("_", " ")) if word.isalpha())

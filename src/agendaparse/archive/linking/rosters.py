@@ -85,10 +85,9 @@ class Roster:
             return False
         shared = len(other.matches(self.names))
         distance = self.place.distance(other.place) - bool(self.clerks & other.clerks)
-        if has_full_names := self.shares_full_names(other):
-            if distance > 1 and shared < MIN_STANDING_MEMBERS:
-                return False
-        elif distance > 1 or (distance == 1 and not (shared >= MIN_STANDING_MEMBERS and other.has_all_of(self))):
+        has_full_names = self.shares_full_names(other)
+        has_many = shared >= MIN_STANDING_MEMBERS and (has_full_names or other.has_all_of(self))
+        if distance > has_full_names + has_many:  # each outweighs another hall or folder
             return False
         has_most_of_other = shared >= MIN_SHARED_MEMBERS and 2 * len(self.matches(other.present)) > len(other.present)
         return has_most_of_other or (self.is_of_committee and has_full_names)
