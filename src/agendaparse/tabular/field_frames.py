@@ -6,7 +6,7 @@ import datetime as dt
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
-from agendaparse.models import TextChunk
+from agendaparse.models import Meeting, TextChunk
 from agendaparse.models.chunk import METADATA_KEYS
 from agendaparse.models.lists import field_types
 from agendaparse.tabular.citation import cite_row
@@ -22,6 +22,7 @@ from agendaparse.tabular.definitions.columns import (
     ColumnType,
 )
 from agendaparse.tabular.frames import frame_of_rows
+from agendaparse.tabular.meeting_context import context_of_heading
 from agendaparse.tabular.record_rows import Row, place_columns
 
 if TYPE_CHECKING:
@@ -50,6 +51,9 @@ def field_frame(kind: type | None, records: Sequence[Any], *, brief: bool) -> pd
     if kind is None:
         return frame_of_rows([], {})
     columns, rows = (_OF_CHUNK, list(map(_chunk_row, records))) if kind is TextChunk else field_rows(kind, records)
+    for row in rows if kind in (Meeting, TextChunk) else ():  # the models have these names as printed
+        meeting = context_of_heading(row.get("council"), row.get("committee"), None)
+        row.update(council=meeting.council, committee=meeting.committee)
     return frame_of_rows(rows, frame_columns(kind, columns, brief=brief))
 
 

@@ -14,7 +14,7 @@ from agendaparse.tabular.definitions.columns import BOOLEAN, Lookup
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.field_frames import field_frame
 from agendaparse.tabular.frames import frame_of_rows, with_aspects
-from agendaparse.tabular.meeting_context import context_of, context_of_origin
+from agendaparse.tabular.meeting_context import context_of_origin
 from agendaparse.tabular.people.in_pack import PackPeople
 from agendaparse.tabular.rag_rows import indicators
 from agendaparse.tabular.record_rows import Row, planned_items, row_of
@@ -81,8 +81,7 @@ def list_frame(kind: type | None, records: Sequence[Any], *, brief: bool, repeat
 
 def pack_frame(pack: models.AgendaPack, table: str) -> pd.DataFrame:
     """The brief frame of one of `LISTS`."""
-    council = context_of(pack, source=pack.source.name).council
-    return _frame(table, _entries(table, records_of(pack, table)), brief=True, council=council)
+    return _frame(table, _entries(table, records_of(pack, table)), brief=True)
 
 
 def records_of(pack: models.AgendaPack, table: str) -> list[Any]:
@@ -114,26 +113,26 @@ def _entries(table: str, records: Sequence[Any], *, repeats: bool = False) -> It
     return ((record, {}) for record in records)
 
 
-def _frame(table: str, entries: Iterable[tuple[Any, Row]], *, brief: bool, council: str | None = None) -> pd.DataFrame:
-    """Build a frame. `council` is that of the pack, for the records that name none."""
-    rows = list(_rows(table, entries, brief, council))
+def _frame(table: str, entries: Iterable[tuple[Any, Row]], *, brief: bool) -> pd.DataFrame:
+    rows = list(_rows(table, entries, brief))
     columns = TABLES[table].brief_columns
     if brief:
         return frame_of_rows(rows, columns)
     further = {**TABLES[table].frame_columns, "is_repeat": BOOLEAN}
     # Ids and keys are left out and not null, because pandas would join each null to every other.
-    known = set().union(*rows or [TABLES[table].frame_columns]) - {"meeting_key"}
+    keys = {column.name for column in TABLES[table].columns if column.is_internal} - {"pack", "bbox"}
+    known = set().union(*rows or [TABLES[table].frame_columns]) - keys
     frame = frame_of_rows(rows, {name: kind for name, kind in further.items() if name in columns or name in known})
     return with_aspects(frame, rows) if table == "rag_rows" else frame
 
 
-def _rows(table: str, entries: Iterable[tuple[Any, Row]], brief: bool, council: str | None) -> Iterator[Row]:
+def _rows(table: str, entries: Iterable[tuple[Any, Row]], brief: bool) -> Iterator[Row]:
     """Complete each row from the origin of its record, as an archive does from its other tables."""
-    people = PackPeople(council)
+    people = PackPeople()
     for record, values in entries:
         origin = origin_of(record)
         where = record.where or origin.parent_where
-        row = row_of(table, record, context_of_origin(origin, council), where, brief=brief)
+        row = row_of(table, record, context_of_origin(origin), where, brief=brief)
         row.update({name: _looked_up(lookup, origin) for name, lookup in TABLES[table].lookups.items()})
         row.update(
             dict.fromkeys(_PARENT_TITLES, origin.parent_title or minute_of(record).title), pack=origin.sha256, **values

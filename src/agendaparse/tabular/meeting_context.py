@@ -144,14 +144,15 @@ def context_of(
     return replace(own, meeting_from="text" if own.date else None)
 
 
-def context_of_origin(origin: Origin, council: str | None = None) -> MeetingContext:
-    """Determine the meeting of a record whose pack is not at hand. `council` is that of the pack, if it is known."""
+def context_of_origin(origin: Origin) -> MeetingContext:
+    """Determine the meeting of a record whose pack is not at hand."""
     date = origin.date or (date_from_path(origin.file or "") if origin.is_dated_by_file else None)
-    return _context_of_heading(origin.council or (None if origin.is_later_pack else council), origin.committee, date)
+    return context_of_heading(origin.council, origin.committee, date)
 
 
 @lru_cache(maxsize=1024)
-def _context_of_heading(council: str | None, committee: str | None, date: dt.date | None) -> MeetingContext:
+def context_of_heading(council: str | None, committee: str | None, date: dt.date | None) -> MeetingContext:
+    """Return the meeting that a printed heading names."""
     return MeetingContext(canonical_name(council)).for_meeting(None, committee, date)
 
 

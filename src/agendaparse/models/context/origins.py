@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from itertools import repeat
 from operator import is_
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar, cast
 
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
@@ -27,6 +28,7 @@ from agendaparse.models.context.parents import (
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.meeting import Meeting
+from agendaparse.models.methods import deferred
 from agendaparse.models.minute_links import in_item, position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
 from agendaparse.models.navigation import SectionIndex, meeting_date
@@ -177,12 +179,19 @@ def _origin_of_pack(pack: AgendaPack) -> Origin:
     return Origin(
         sha256=getattr(source, "sha256", ""),
         file=getattr(source, "name", None),
-        council=next((paper.council for paper in papers if paper.council), None),
+        council=next((paper.council for paper in papers if paper.council), None) or _implied_council(pack),
         committee=meeting.committee,
         date=meeting.date,
         is_dated_by_file=meeting.date is None and not meeting.has_heading,
         reported=meeting_date(pack) if pack.rag_tables else None,
     )
+
+
+def _implied_council(pack: AgendaPack) -> str | None:
+    """The council that the text implies. Only the pack has that text, so its records cannot look for it later."""
+    with suppress(AttributeError, TypeError):  # `model_copy` and `model_construct` accept any value
+        return cast("str | None", deferred("context_of")(pack).council)
+    return None
 
 
 def _for_paper(paper: object, origin: Origin) -> Origin:

@@ -75,7 +75,7 @@ class Origin(NamedTuple):
     Attributes:
         sha256: The hash of its pack's source; None if it is in no pack.
         file: The name of that source.
-        council: The council, as printed.
+        council: The council as printed in a heading, or else as the text of the pack implies.
         committee: The body that meets, as printed.
         date: The date of the meeting.
         is_dated_by_file: Whether no paper dates the meeting, so that a date in the name of the file may.

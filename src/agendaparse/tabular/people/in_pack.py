@@ -20,23 +20,22 @@ _COLUMN_OF_PART: Final = {"proposer": "proposer", "seconder": "seconder", "subst
 class PackPeople:
     """Resolves the surnames in the records of one frame, each once."""
 
-    def __init__(self, council: str | None) -> None:
-        """Take the council of the pack, for the papers that name none."""
-        self._council = council
+    def __init__(self) -> None:
+        """Start with no surname resolved."""
         self._names: dict[int, Sequence[str]] = {}
 
     def one_names(self, mentions: Mentions) -> Iterator[tuple[str, str]]:
         """Yield the column and the name for each person in a record."""
         for namesakes, index in mentions:
             if id(namesakes) not in self._names:  # hashing them for each record would take quadratic time
-                self._names[id(namesakes)] = _one_names(namesakes, self._council)
+                self._names[id(namesakes)] = _one_names(namesakes)
             yield _COLUMN_OF_PART.get(namesakes[index].part, "name"), self._names[id(namesakes)][index]
 
 
 @lru_cache(maxsize=256)
-def _one_names(namesakes: tuple[PackMention, ...], council: str | None) -> list[str]:
+def _one_names(namesakes: tuple[PackMention, ...]) -> list[str]:
     """The name for each mention of a surname. One that may be any of several people stays as printed."""
-    mentions = [_mention(printed, council) for printed in namesakes]
+    mentions = list(map(_mention, namesakes))
     names = {
         id(mention): person.name
         for of_council in group_by(mentions, lambda mention: mention.council).values()
@@ -48,8 +47,8 @@ def _one_names(namesakes: tuple[PackMention, ...], council: str | None) -> list[
     return [names.get(id(mention), mention.name) for mention in mentions]
 
 
-def _mention(printed: PackMention, council: str | None) -> Mention:
-    meeting = context_of_origin(printed.origin, council)
+def _mention(printed: PackMention) -> Mention:
+    meeting = context_of_origin(printed.origin)
     return Mention(
         printed.name, printed.office, printed.part, None, None, meeting.council, meeting.committee, meeting.date,
         meeting.key, printed.table, f"/{printed.path}", _ONE_PACK,
