@@ -101,8 +101,7 @@ def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | N
 def to_arrow(table: str, rows: Sequence[Row]) -> pa.Table:
     """Build an Arrow table with the schema of an archive table. Missing columns are null."""
     schema = TABLES[table].schema
-    columns = [pa.array([row.get(field.name) for row in rows], field.type) for field in schema]
-    return pa.Table.from_arrays(columns, schema=schema)
+    return pa.Table.from_arrays(pa.array(rows, pa.struct(schema)).flatten(), schema=schema)
 
 
 def with_column(table: pa.Table, column: str, values: pa.ChunkedArray) -> pa.Table:

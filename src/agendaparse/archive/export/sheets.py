@@ -13,7 +13,7 @@ from agendaparse.archive.export.printed import PrintedTable, printed_tables
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sheet_columns import FILTER_BUTTON_CHARS, MAX_PROSE_CHARS, sheet_columns
 from agendaparse.archive.export.worksheet import LINK_COLOUR, SheetColumn, Style, Styled, Worksheet
-from agendaparse.archive.query.row_names import with_lookups
+from agendaparse.archive.query.frames import read_columns
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.display.wording import in_pounds
 from agendaparse.exporters.full_text.cells import cells_of
@@ -78,10 +78,9 @@ def write_sheets(book: Any, rowset: Rowset, chosen: Sequence[str], rows_per_shee
     contents = Worksheet(book, "contents", _CONTENTS)
     for name in chosen or TABLES:
         reader = rowset.reader(name)
-        stored = _in_date_order(reader.to_arrow())
-        if len(stored) or chosen:
-            named = with_lookups(stored, reader.catalogue, reader.about.lookups)
-            contents.append(_contents_row(_write_table(book, reader.about, named, rows_per_sheet - 1)))
+        if chosen or len(reader):
+            rows = _in_date_order(read_columns(reader, [*reader.columns, *reader.about.lookups]))
+            contents.append(_contents_row(_write_table(book, reader.about, rows, rows_per_sheet - 1)))
     for number, printed in enumerate(() if chosen else printed_tables(rowset), 1):
         contents.append(_contents_row(_write_printed_table(book, f"printed {number}", printed)))
     contents.finish()

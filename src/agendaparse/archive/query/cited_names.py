@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import pyarrow as pa
@@ -46,19 +46,19 @@ def distinct_names(files: Sequence[Row]) -> CitedNames:
         if len({row["pack"] for row in namesakes}) == 1:
             continue
         packs_in: dict[str, set[str]] = defaultdict(set)
-        for row in namesakes:
-            for folder in _enclosing_folders(row["source"]):
+        located = [(row, _enclosing_folders(row["source"])) for row in namesakes]
+        for row, folders in located:
+            for folder in folders:
                 packs_in[folder].add(row["pack"])
-        for row in namesakes:
-            own = next((folder for folder in _enclosing_folders(row["source"]) if len(packs_in[folder]) == 1), None)
+        for row, folders in located:
+            own = next((folder for folder in folders if len(packs_in[folder]) == 1), None)
             names[row["pack"], row["source"]] = f"{own}/{name}" if own else f"{name} ({row['pack'][:HASH_CHARS]})"
     return names
 
 
-def _enclosing_folders(source: str | None) -> Iterator[str]:
-    """Yield "May", "2030/May" and so on for "papers/2030/May/Minutes.pdf". A zip file counts as a folder."""
+def _enclosing_folders(source: str | None) -> list[str]:
+    """Return "May", "2030/May" and so on for "papers/2030/May/Minutes.pdf". A zip file counts as a folder."""
     nested = reversed((source or "").replace("\\", "/").split("::"))  # "zip://May/Minutes.pdf::papers/2030.zip"
     path = "/".join(location.rpartition("://")[2] for location in nested)
     folders = [folder for folder in path.split("/")[:-1] if folder]
-    for count in range(1, min(len(folders), MAX_FOLDERS) + 1):
-        yield "/".join(folders[-count:])
+    return ["/".join(folders[-count:]) for count in range(1, min(len(folders), MAX_FOLDERS) + 1)]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.row_names import cited_files, lookup_sources, with_lookups
+from agendaparse.archive.query.row_names import cited_files, with_lookups
 from agendaparse.tabular.definitions.columns import TIMESTAMP
 from agendaparse.tabular.frames import LIST_CELLS, frame_column, with_aspects
 from agendaparse.utils.extras import import_pandas
@@ -42,7 +42,8 @@ def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
     is_cited = "citation" in names and "citation" in about.frame_columns
     wanted = {*names, *(name for name in _CITED if is_cited and name in about.frame_columns)}
     lookups = {name: lookup for name, lookup in about.lookups.items() if name in wanted}
-    stored = wanted.difference(lookups, ["citation"] if is_cited else ()) | lookup_sources(about, lookups)
+    keys = {name for lookup in lookups.values() for name in (lookup.key, "page_file") if name in about.names}
+    stored = wanted.difference(lookups, ["citation"] if is_cited else ()) | keys
     rows = with_lookups(reader.to_arrow(*sorted(stored)), reader.catalogue, lookups)
     return rows.append_column("citation", _citations(rows, reader)) if is_cited else rows
 

@@ -10,13 +10,8 @@ import pyarrow.compute as pc
 from agendaparse.archive.query.cited_names import cited_names, stored_files
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import stored_columns
-from agendaparse.tabular.definitions.columns import FILE_NAME, ArchiveTable, Lookup
+from agendaparse.tabular.definitions.columns import FILE_NAME, Lookup
 from agendaparse.tabular.definitions.schema import PART_ID
-
-
-def lookup_sources(table: ArchiveTable, lookups: Mapping[str, Lookup]) -> set[str]:
-    """The columns of a table that some lookups use."""
-    return {name for lookup in lookups.values() for name in (lookup.key, "page_file") if name in table.names}
 
 
 def with_lookups(rows: pa.Table, catalogue: Catalogue, lookups: Mapping[str, Lookup]) -> pa.Table:
@@ -42,13 +37,11 @@ def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
     """The column `file` as citations have it: with a folder or a hash where different papers share a name."""
     if not (names := cited_names(catalogue)):
         return rows["file"]
-    files = _other_table(catalogue, "files").to_pylist()
-    shared = {
-        f"{row['pack']}/{row['name']}": name for row in files if (name := names.get((row["pack"], row["source"])))
-    }
-    keys = pc.binary_join_element_wise(rows["pack"], rows["file"], "/")
-    positions = pc.index_in(keys, value_set=pa.array(list(shared), pa.string()))
-    return pc.coalesce(pa.array(shared.values(), pa.string()).take(positions), rows["file"])
+    files = _other_table(catalogue, "files")
+    cited = pa.array(map(names.get, zip(*files.select(["pack", "source"]).to_pydict().values(), strict=True)), "string")
+    positions = pc.index_in(rows["pack"], value_set=files["pack"].combine_chunks())
+    is_whole_file = pc.equal(rows["file"], files["name"].take(positions))  # and not an attachment
+    return pc.coalesce(pc.if_else(is_whole_file, cited.take(positions), None), rows["file"])
 
 
 def _other_table(catalogue: Catalogue, table: str, columns: Iterable[str] = ()) -> pa.Table:
