@@ -4,7 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.export.rowsets import PackRows, rows
+from agendaparse.archive.export.rowsets import PackRows
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from tests.archive import small
@@ -98,4 +98,4 @@ def test_a_declaration_between_decisions_concerns_the_later_ones(page, expected)
         resolutions=(m.Resolution(text=PAINT, where=small.at(2)), m.Resolution(text=LET, where=small.at(4))),
     )
     pack = small.pack("a.pdf", small.CABINET, small.DAYS[1], earlier_minutes=(m.Minutes(items=(item,)),))
-    assert [row["decision"] for row in rows(PackRows(pack), "interests")] == expected
+    assert [row["decision"] for row in PackRows(pack).reader("interests").rows()] == expected

@@ -6,7 +6,7 @@ import os
 import shutil
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from itertools import chain, islice
+from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
@@ -18,7 +18,7 @@ from agendaparse.archive.export.ownership import (
     write_checksums,
 )
 from agendaparse.archive.export.printed import printed_tables
-from agendaparse.archive.export.rowsets import Rowset, rows
+from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.storage.lock import lock_file
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.exporters.output_files.backups import backup_path
@@ -76,9 +76,10 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False, tables: Sequen
 def _files(rowset: Rowset, chosen: Sequence[str]) -> Iterator[_File]:
     """The relative name and the rows of each file."""
     for name in chosen or TABLES:
-        found = rows(rowset, name)
-        if (first := list(islice(found, 1))) or chosen:
-            yield f"{name}.csv", chain([TABLES[name].names], (row.values() for row in chain(first, found)))
+        reader = rowset.reader(name)
+        if chosen or len(reader):
+            rows = (row.values() for batch in reader.batches() for row in batch.to_pylist())
+            yield f"{name}.csv", chain([reader.columns], rows)
     for number, printed in enumerate(() if chosen else printed_tables(rowset), 1):
         header = [printed.table.columns] if printed.table.columns else []
         yield f"{PRINTED_FOLDER}/table-{number:03}.csv", chain(header, printed.table.rows)

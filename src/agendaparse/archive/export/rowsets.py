@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Protocol
 
 import pyarrow as pa
 
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import Aliases
+from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
@@ -22,8 +23,6 @@ from agendaparse.tabular.rows import with_column
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
-
-Row = dict[str, Any]
 
 
 class Rowset(Protocol):
@@ -115,9 +114,3 @@ def _stored(store: MemoryStore, pack: AgendaPack, path: str | None) -> Row:
     row: Row = {"id": sha256[:ID_HASH_CHARS], "pack": sha256, "source": path or name, "name": name, "status": "parsed"}
     store.packs[json_name(sha256, "export")] = pack
     return row | {"json": json_name(sha256, "export")}
-
-
-def rows(rowset: Rowset, table: str) -> Iterator[Row]:
-    """The rows of a table as dictionaries, column → value."""
-    for batch in rowset.reader(table).batches():
-        yield from batch.to_pylist()

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
-from typing import Any
 
-Row = dict[str, Any]
+from agendaparse.archive.query.rows import Row
 
 
 def distinct_applications(rows: Sequence[Row], preferred: Mapping[str, str], supplements: Container[str]) -> list[Row]:

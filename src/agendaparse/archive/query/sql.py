@@ -7,11 +7,12 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
-from agendaparse.archive.query.table_notes import warn_about_table
+from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
+from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.extras import how_to_install
 
 try:
@@ -23,7 +24,6 @@ _READ_ONLY: Final = frozenset({"SELECT", "EXPLAIN", "MULTI"})  # a pivot counts 
 _CATALOGUE_WORDS: Final = ("duckdb_", "information_schema", "pg_catalog", "sqlite_master")  # these list all tables
 # DuckDB cannot list the tables of a query that has parameters or joins with `using`.
 _TABLE_READ: Final = re.compile(r'\b(?:from|join)\s+"?(?:all_)?(\w+)', re.IGNORECASE)
-_CALLER: Final = 4  # the stack level of the code that called `Archive.sql`
 _HELP: Final = "`show tables` lists the tables, `describe minutes` the columns of one."
 
 
@@ -88,7 +88,8 @@ class SqlConnection:
         if relation is None:
             raise UsageError("The statement returns no result.", remedy=_HELP)
         for name in sorted({match.lower() for match in _TABLE_READ.findall(query)}):
-            warn_about_table(name, self._tables.catalogue, stacklevel=_CALLER)
+            if note := note_on_table(name, self._tables.catalogue):
+                warn_caller(note)
         return relation
 
     def close(self) -> None:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
-if TYPE_CHECKING:  # the frames of a pack import this module, and must not need pyarrow
-    from agendaparse.archive.query.cited_names import CitedNames
+from agendaparse.archive.query.cited_names import CitedNames
 
 FILE_COLUMNS: Final = ("pack", "source", "name", "status", "url", "version", "needs_review")
 

@@ -2,17 +2,8 @@
 
 from __future__ import annotations
 
-import warnings
-
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.errors import AgendaParseWarning
 from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS
-
-
-def warn_about_table(name: str, catalogue: Catalogue, *, stacklevel: int) -> None:
-    """Give the note on a table, if it has one, as a warning. `stacklevel` counts from the caller."""
-    if note := note_on_table(name, catalogue):
-        warnings.warn(AgendaParseWarning(note), stacklevel=stacklevel + 1)
 
 
 def note_on_table(name: str, catalogue: Catalogue) -> str | None:

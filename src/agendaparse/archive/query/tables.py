@@ -26,7 +26,7 @@ from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
-from agendaparse.archive.query.table_notes import warn_about_table
+from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
@@ -245,8 +245,8 @@ class TableReader(ArchiveResult):
                 and a citation.
             brief: False adds all the other columns to that default, such as ids and boxes.
         """
-        if self.name == "applications":  # not in `to_arrow`, which the views also read it with
-            warn_about_table(self.name, self.catalogue, stacklevel=3)
+        if note := note_on_table(self.name, self.catalogue):  # not in `to_arrow`, which the views also read it with
+            warn_caller(note)
         return table_frame(self, columns, brief=brief, by_date=True)
 
     @checks_types()
