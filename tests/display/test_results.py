@@ -110,7 +110,7 @@ def test_every_result_has_html_and_text(results):
         shown = result._repr_mimebundle_()
         for text in (html.fromstring(shown["text/html"])[1].text_content(), shown["text/plain"]):
             assert text.strip(), type(result)
-            prose = re.sub(r"archive\.[\w.]+\(", "", text)  # an archive suggests calls, which have keyword arguments
+            prose = re.sub(r"(archive\.[\w.]+|to_frame)\(", "", text)  # suggested calls have keyword arguments
             assert not re.search(r"<[A-Z]\w+ \w+=|\w\(\w+=|[0-9a-f]{64}|\bNone\b(?![. ])", prose), text
 
 
