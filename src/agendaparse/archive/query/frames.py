@@ -9,7 +9,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.query.row_names import cited_files, with_lookups
-from agendaparse.tabular.definitions.columns import TIMESTAMP
+from agendaparse.tabular.definitions.columns import TEXTS, TIMESTAMP
 from agendaparse.tabular.frames import LIST_CELLS, frame_column, with_aspects
 from agendaparse.utils.extras import import_pandas
 
@@ -69,7 +69,11 @@ def _text(*parts: str | pa.ChunkedArray) -> pa.ChunkedArray:
 def _to_pandas(rows: pa.Table, reader: TableReader) -> pd.DataFrame:
     pandas = import_pandas()
     kinds = {name: reader.about.frame_columns[name] for name in rows.column_names}
-    lists = [name for name, kind in kinds.items() if kind in LIST_CELLS]
+    for index, name in enumerate(kinds):
+        if kinds[name] is TEXTS:  # as `LIST_CELLS` does, but without a Python list for each row
+            joined = pc.binary_join(rows[name], "; ")
+            rows = rows.set_column(index, name, pc.if_else(pc.equal(joined, ""), None, joined))
+    lists = [name for name, kind in kinds.items() if kind in LIST_CELLS and kind is not TEXTS]
     nullable = {pa.int32(): pandas.Int64Dtype(), pa.int64(): pandas.Int64Dtype(), pa.bool_(): pandas.BooleanDtype()}
     frame = rows.drop_columns(lists).to_pandas(types_mapper=nullable.get, date_as_object=False)
     for name in lists:
