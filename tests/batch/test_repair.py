@@ -1,7 +1,6 @@
 """`batch` rebuilds missing and damaged table files from the stored results."""
 
 import shutil
-from pathlib import Path
 
 import pytest
 
@@ -68,7 +67,7 @@ def without_records(archive):
 
 
 def part(archive, table):
-    return Path(load_catalogue(open_store(archive)).paths(table)[0])
+    return archive / load_catalogue(open_store(archive)).parts(table)[0]
 
 
 @pytest.mark.parametrize(

@@ -74,9 +74,7 @@ class Archive(ArchiveResult):
         if isinstance(store, str | os.PathLike):
             store = open_store(store)
         self.store = store
-        note_reader(store)
-        self._catalogue = load_without_repeats(store)
-        self.tables = Tables(self._catalogue)
+        self.refresh()
 
     def __reduce__(self) -> tuple[type[Archive], tuple[Store]]:
         """Pickle only the location. Unpickling opens the archive again."""

@@ -1,6 +1,6 @@
 """The process that parses files: `python -m agendaparse.batch.child`, started by a `Supervisor`.
 
-It reads length-prefixed, pickled calls from standard input and writes the results to standard output. Modules named on
+It reads pickled calls from standard input and writes the results to standard output. Modules named on
 its command line are imported before the first call.
 """
 
@@ -14,46 +14,27 @@ import os
 import pickle
 import select
 import signal
-import struct
 import sys
 import threading
 import time
 import traceback
 from functools import partial
 from importlib import import_module
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 from agendaparse.batch.heartbeat import SEND_HEARTBEAT, Heartbeat
 
 READY = "ready"
 """The child's first message. The supervisor waits for it, so that startup time does not count against a file."""
 
-_LENGTH = struct.Struct("!Q")
 _DEATH_SIGNAL = 1  # PR_SET_PDEATHSIG
 _GRACE_SECONDS = 30.0  # time past its limit after which an unsupervised call makes the child exit
 
 
 def send(stream: BinaryIO, message: object) -> None:
     """Write one message."""
-    data = pickle.dumps(message, protocol=pickle.HIGHEST_PROTOCOL)
-    stream.write(_LENGTH.pack(len(data)) + data)
+    stream.write(pickle.dumps(message, protocol=pickle.HIGHEST_PROTOCOL))
     stream.flush()
-
-
-def receive(stream: BinaryIO) -> Any:
-    """Read one message.
-
-    Raises:
-        EOFError: The other side is gone.
-    """
-    header = stream.read(_LENGTH.size)
-    if len(header) < _LENGTH.size:
-        raise EOFError
-    (length,) = _LENGTH.unpack(header)
-    data = stream.read(length)
-    if len(data) < length:
-        raise EOFError
-    return pickle.loads(data)
 
 
 def _exit_with_parent() -> None:
@@ -104,8 +85,8 @@ def main() -> None:
     send(results, READY)
     while True:
         try:
-            function, args, seconds = receive(calls)
-        except EOFError:
+            function, args, seconds = pickle.load(calls)
+        except (EOFError, pickle.UnpicklingError):  # the parent ended before or during a message
             return
         _exit_after(seconds)
         SEND_HEARTBEAT.set(partial(_send_heartbeat, results, time.monotonic()))

@@ -14,8 +14,9 @@ from typing import Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import FoundFile
+from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import EMPTY, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
@@ -393,8 +394,7 @@ def _has_ocr(version: str | None) -> bool:
 
 def corrected_papers(catalogue: Catalogue) -> set[str]:
     """Return the hashes of the papers whose stored result has corrections."""
-    rows = (row for part in read_parts(catalogue, "files", ("pack", "version")) for row in part.to_pylist())
-    return {row["pack"] for row in rows if mark_in(row["version"], CORRECTED)}
+    return {row["pack"] for row in rows_in(catalogue, "files", "pack", "version") if mark_in(row["version"], CORRECTED)}
 
 
 def version_numbers(version: str) -> tuple[int, ...]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import pickle
 import queue
 import signal
 import subprocess
@@ -16,7 +17,7 @@ from typing import Any, TypeVar
 
 import psutil
 
-from agendaparse.batch.child import READY, receive, send
+from agendaparse.batch.child import READY, send
 from agendaparse.batch.heartbeat import Heartbeat
 from agendaparse.batch.jobs import FileLimits
 from agendaparse.utils.logs import is_debugging
@@ -245,7 +246,7 @@ def _forward_replies(stream: Any, replies: queue.SimpleQueue[Any]) -> None:
     """Put the child's messages on a queue, followed by None when it exits."""
     try:
         while True:
-            replies.put(receive(stream))
+            replies.put(pickle.load(stream))
     except Exception:
         replies.put(None)
     finally:

@@ -7,8 +7,7 @@ import math
 from collections import Counter
 from typing import Any, NamedTuple, cast
 
-from agendaparse.display.plot_captions import date_label
-from agendaparse.display.wording import cited, joined
+from agendaparse.display.wording import cited, joined, short_date
 from agendaparse.errors import UsageError
 from agendaparse.models import Quantity, RagRow, RagStatus
 from agendaparse.models.values import same_unit
@@ -50,7 +49,7 @@ def indicator_series(indicator: object) -> IndicatorSeries:
     if len(dates) == len(points):
         points.sort(key=lambda point: cast(dt.date, point.date))
         positions = [date.toordinal() for date in dates]
-        labels = [date_label(date) for date in dates]
+        labels = [short_date(date) for date in dates]
     else:
         positions = list(range(len(points)))
         labels = [point.period or str(point.date or "undated") for point in points]

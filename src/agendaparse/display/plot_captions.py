@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import datetime as dt
 from collections.abc import Sequence
 
-from agendaparse.display.wording import cited, joined
+from agendaparse.display.wording import cited, joined, short_date
 from agendaparse.grammar.text import lower_case_words
 from agendaparse.models import AgendaPack, RagTable
 from agendaparse.models.context.parents import origin_of
@@ -53,7 +52,7 @@ def source_of(tables: Sequence[RagTable]) -> str:
     files = ", ".join(names) if len(names) <= MAX_NAMED_FILES else f"{len(names):,} files"
     dates = {origin_of(table).reported for table in tables}
     date = dates.pop() if len(dates) == 1 else None
-    source = joined((files, cited(tables[0].where) if len(tables) == 1 else None, date and date_label(date)))
+    source = joined((files, cited(tables[0].where) if len(tables) == 1 else None, short_date(date)))
     return f"Source: {source}" if source else ""
 
 
@@ -63,11 +62,6 @@ def paper_label(pack: AgendaPack) -> str:
     committee = pack.meeting.committee if pack.meeting else None
     body = committee or pack.source.name
     if date:
-        return joined((date_label(date), body))
+        return joined((short_date(date), body))
     tables = pack.rag_tables
     return joined((body, tables[0].title if len(tables) == 1 else f"{len(tables):,} tables"))
-
-
-def date_label(date: dt.date) -> str:
-    """A date in a few characters: "4 Jun 2030"."""
-    return f"{date.day} {date:%b %Y}"

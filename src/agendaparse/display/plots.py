@@ -14,8 +14,9 @@ from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 from agendaparse.display.indicator_series import indicator_series
-from agendaparse.display.plot_captions import bars_title, date_label, paper_label, source_of, subject_of
+from agendaparse.display.plot_captions import bars_title, paper_label, source_of, subject_of
 from agendaparse.display.status import COLOURS, DARK, repeats_note, status_word
+from agendaparse.display.wording import short_date
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.matching.indicators import ReportedRow, identify
 from agendaparse.matching.repeats import RowIndex, distinct_rows, find_repeats
@@ -175,7 +176,7 @@ def plot_status_timeline(
                 position = positions[key, aspect]
                 axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(status))
     axes.set_yticks(list(positions.values()), list(names.values()), parse_math=False)
-    axes.set_xticks(range(len(pairs)), [date_label(day) for day, _ in pairs], rotation=35, ha="right")
+    axes.set_xticks(range(len(pairs)), [short_date(day) for day, _ in pairs], rotation=35, ha="right")
     axes.set_xlabel((note + repeats_note(repeats)).strip())
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
     axes.invert_yaxis()

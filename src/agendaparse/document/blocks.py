@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
 from operator import attrgetter
@@ -14,6 +14,7 @@ from agendaparse.document.line_search import lines_with
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.role import Role, RoleName
 from agendaparse.grammar.text_widths import GRID_FONT
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
     from agendaparse.grammar.numbers.labels import Label
@@ -388,15 +389,6 @@ def is_bullet(label: str) -> bool:
     return label == "o" or not any(c.isalnum() for c in label)
 
 
-def boxes_by_page(
-    pairs: Iterator[tuple[int, Box]] | list[tuple[int, Box]],
-) -> list[tuple[int | None, Box | None]]:
+def boxes_by_page(pairs: Iterable[tuple[int, Box]]) -> list[tuple[int | None, Box | None]]:
     """Return one bounding box for each page, in order of appearance."""
-    found: dict[int, list[Box]] = {}
-    for page, box in pairs:
-        boxes = found.get(page)
-        if boxes is None:
-            found[page] = [box]
-        else:
-            boxes.append(box)
-    return [(page, Box.around(boxes)) for page, boxes in found.items()]
+    return [(page, Box.around(boxes)) for page, boxes in group_pairs(pairs).items()]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import accumulate
+from itertools import accumulate, groupby
 
 from agendaparse.document import Block, BlockKind, Line, Run, Style
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
@@ -113,13 +113,9 @@ def _is_plain_number(first: Run, second: Run) -> bool:
 
 def struck_texts(runs: Sequence[Run]) -> tuple[str, ...]:
     """Each span of struck-through words."""
-    spans: list[list[str]] = [[]]
-    for run in runs:
-        if run.struck:
-            spans[-1].append(run.text)
-        elif spans[-1] and run.text.strip():
-            spans.append([])
-    return tuple(text for span in spans if (text := join_lines(span)))
+    groups = groupby((run for run in runs if run.struck or run.text.strip()), lambda run: run.struck)
+    spans = (join_lines([run.text for run in group]) for is_struck, group in groups if is_struck)
+    return tuple(filter(None, spans))
 
 
 def _main_style(runs: Sequence[Run]) -> tuple[Style, bool, bool]:
@@ -164,15 +160,9 @@ def _runs_after_label(lines: Sequence[Line], label: str) -> Iterator[tuple[str, 
 
 def _bold_spans(runs: Sequence[Run]) -> tuple[str, ...]:
     """Each span of bold words."""
-    spans: list[list[str]] = []
-    in_span = False
-    for run in runs:
-        if run.style.bold and in_span:
-            spans[-1].append(run.text)
-        elif run.style.bold and run.text.strip():
-            spans.append([run.text])
-        in_span = run.style.bold and (in_span or bool(run.text.strip()))
-    return tuple(" ".join("".join(texts).split()) for texts in spans)
+    groups = groupby(runs, lambda run: run.style.bold)
+    spans = ("".join(run.text for run in group) for is_bold, group in groups if is_bold)
+    return tuple(" ".join(span.split()) for span in spans if span.strip())
 
 
 def _indent_after_label(lines: Sequence[Line], label: str) -> float:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -161,9 +160,7 @@ class NumberedText:
         self.bounds = [match.span() for match in _WORD.finditer(self.text)]
         self.words = [fold(self.text[start:end]) for start, end in self.bounds]
         self._offsets = [0, *accumulate(len(entry.text) + 1 for entry in entries)]
-        self._indexes: dict[str, list[int]] = defaultdict(list)
-        for index, word in enumerate(self.words):
-            self._indexes[word].append(index)
+        self._indexes = group_pairs((word, index) for index, word in enumerate(self.words))
 
     @classmethod
     def from_request(cls, rendered: str) -> NumberedText:

@@ -96,10 +96,8 @@ def _list_remote(
 
 
 def _version_tag(info: dict[str, Any]) -> str | None:
-    for key in ("ETag", "etag", "content_hash", "mtime", "LastModified", "last_modified", "created"):
-        if info.get(key):
-            return str(info[key])
-    return None
+    keys = ("ETag", "etag", "content_hash", "mtime", "LastModified", "last_modified", "created")
+    return next((str(info[key]) for key in keys if info.get(key)), None)
 
 
 def _unless_remote_working_file(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> FoundFile:

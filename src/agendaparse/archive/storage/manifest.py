@@ -105,10 +105,6 @@ class Catalogue:
         """The chunks that have rows of a table."""
         return [chunk for chunk, manifest in self.chunks.items() if table in manifest.tables]
 
-    def paths(self, table: str) -> list[str]:
-        """Filesystem paths of the Parquet files of a table."""
-        return list(map(self.store.path, self.parts(table)))
-
     def parts(self, table: str) -> list[str]:
         """Names of the parts of a table."""
         return [part_name(table, chunk) for chunk in self.chunks_with(table)]

@@ -231,8 +231,7 @@ def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], 
     for name in manifest.tables:
         table = _full_part(store, name, chunk)
         column, gone = ("id", files) if name == "files" else ("pack", packs)
-        stays = pc.invert(pc.is_in(table[column], value_set=pa.array(sorted(gone), pa.string())))
-        parts.setdefault(name, []).append(table.filter(stays))
+        parts.setdefault(name, []).append(table.filter(~is_in(column, gone)))
 
 
 def _full_part(store: Store, name: str, chunk: str) -> pa.Table:

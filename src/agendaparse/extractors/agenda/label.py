@@ -144,11 +144,8 @@ def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
     for position, (index, text) in enumerate(printed):
         if text in before:
             again = [later_text in before for _, later_text in printed[position:]]
-            return (
-                entries[:index]
-                if len(again) > MIN_TITLES and sum(again) >= MIN_REPEATED_SHARE * len(again)
-                else entries
-            )
+            is_repeat = len(again) > MIN_TITLES and sum(again) >= MIN_REPEATED_SHARE * len(again)
+            return entries[:index] if is_repeat else entries
         before.add(text)
     return entries
 

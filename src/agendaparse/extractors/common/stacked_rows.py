@@ -8,6 +8,7 @@ from agendaparse.document import Cell
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.tables.columns import FIGURE
+from agendaparse.utils.grouping import join_consecutive
 
 
 def stacked_rows(cells: Sequence[Cell], width: int) -> list[list[str]]:
@@ -50,11 +51,8 @@ def _entries(cell: Cell, height: int, *, in_paragraphs: bool) -> list[str]:
     has_enough = len(cell.blocks) >= height and all(block.text[:1].isupper() for block in cell.blocks)
     if has_enough or (in_paragraphs and any(map(str.isalpha, cell.text))):
         return [block.full_text for block in cell.blocks]
-    entries: list[str] = []
-    for line in _lines(cell):
-        is_wrapped = entries and (line[0].islower() or line[0] == "(" or ends_mid_phrase(entries[-1]))
-        if is_wrapped and not FIGURE.fullmatch(line):
-            entries[-1] += f" {line}"
-        else:
-            entries.append(line)
-    return entries
+    return join_consecutive(_lines(cell), _is_wrapped, lambda entry, line: f"{entry} {line}")
+
+
+def _is_wrapped(entry: str, line: str) -> bool:
+    return (line[0].islower() or line[0] == "(" or ends_mid_phrase(entry)) and not FIGURE.fullmatch(line)

@@ -207,14 +207,9 @@ def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list
 
 
 def _line_with(lines: list[Block], date: DateText) -> Block:
-    for line in lines:
-        if date.raw in line.text:
-            return line
     words = date.raw.split()
-    tail = " ".join(words[-2:])
-    return next((line for line in lines if tail in line.text), None) or next(
-        (line for line in lines if words[0] in line.text), lines[0]
-    )
+    parts = (date.raw, " ".join(words[-2:]), words[0])
+    return next((line for part in parts for line in lines if part in line.text), lines[0])
 
 
 def _is_meeting_heading(date: DateText, statements: Sequence[FrontStatement], index: int) -> bool:

@@ -235,10 +235,8 @@ def _ranks_tasks(status: RagColumn, texts: Sequence[RagColumn]) -> bool:
     """Whether levels are the priorities of real tasks, which have their own status: "High | Fix the roof | Red"."""
     if not texts or not texts[0].mostly(RANK.fullmatch) or status.role != "status":
         return False
-    for column in filter(_are_tasks, texts[1:]):
-        if not _are_responses(column) and not column.mostly(_TIME_ALLOWED.search):
-            return True
-    return False
+    tasks = filter(_are_tasks, texts[1:])
+    return any(not _are_responses(column) and not column.mostly(_TIME_ALLOWED.search) for column in tasks)
 
 
 def _samples(status: RagColumn) -> set[tuple[str, int | None, str | None]]:

@@ -12,6 +12,7 @@ from itertools import pairwise
 from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.layout.tables.edges import SNAP, WHITE, Edge, edges_of
 from agendaparse.layout.tables.regions import Region, find_regions, midpoints
+from agendaparse.utils.grouping import group_consecutive, group_pairs
 
 MAX_EDGES = 400  # in one direction; a page with more is a drawing
 MAX_ROW_HEIGHT = 60.0  # from text to the line above or below its row
@@ -103,13 +104,9 @@ class RuledGrid:
     @cached_property
     def icons(self) -> dict[int, list[Shape]]:
         """The small drawings, by the index of the cell that their centre is in."""
-        icons: dict[int, list[Shape]] = {}
-        for shape in self.shapes:
-            if shape.kind == "drawing" and shape.points:
-                index = self.region_at(shape.box.mid_x, shape.box.mid_y)
-                if index is not None:
-                    icons.setdefault(index, []).append(shape)
-        return icons
+        drawings = (shape for shape in self.shapes if shape.kind == "drawing" and shape.points)
+        located = ((self.region_at(shape.box.mid_x, shape.box.mid_y), shape) for shape in drawings)
+        return group_pairs((index, shape) for index, shape in located if index is not None)
 
 
 def grids_of(
@@ -181,11 +178,7 @@ def make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Ed
 
 def distinct_positions(positions: Iterable[float]) -> list[float]:
     """Sorted positions of lines, without those that are nearly the same as the one before."""
-    distinct: list[float] = []
-    for position in positions:
-        if not distinct or position - distinct[-1] > SNAP:
-            distinct.append(position)
-    return distinct
+    return [group[0] for group in group_consecutive(positions, lambda group, position: position - group[0] <= SNAP)]
 
 
 def _extent(edges: list[Edge], crossing: list[float]) -> tuple[float, float]:

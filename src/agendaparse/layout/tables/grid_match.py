@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
+from statistics import mode
 
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row, empty_cells
@@ -181,14 +182,10 @@ def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[RuledGri
         if cell.colspan == 1:
             columns[cell.column].append(grid.regions[index].column)
             middles[cell.column] = x
-    match.rows = {row: _commonest(drawn) for row, drawn in rows.items()}
-    match.columns = {column: _commonest(drawn) for column, drawn in columns.items()}
+    match.rows = {row: mode(drawn) for row, drawn in rows.items()}
+    match.columns = {column: mode(drawn) for column, drawn in columns.items()}
     match.middles = {column: bisect(grid.xs, x) - 1 for column, x in middles.items()}
     return match
-
-
-def _commonest(values: list[int]) -> int:
-    return values[0] if 2 * values.count(values[0]) >= len(values) else max(dict.fromkeys(values), key=values.count)
 
 
 def _pages_of_rows(cells: Sequence[TaggedCell]) -> dict[int, int]:

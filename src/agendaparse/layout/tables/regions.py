@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.layout.tables.edges import Edge
+from agendaparse.utils.grouping import group_consecutive
 
 
 class Region(NamedTuple):
@@ -113,10 +114,7 @@ class _Squares(NamedTuple):
 
     def _split_by_row(self, area: set[int]) -> Iterator[Region]:
         """Yield a cell for each stretch of neighbouring squares in a row."""
-        for square in area:
-            row, column = divmod(square, self.columns)
-            if column == 0 or square - 1 not in area:
-                colspan = 1
-                while column + colspan < self.columns and square + colspan in area:
-                    colspan += 1
-                yield Region(row, column, 1, colspan)
+        stretches = group_consecutive(
+            sorted(area), lambda left, square: square == left[-1] + 1 and square % self.columns
+        )
+        return (Region(*divmod(stretch[0], self.columns), 1, len(stretch)) for stretch in stretches)

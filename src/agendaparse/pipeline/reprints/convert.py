@@ -17,6 +17,7 @@ from agendaparse.layout import lay_out
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.stages import page_layout, prepare_pages, without_position
+from agendaparse.layout.tagged import tables_in
 from agendaparse.layout.wording import Wording
 from agendaparse.pipeline.reprints.detect import has_markup, is_typed, is_typed_under_headings
 from agendaparse.pipeline.reprints.rejoin import joined_across_pages
@@ -113,7 +114,9 @@ def _read_as_markdown(document: Document) -> tuple[Document, dict[int, Line]]:
 
 def _read_blocks(document: Document, wording: Wording) -> tuple[Document, dict[int, Line]]:
     """Lay out the pages as usual, but leave the furniture among the blocks, as it is in HTML."""
-    layout = lay_out(replace(document, furniture=[], tags=list(_table_tags(document.tags))), wording)
+    # Only tables keep their tags. That of a paragraph would join its short lines: "4 June 2030 / 7.00 pm".
+    tables = list(tables_in(Tag("Document", [*document.tags])))
+    layout = lay_out(replace(document, furniture=[], tags=tables), wording)
     items = joined_across_pages(layout.pages, wording)
     lines = dict(_numbered(blocks_in(items)))
     for number, line in lines.items():
@@ -129,12 +132,3 @@ def _numbered(blocks: Iterable[Block]) -> Iterator[tuple[int, Line]]:
         lines = [line for block in adjacent for line in block.lines]
         yield from enumerate(lines, number)
         number += len(lines) + 1
-
-
-def _table_tags(tags: Iterable[Tag]) -> Iterator[Tag]:
-    """Only tables keep their tags. That of a paragraph would join its short lines: "4 June 2030 / 7.00 pm"."""
-    for tag in tags:
-        if tag.role == "Table":
-            yield tag
-        else:
-            yield from _table_tags(child for child in tag.children if isinstance(child, Tag))

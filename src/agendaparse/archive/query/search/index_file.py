@@ -120,18 +120,12 @@ def make_tables(db: sqlite3.Connection) -> None:
 def remove_index(path: Path) -> None:
     """Delete an index with its journal."""
     for ending in ("", "-journal", "-wal", "-shm"):
-        with suppress(FileNotFoundError):
-            path.with_name(path.name + ending).unlink()
+        path.with_name(path.name + ending).unlink(missing_ok=True)
 
 
 @contextmanager
 def transaction(db: sqlite3.Connection) -> Iterator[None]:
     """Run a block as one write transaction."""
     db.execute("begin immediate")
-    try:
+    with db:  # commits, or rolls back after an error
         yield
-    except BaseException:
-        if db.in_transaction:  # SQLite has already rolled back if the disk is full
-            db.execute("rollback")
-        raise
-    db.execute("commit")

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.debate.events import Announced, Question, Resolved
-from agendaparse.grammar.debates.motions import MotionKind, is_procedural
+from agendaparse.grammar.debates.motions import MotionKind
 
 
 class AnnouncedWordings:
@@ -60,5 +60,4 @@ def _copy_wording(wording: Question, question: Question) -> None:
     question.text = wording.text
     question.struck += wording.struck
     question.sources += wording.sources
-    if question.kind == "original" and is_procedural(wording.text or ""):
-        question.kind = "procedural"
+    question.note_procedure()

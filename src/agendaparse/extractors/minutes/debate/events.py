@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
-from agendaparse.grammar.debates.motions import MotionKind
+from agendaparse.grammar.debates.motions import MotionKind, is_procedural
 from agendaparse.grammar.debates.nominations import nominee_in
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
 from agendaparse.grammar.debates.unmoved import UnmovedMotion
@@ -85,6 +85,11 @@ class Question:
     def adopts_advice(self) -> bool:
         """Whether its wording refers to a recommendation, so that "approve" may not be its aim."""
         return "recommend" in (self.text or "").lower()
+
+    def note_procedure(self) -> None:
+        """Make an original motion procedural if its wording is."""
+        if self.kind == "original" and is_procedural(self.text or ""):
+            self.kind = "procedural"
 
 
 @dataclass(slots=True)

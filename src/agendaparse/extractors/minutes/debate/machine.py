@@ -735,5 +735,4 @@ def _take_wording(question: Question, resolution: str) -> None:
     if question.kind == "amendment" or not resolution.startswith(question.text or ""):
         return
     question.text = resolution
-    if question.kind == "original" and is_procedural(resolution):
-        question.kind = "procedural"
+    question.note_procedure()

@@ -60,7 +60,7 @@ from agendaparse.grammar.debates.announcements import (
 )
 from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
-from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.debates.motions import Move, find_moves, strip_quotes
 from agendaparse.grammar.debates.nominations import candidate_elected, candidate_voted_on, is_same_candidate, nominee_in
 from agendaparse.grammar.debates.other_votes import introduces_replies, is_vote_of_others
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
@@ -192,7 +192,7 @@ class EventReader:
                 self._add_wording_above(question, index)
             self._add_statement(question, "", index)
             is_approved = is_approved or approved_before(question.statement or "")
-            _note_procedure(question)
+            question.note_procedure()
             self._events.append(Moved(question, self._moved_in_heading, after_decision=above is not None))
             self._note_nominee(question.nominee)
             self._last_move = motion.end - 1
@@ -378,7 +378,7 @@ class EventReader:
             if move.is_appended and (before.strip() or move.start == len(before)):
                 self._add_statement(question, before, index)
             if 0 < len(wording) <= MAX_PROCEDURAL_BLOCKS:
-                _note_procedure(question)
+                question.note_procedure()
             recalled = move.recalled or self._moved_in_heading or self._is_below_its_movers(move, index)
             self._events.append(Moved(question, recalled, after_decision, self._may_be_announced(move, index, before)))
         self._note_nominee(question.nominee)
@@ -602,11 +602,6 @@ def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
         question.text = strip_quotes(text_of_blocks(wording, question.text or "")) or None
         question.struck += [text for block in blocks for text in block.struck]
         question.sources += sources_of(blocks)
-
-
-def _note_procedure(question: Question) -> None:
-    if question.kind == "original" and is_procedural(question.text or ""):
-        question.kind = "procedural"
 
 
 def _is_wording(result: VoteResult, moves: Sequence[Move], text: str) -> bool:
