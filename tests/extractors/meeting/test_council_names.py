@@ -31,6 +31,10 @@ def test_a_name_that_wraps_is_whole(letterhead, summons, name):
         ("Marlwick Council wrote from help@marlwick.gov.uk to ann@ambry.gov.uk and bo@ambry.gov.uk.", None),
         ("Marlwick Council Leaders met in June. Write to clerk@marlwick.gov.uk.", None),
         ("The Parish Clerk will write to Marlwick Council at roads@marlwick.gov.uk.", None),
+        ("The PC will write to Marlwick Council at roads@marlwick.gov.uk.", None),
+        ("Potholes in the parish go to Marlwick Council at roads@marlwick.gov.uk.", None),
+        ("The village hall pays rates to Marlwick Council. See www.marlwick.gov.uk.", None),
+        ("PC Yew spoke for Marlwick Council. Write to clerk@marlwick.gov.uk.", "Marlwick Council"),
     ],
 )
 def test_a_plain_name_needs_its_own_address(text, name):

@@ -156,6 +156,8 @@ def test_job_titles_are_not_committees() -> None:
     [
         ("Powers of Ambry City Council", "Ambry City Council"),
         ("ACCOUNTS OF AMBRY PARISH COUNCIL", "AMBRY PARISH COUNCIL"),
+        ("Duties of Ambry Town Council", "Ambry Town Council"),
+        ("Objectives of Ambry Town Council", "Ambry Town Council"),
         ("History of Ambry Council", "Ambry Council"),
         ("Functions of the Vale of Arle District Council", "Vale of Arle District Council"),
         ("Role of Ambry Community Council", "Ambry Community Council"),
@@ -176,6 +178,9 @@ def test_a_name_has_no_words_of_a_heading(heading: str, name: str) -> None:
         "East Riding of Arle Council",
         "Haugh of Arle Community Council",
         "Braes of Arle Community Council",
+        "Ross of Arle Community Council",
+        "Heads of Arle Community Council",
+        "St Giles of Arle Parish Council",
         "Hundred of Arle Parish Council",
         "St Mary of Arle Parish Council",
     ],

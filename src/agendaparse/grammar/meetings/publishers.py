@@ -66,14 +66,16 @@ _BEFORE_MINUTES_TITLE = regex.compile(r" (?=\p{Lu})(?=(?i:(?:draft |(?:un)?(?:ap
 _PARTS = regex.compile(r"\s+[-–—|]\s+")
 _OFFICIAL_DOMAIN = regex.compile(r"(?i)(?<![\w-])(?!(?:www|legislation|service)\.)([a-z-]++)\.gov\.uk\b")
 _PLAIN_NAME = regex.compile(r"\b(?:\p{Lu}[\p{L}'’-]++\s(?:(?:and|&)\s)?){1,4}?C(?:ouncil|OUNCIL)\b(?! \p{Lu}\p{Ll})")
-_OWN_SMALL_COUNCIL = regex.compile(r"(?i)\b(?:parish|town|community)\s(?:council|clerk|meeting)\b")
+_SMALL_BODY = regex.compile(  # "the PC" is a parish council, but "PC Ash" is a constable
+    r"\b(?:(?i:parish|village\shall|(?:town|community)\s(?:council|clerk|meeting))|PC(?! \p{Lu}))\b"
+)
 
 
 def council_of_own_address(texts: Iterable[str]) -> str | None:
     """A name such as "Ambry Council" in some texts, if their commonest official address is at ambry.gov.uk."""
     text = "\n".join(texts)
     domains = Counter(domain.lower().replace("-", "") for domain in _OFFICIAL_DOMAIN.findall(text))
-    if not domains or _OWN_SMALL_COUNCIL.search(text):  # a parish cites the council above it
+    if not domains or _SMALL_BODY.search(text):  # a parish cites the council above it
         return None
     own = f"{domains.most_common(1)[0][0]}council"
     names = (match[0] for match in _PLAIN_NAME.finditer(text, overlapped=True))
