@@ -111,6 +111,24 @@ def test_text_on_top_of_a_map_is_judged_by_its_own_pixels():
     assert not suspect.copies
 
 
+@pytest.mark.parametrize(
+    ("content", "expected"),
+    [
+        pytest.param(f"q 1 g {BOX} f Q {LINE}", [], id="white on a blank page"),
+        pytest.param(f"q 0 g {BOX} f 1 g {BOX} f Q {LINE}", [0, 0xFFFFFF], id="white on black"),
+        pytest.param(f"{LINE} 1 g {BOX} f", [0xFFFFFF], id="white on text"),
+    ],
+)
+def test_text_is_compared_only_with_paint_that_changes_the_page(content, expected, monkeypatch):
+    colours = []
+    monkeypatch.setattr(
+        "agendaparse.readers.pdf.scanner.find_suspects",
+        lambda runs, before, paints, page: colours.extend(paint.colour for paint in paints) or [],
+    )
+    page_of(content)
+    assert colours == expected
+
+
 def test_a_layer_that_misses_the_words_of_its_scan_is_kept():
     layer = text(SENTENCE, more="3 Tr 130 Tz")
     assert words_of(pdf_of(PAGE_PICTURE + layer + NO_COVERS["highlight"], picture=SCAN)) == (SENTENCE, False)

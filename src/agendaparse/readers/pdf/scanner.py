@@ -238,7 +238,9 @@ class PageScanner:
             page.points += len(shapes[0].points) if shapes else 0
             page.result.shapes += shapes
             if len(shapes) != 1 or not is_thin(shapes[0]):  # most paths are borders
-                page.paints += self._objects.paints(handle, container, shapes)
+                paints = self._objects.paints(handle, container, shapes)
+                is_blank = not page.paints and not page.paints_before  # many producers first paint the page white
+                page.paints += [paint for paint in paints if not (is_blank and paint.colour == WHITE)]
         elif kind == c.FPDF_PAGEOBJ_SHADING:
             page.shadings.append(Shape("area", self._objects.bounds(handle, container), mcid=mcid))
             page.paints.append(Paint("picture", page.shadings[-1].box, handle=handle))
