@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from agendaparse.archive.query.cited_names import CitedNames
+if TYPE_CHECKING:  # a search of one pack imports this module, and must not load pandas
+    from agendaparse.archive.query.cited_names import CitedNames
 
 FILE_COLUMNS: Final = ("pack", "source", "name", "status", "url", "version", "needs_review")
 
