@@ -17,6 +17,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pikepdf import Array, Dictionary, Name, OutlineItem, Pdf, Stream, StreamDecodeLevel, String
 
+import agendaparse
 from agendaparse.errors import (
     AgendaParseError,
     DamagedError,
@@ -121,7 +122,7 @@ def test_invalid_sources_and_engines_raise_usage_error(tmp_path: Path) -> None:
     with pytest.raises(UsageError):
         read(file)
     with pytest.raises(UsageError, match="engine"):
-        read(HELLO, engine="acrobat")  # type: ignore[arg-type]
+        agendaparse.parse(HELLO, engine="acrobat")  # type: ignore[arg-type]
 
 
 def encrypted(user: str) -> bytes:

@@ -48,7 +48,7 @@ CASES = {
     ),
     "front sheet over its pack": (
         [("a.md", unnamed(agenda("Kiln")) + "\n---\n\n" + paper("Kiln")), ("a.md", unnamed(agenda("Kiln")))],
-        [0, 1], True,
+        [1], True,
     ),
     "converted": ([("a.pdf", paper("Gate")), ("a.md", paper("Gate") + "\nPrinted copy")], [0], False),
     "converted from another edition": ([("a.pdf", paper("Well")), ("a.md", paper("Well", 550))], [0, 1], True),
