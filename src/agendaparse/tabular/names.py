@@ -240,6 +240,7 @@ def _letter_pattern(char: str) -> str:
     return rf"[{regex.escape(char)}{accented}]\p{{M}}*['’‘`]?"
 
 
+@lru_cache(maxsize=4096)
 def normalise_name(name: str) -> str:
     """Remove case, punctuation and articles, for comparison."""
     return " ".join(word for word in normalised_words(name.replace("&", " and ")) if word not in _ARTICLES)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Final
 
 import pyarrow as pa
@@ -59,6 +60,11 @@ def distinct_names(files: Sequence[Row]) -> CitedNames:
 def _enclosing_folders(source: str | None) -> list[str]:
     """Return "May", "2030/May" and so on for "papers/2030/May/Minutes.pdf". A zip file counts as a folder."""
     nested = reversed((source or "").replace("\\", "/").split("::"))  # "zip://May/Minutes.pdf::papers/2030.zip"
-    path = "/".join(location.rpartition("://")[2] for location in nested)
-    folders = [folder for folder in path.split("/")[:-1] if folder]
+    path = "/".join([location.rpartition("://")[2] for location in nested])
+    return _tails(path.rpartition("/")[0])
+
+
+@lru_cache(maxsize=4096)  # the papers of a meeting share their folder
+def _tails(path: str) -> list[str]:
+    folders = [folder for folder in path.split("/") if folder]
     return ["/".join(folders[-count:]) for count in range(1, min(len(folders), MAX_FOLDERS) + 1)]

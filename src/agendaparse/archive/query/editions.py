@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Final
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.cited_names import stored_files
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.locations import time_added
@@ -67,8 +68,10 @@ def redacted_packs(catalogue: Catalogue, pairs: list[tuple[str, str]]) -> set[st
 
 def _saved_over(files: TableReader) -> Iterator[tuple[Row, Row]]:
     """Yield each row of `files` with each that followed it at its location."""
-    counts = files.to_arrow("source")["source"].drop_null().value_counts()
+    counts = stored_files(files.catalogue)["source"].drop_null().value_counts()
     sources = counts.field("values").filter(pc.greater(counts.field("counts"), 1)).to_pylist()
+    if not sources:
+        return
     rows = files.filter(is_in("source", sources)).rows("source", "pack", "meeting", "meeting_date", "added", "recorded")
     for same in group_by((row for row in rows if row["pack"]), lambda row: row["source"]).values():
         yield from ((old, new) for old in same for new in same if time_added(new) > time_added(old))

@@ -35,7 +35,7 @@ def _names(rows: pa.Table, lookup: Lookup, other: pa.Table) -> pa.ChunkedArray:
 
 def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
     """The column `file` as citations have it: with a folder or a hash where different papers share a name."""
-    if not (names := cited_names(catalogue)):
+    if not len(rows) or not (names := cited_names(catalogue)):
         return rows["file"]
     files = _other_table(catalogue, "files")
     cited = pa.array(map(names.get, zip(*files.select(["pack", "source"]).to_pydict().values(), strict=True)), "string")

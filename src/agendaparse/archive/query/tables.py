@@ -319,10 +319,9 @@ class Tables(ArchiveResult):
         # A copy that does not share a key with its original is not another meeting.
         unplaced = stored.filter(pc.field("meeting_key").is_null())["id"].combine_chunks()
         documents = with_copies["meetings"].filter(~record.isin(unplaced) if len(unplaced) else None).filter(is_new)
-        readers = {
-            name: reader.filter(not_a_copy).filter(is_current) if name in RECORD_TABLES else reader
-            for name, reader in with_copies.items()
-        }
+        readers = dict(with_copies)
+        for condition in (not_a_copy, is_current):
+            readers |= {name: readers[name].filter(condition) for name in RECORD_TABLES if condition is not None}
         readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
         hidden = self.withdrawn.union(stored.filter(pc.field("whole_file"))["pack"].unique().to_pylist())
         if hidden or self._known:
@@ -337,7 +336,7 @@ class Tables(ArchiveResult):
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
         whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
-        readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS)}
+        readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS) if self._known}
         readers |= {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
         return readers
 
@@ -419,7 +418,7 @@ def _iso_date(column: str, text: str) -> dt.date:
 
 
 def _files(catalogue: Catalogue) -> dict[str, PackFile]:
-    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), cited_names(catalogue))
+    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), {})  # a view has no citations
 
 
 def _items(catalogue: Catalogue, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
