@@ -98,7 +98,7 @@ INTERESTS: Final = define_record_table(
         ("interest", TEXT, "The interest, verbatim."),
         INTEREST_KIND,
         WITHDREW,
-        ("number", TEXT, "Number of that minute."),
+        ("number", TEXT, "Number of the minute of that business."),
         ("title", TEXT, "Title of that minute."),
         ("decision", TEXT, "A decision on that business, verbatim; null if uncertain."),
         ("vote", TEXT, "The member's vote on `motion`: `aye`, `no` or `abstention`; null if they are not named in it."),

@@ -104,7 +104,7 @@ MEETING_TABLES: Final = (
             ("site", TEXT, "Address of the site or premises."),
             ("proposal", TEXT, "What is applied for."),
             ("applicant", TEXT, "Who applies, as printed; not their agent."),
-            ("item_title", TEXT, "Title of that item."),
+            ("item_title", TEXT, "Title of the item that lists it."),
             ("outcome_raw", TEXT, "An earlier decision, a recommendation or a comment that is printed with it."),
             ("item_number", TEXT, "Number of the item that lists it."),
             ("exempt", BOOLEAN, "True if the press and public are excluded from that item."),

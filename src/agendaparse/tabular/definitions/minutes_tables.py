@@ -66,7 +66,7 @@ MINUTES_TABLES: Final = (
             PARTY,
             WARD,
             NAME_RAW,
-            ("substituting_for_raw", TEXT, "That of the member they substituted for."),
+            ("substituting_for_raw", TEXT, "The printed name of the member they substituted for."),
             ("office", TEXT, "Office prefix as printed."),
             ("post_nominals", TEXTS, "Post-nominal letters."),
             ("meeting", TEXT, "The meeting minuted.", "meetings.id"),

@@ -150,7 +150,7 @@ REPORT_TABLES: Final = (
             ("applicant", TEXT, "Who applies, as printed; not their agent."),
             ("outcome", TEXT, "`granted`, `refused`, `deferred` or `withdrawn`; null for a report or a comment."),
             ("recommendation", TEXT, "The outcome that a report recommends; null for a minute."),
-            ("record_title", TEXT, "Title of that record."),
+            ("record_title", TEXT, "Title of its minute or report."),
             ("outcome_raw", TEXT, "The decision, recommendation or comment, as printed."),
             WARNING_CODES,
             ("record_table", TEXT, "Table of the record it comes from: `minutes` or `reports`."),
