@@ -79,6 +79,14 @@ def test_an_agenda_shows_who_belonged_to_a_committee(tmp_path, label, expected):
     assert counts(with_list(tmp_path, [agenda, held("March", THREE, body="Cabinet")])) == expected
 
 
+def test_a_list_of_members_without_a_meeting_is_no_absence(tmp_path):
+    members = f"Members: Councillors {FOUR}\n"
+    agenda = f"# {ELMBURY}\n\n# Cabinet\n\n4 March 2030 at 7.00 pm\n\n{members}\n# Agenda\n\n1. Apologies\n2. Pier\n"
+    archive = with_list(tmp_path, [agenda, f"# {ELMBURY}\n\n{members}", held("March", THREE, body="Cabinet")])
+    assert len(archive.tables.members.where(meeting=None)) == 4
+    assert counts(archive) == [(0, 0, 1, 0)]
+
+
 def test_a_committee_has_no_terms(tmp_path):
     assert counts(with_list(tmp_path, series(FOUR, THREE, FOUR, body="Cabinet"), ("Di Fir",))) == [(2, 2, 0, 0)]
 

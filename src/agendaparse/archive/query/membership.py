@@ -74,14 +74,14 @@ class Membership:
         """The meetings that a person belonged to, and that list neither them nor a namesake who may be them."""
         summoned = {row["meeting"] for row in self._summons[person["person_id"]] if row["role"] != "substitute"}
         listing = {row["meeting"] for row in entries}
-        missed = sorted(summoned.union(self._in_term(person, entries, as_member)) - listing)
+        missed = sorted(summoned.union(self._in_term(person, entries, as_member)).intersection(self._read) - listing)
         namesakes = self._namesakes[surname_of(person["name"])]
         others = {
             *self._people.councillors(person),
             *(row["person_id"] for row in namesakes if row["meeting"] in listing),
         }
         doubtful = {row["meeting"] for row in namesakes if not row["person_id"] or row["person_id"] not in others}
-        return [self._read[meeting] for meeting in missed if meeting in self._read and meeting not in doubtful]
+        return [self._read[meeting] for meeting in missed if meeting not in doubtful]
 
     def _in_term(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[str]:
         """The meetings of the whole council in a person's term."""
