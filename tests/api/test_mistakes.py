@@ -81,6 +81,7 @@ def attempt(stored, tmp_path, monkeypatch):
         ("archive.pack('papers/a.txt')", KeyError, "For a.txt, that is [0-9a-f]{64}"),
         ("archive.review('a.txt')", SourceError, "has no pack 'a.txt'"),
         ("archive.tables.decisions.rows('txt')", ValueError, "no column 'txt'. It has: number"),
+        ("archive.tables.votes.to_frame('motion_txt')", ValueError, "no column 'motion_txt'. It has: motion_text"),
         ("ap.parse('a.txt', engine='fitz')", agendaparse.UsageError, "'pdfium'"),
         ("archive.tables.decisions.rows(['text'])", UsageError, r"rows\(\*columns\)"),
         ("archive.tables.decisions.where(page='1').rows()", NotImplementedError, "its own type"),

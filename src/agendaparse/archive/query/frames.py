@@ -26,6 +26,9 @@ def table_frame(
 ) -> pd.DataFrame:
     """See `TableReader.to_frame`. Without `by_date`, the rows are in stored order, which for one pack is as printed."""
     about = reader.about
+    if unknown := [name for name in names if name not in about.frame_columns]:
+        message = f"The frame of {about.name!r} has no column {unknown[0]!r}."
+        raise pa.ArrowInvalid(f"{message} It has: {', '.join(about.frame_columns)}.")  # as `to_arrow` does
     has_aspects = about.name == "rag_rows" and not brief and not names
     names = names or list(about.brief_columns if brief else about.frame_columns)
     is_sorted = by_date and "meeting_date" in about.names
