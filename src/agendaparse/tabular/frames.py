@@ -56,9 +56,10 @@ def frame_cells(values: Sequence[Any], kind: ColumnType) -> Sequence[Any]:
     return [None if value is None else to_cell(value) for value in values] if to_cell else values
 
 
-def frame_column(values: Sequence[Any], kind: ColumnType) -> pd.Series:
-    """Convert the values of a column."""
-    return import_pandas().Series(frame_cells(values, kind), dtype=_DTYPES.get(kind) or _text_dtype())
+def frame_column(values: Sequence[Any], kind: ColumnType) -> pd.Series | pd.api.extensions.ExtensionArray:
+    """Convert the values of a column. An array is quicker than a series, but would unpack tuples."""
+    pandas, dtype = import_pandas(), _DTYPES.get(kind) or _text_dtype()
+    return (pandas.Series if dtype == "object" else pandas.array)(frame_cells(values, kind), dtype=dtype)
 
 
 @cache
