@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Literal, cast
 from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
-from agendaparse.layout import TableReader, reread
+from agendaparse.layout.tables.second_reader import TableReader, reread
 from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
@@ -299,11 +299,6 @@ def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
     from agendaparse.pipeline.merge.packs import merge_packs
 
     return merge_packs(packs)
-
-
-def parse_document(document: Document) -> AgendaPack:
-    """Lay out and parse a document that has been read."""
-    return parse_layout(lay_out_pack(document))
 
 
 def parse_layout(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:

@@ -1,7 +1,5 @@
 """The package's version, and the identity of its parser."""
 
-from __future__ import annotations
-
 VERSION = "0.22.0"
 PARSER_REVISION = 52
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""

@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from agendaparse import api
 from agendaparse.document import Document, Page
 from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.models import AgendaPack
 from tests.layout.build import BODY, document, page, run, wrapped
 from tests.support.corpus import parsed
 from tools.folders import FIXTURES
+from tools.parsing import parse_document
 
 PACK = FIXTURES / "packs" / "northmoor-supplement" / "pack.pdf"
 
@@ -96,7 +96,7 @@ def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch
     def build_report(*_: object) -> None:
         raise ZeroDivisionError("oh")
 
-    monkeypatch.setattr("agendaparse.extractors.reports.records.build_report", build_report)
+    monkeypatch.setattr("agendaparse.extractors.reports.records.build.build_report", build_report)
     damaged = agendaparse.parse(path)
     assert complete.reports
     assert damaged.reports == ()
@@ -151,26 +151,26 @@ class TestAssemble:
 
     def test_reader_notices_become_diagnostics(self) -> None:
         damaged = Page(2, 595, 842, problem="it is damaged")
-        result = api.parse_document(document(page(wrapped(BODY)), damaged))
+        result = parse_document(document(page(wrapped(BODY)), damaged))
         (diagnostic,) = [d for d in result.diagnostics if d.code == "page-unreadable"]
         assert (diagnostic.message, diagnostic.where[0].page) == ("it is damaged", 2)
 
     def test_stamps_label_the_evidence(self) -> None:
         stamped = [page([run(f"Page {n}", 275, 803, in_xobject=True), *wrapped(BODY)], number=n - 15) for n in (16, 17)]
-        (section,) = api.parse_document(document(*stamped)).sections
+        (section,) = parse_document(document(*stamped)).sections
         assert [(where.page, where.label) for where in section.where] == [(1, "16"), (2, "17")]
 
     def test_an_empty_document(self) -> None:
-        result = api.parse_document(Document("", "0" * 64, "application/pdf"))
+        result = parse_document(Document("", "0" * 64, "application/pdf"))
         assert result.sections == ()
         assert result.source.name is None
 
     def test_empty_pages(self) -> None:
-        result = api.parse_document(document(page(), page(number=2)))
+        result = parse_document(document(page(), page(number=2)))
         assert [(s.kind, s.first_page, s.last_page) for s in result.sections] == [("other", 1, 2)]
 
     @pytest.mark.parametrize(("language", "code"), [("en-GB", "en"), ("CY", "cy"), (None, None), ("", None)])
     def test_the_language_is_reduced_to_its_code(self, language: str | None, code: str | None) -> None:
         source = document(page())
         source.language = language
-        assert api.parse_document(source).source.language == code
+        assert parse_document(source).source.language == code

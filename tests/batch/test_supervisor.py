@@ -78,7 +78,7 @@ def test_a_child_is_replaced_once_it_has_used_half_of_its_free_memory(fresh):
 
 def test_closing_an_engine_leaves_the_children_of_another_running():
     def child_pid():
-        return thread_supervisor(recycle=10).call(pid_of, None, budget=LIMITS)
+        return thread_supervisor().call(pid_of, None, budget=LIMITS)
 
     with contextlib.closing(Local(1)) as engine:
         pid = engine.submit(child_pid).result()

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
 from agendaparse.extractors.agenda.label import label_agenda
-from agendaparse.extractors.agenda.records import build_agenda
+from agendaparse.extractors.agenda.records.items import build_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.label import label_front_sheet
 from agendaparse.extractors.meeting.records import build_meeting

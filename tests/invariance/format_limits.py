@@ -68,8 +68,8 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
             linked = any(box.contains(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
             run.underlined = run.underlined and not linked
 
-    with patch.object(api, "lay_out_pack", reduced_layout), patch.object(stages, "decorate", decorate_within_limits):
-        return api.parse_document(document)
+    with patch.object(stages, "decorate", decorate_within_limits):
+        return api.parse_layout(reduced_layout(document))
 
 
 def cells_in(layout: DocumentLayout) -> Iterator[Cell]:

@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from agendaparse.api import parse_document
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
 from fixtures.render.manifest import PACKS
 from tests.invariance.fields import plain_values
+from tools.parsing import parse_document
 
 FILES = sorted(PACKS.glob("*/*-untagged.pdf"))
 # Boxes differ by a fraction of a point, and so do the gaps that decide where a block of section text ends. Word counts

@@ -18,7 +18,7 @@ from agendaparse.document import (
     Table,
     Tag,
 )
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 
 WIDTH, HEIGHT = 595.0, 842.0
 ASCENT, DESCENT = 0.76, 0.22

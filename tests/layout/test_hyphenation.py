@@ -3,7 +3,7 @@
 import pytest
 
 from agendaparse.grammar.text import join_lines
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.readers import read
 from tests.layout.build import layout_pages, lines, page, run

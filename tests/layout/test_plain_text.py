@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers.text.reader import read_text
 
 PROSE = """\

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Page, Run, Shape, Table
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from tests.layout.build import BODY, document, layout_pages, page, rule, run, texts, vertical_rule, wrapped
 
 HALF = 421.0

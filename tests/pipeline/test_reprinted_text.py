@@ -7,7 +7,6 @@ import pytest
 from typer.testing import CliRunner
 
 import agendaparse
-from agendaparse.api import parse_document
 from agendaparse.cli import app
 from agendaparse.document import Box, Image, Tag
 from agendaparse.document.reprint import as_printed
@@ -17,6 +16,7 @@ from agendaparse.pipeline.reprints.detect import is_reprint
 from agendaparse.readers import read
 from tests.invariance.edits import differences, facts_of
 from tests.pipeline.printing import drawn, raw, spaced, typeset
+from tools.parsing import parse_document
 
 TEXT = (Path(__file__).parents[2] / "fixtures/converted/pack.md").read_text("utf8")
 PROSE = ["The warden has walked the whole length of the sea wall, and has found it to be sound."] * 3

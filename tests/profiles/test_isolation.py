@@ -11,12 +11,12 @@ from threading import Barrier
 import pytest
 
 import agendaparse
-from agendaparse.api import parse_document
 from agendaparse.grammar import vocabulary
 from agendaparse.readers import read
 from agendaparse.readers.source import open_source
 from tests.profiles.local_wording import MINUTES
 from tools.folders import FIXTURES
+from tools.parsing import parse_document
 
 LRU_CACHE = type(functools.lru_cache(len))
 SAMPLES = (  # together they reach every function that any fixture reaches inside a cache

@@ -9,11 +9,11 @@ import pytest
 
 import agendaparse
 from agendaparse import AgendaPack
-from agendaparse.api import parse_document
 from agendaparse.readers import read
 from tests.robustness.unusual_characters import insert_unusual_characters, with_unusual_characters
 from tests.support.corpus import fixture_pdfs, name_of, parsed
 from tools.folders import FIXTURES
+from tools.parsing import parse_document
 
 pytestmark = pytest.mark.extended
 

@@ -16,7 +16,6 @@ from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
 from typing import Literal
 
-from agendaparse.api import parse_document
 from agendaparse.document import Document
 from agendaparse.readers import read
 from agendaparse.readers.source import open_source
@@ -24,6 +23,7 @@ from tools.accuracy import facts
 from tools.accuracy.papers import Paper, papers
 from tools.accuracy.scoring import Evaluation
 from tools.converters import has_text
+from tools.parsing import parse_document
 
 BADLY_PARSED = 0.1  # share of a paper's facts that are false or missed
 Grade = Literal["bad", "exact"]

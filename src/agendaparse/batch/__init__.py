@@ -147,7 +147,7 @@ def run_batch(
                 sources=[*names, *listed], councillors=members,
             )  # fmt: skip
             summary = run.execute(
-                reporter.passing(_find_tracking_empty(names, listed, limits.seconds, empty)), redo=redo, retry=retry,
+                _find_tracking_empty(names, listed, limits.seconds, empty), redo=redo, retry=retry,
                 reset_corrections=reset_corrections, restore_removed=restore_removed,
             )  # fmt: skip
             rejected = summary.failed or summary.left
@@ -206,7 +206,7 @@ def _check_helpers(engine: object, progress: object) -> None:
     """Check the arguments whose types `checks_types` cannot see, because they are imported late."""
     if not isinstance(engine, str) and not hasattr(engine, "submit"):
         raise wrong_type(run_batch, "engine", engine, "'local', 'dask' or 'ray'")
-    if progress is not None and not hasattr(progress, "passing"):
+    if progress is not None and not hasattr(progress, "show_ocr"):
         raise wrong_type(
             run_batch,
             "progress",

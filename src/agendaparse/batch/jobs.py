@@ -65,7 +65,6 @@ class Setup:
         budget: The limits for one file.
         ocr: The `ocr` argument for the parser.
         parser: The parse function, as "module:name". It has the signature of `agendaparse.parse`.
-        recycle: Number of files after which a process is replaced by a new one.
         run: Token of the run, without which nothing is committed.
         corrections: Saved corrections, by the hash of their paper.
         council: The council of papers that do not print theirs.
@@ -79,7 +78,6 @@ class Setup:
     budget: FileLimits = FileLimits()
     ocr: Ocr = False
     parser: str = "agendaparse.api:parse"
-    recycle: int = 200
     run: str | None = None
     corrections: Mapping[str, Corrections] = field(default_factory=dict)
     council: str | None = None

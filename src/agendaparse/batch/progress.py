@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from importlib import import_module
 from typing import TYPE_CHECKING, Self, TextIO
 
@@ -46,10 +46,6 @@ class Progress:
     def count(self, find: Callable[[], Iterable[FoundFile]]) -> None:
         """Count the input files in the background, to estimate the remaining time."""
         threading.Thread(target=lambda: self._count(find), daemon=True).start()
-
-    def passing(self, found: Iterable[FoundFile]) -> Iterator[FoundFile]:
-        """Pass the input files through. A subclass can override this to observe them."""
-        yield from found
 
     def done(self, outcome: Outcome) -> None:
         """Record the final outcome of a file."""

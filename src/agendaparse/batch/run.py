@@ -226,10 +226,6 @@ class BatchRun:
         self._replacements: dict[str, _Chunk] = {}
         self._retries: list[tuple[Job, _Chunk]] = []
 
-    def stop(self) -> None:
-        """Ask the run to stop. Finished files are committed, and running jobs are abandoned."""
-        self._stop.set()
-
     def execute(
         self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False, reset_corrections: bool = False,
         restore_removed: bool = False,
@@ -389,8 +385,6 @@ class BatchRun:
         return replace(setup, profile=self._profiles[digest], version=f"{setup.version}{PROFILED}{digest}")
 
     def _show_ocr(self, jobs: Iterable[Job]) -> None:
-        if not hasattr(self._progress, "show_ocr"):  # a caller's own reporter need not derive from `Progress`
-            return
         sources = {job.id: job.source for job in jobs}
         heartbeats = (heartbeat for heartbeat in latest_heartbeats() if heartbeat.file in sources)
         self._progress.show_ocr({sources[heartbeat.file]: heartbeat.progress for heartbeat in heartbeats})
@@ -446,7 +440,7 @@ class BatchRun:
         except (Killed, CancelledError):
             return None
         except SourceError:  # the archive cannot be written
-            self.stop()
+            self._stop.set()
             raise
         except Exception as error:  # the engine gave up, for example because the job kept killing workers
             text = f"{type(error).__name__}: {error}"
@@ -548,7 +542,7 @@ def _handle_interrupts(run: BatchRun) -> Iterator[None]:
         if run._stop.is_set():
             raise KeyboardInterrupt
         run._progress.note("Stopping. Finished files are kept. Press Ctrl-C again to stop immediately.")
-        run.stop()
+        run._stop.set()
 
     if threading.current_thread() is not threading.main_thread():
         yield

@@ -215,11 +215,11 @@ class _MemoryGauge:
 _supervisors: dict[threading.Thread, Supervisor] = {}
 
 
-def thread_supervisor(recycle: int, preload: tuple[str, ...] = ()) -> Supervisor:
+def thread_supervisor(preload: tuple[str, ...] = ()) -> Supervisor:
     """Return the current thread's supervisor. It is created on first use."""
     thread = threading.current_thread()
     if thread not in _supervisors:
-        _supervisors[thread] = Supervisor(recycle, preload)
+        _supervisors[thread] = Supervisor(preload=preload)
     return _supervisors[thread]
 
 

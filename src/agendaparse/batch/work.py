@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from pkgutil import resolve_name
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from agendaparse.archive.identities import aliases_of
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
@@ -24,13 +24,11 @@ from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setu
 from agendaparse.batch.ocr_budget import OcrBudget
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
+from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.profile_entries import unmatched_in
 from agendaparse.readers import FORMS
 from agendaparse.runtime.ocr_monitor import OUT_OF_TIME, monitoring_ocr
 from agendaparse.tabular.collect import Row
-
-if TYPE_CHECKING:
-    from agendaparse.models import AgendaPack
 
 logger = logging.getLogger(__name__)
 
@@ -51,7 +49,7 @@ _PRELOADED_MODULES = {
         "agendaparse.extractors.minutes.label",
         "agendaparse.extractors.minutes.records",
         "agendaparse.extractors.reports.label",
-        "agendaparse.extractors.reports.records",
+        "agendaparse.extractors.reports.records.build",
     )
 }
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
@@ -187,7 +185,7 @@ def write(setup: Setup, function: Callable[..., T], *args: object) -> T:
 
 
 def _supervisor(setup: Setup) -> Supervisor:
-    return thread_supervisor(setup.recycle, (*_ALWAYS_PRELOADED, *_PRELOADED_MODULES.get(setup.parser, ())))
+    return thread_supervisor((*_ALWAYS_PRELOADED, *_PRELOADED_MODULES.get(setup.parser, ())))
 
 
 def _fuller_result(store: Store, name: str, pack: AgendaPack) -> AgendaPack | None:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
@@ -34,7 +33,7 @@ from agendaparse.cli.output import (
     write_rows,
 )
 from agendaparse.cli.reading import ParseOptions
-from agendaparse.display.console import escape_controls
+from agendaparse.display.console import escape_controls, render_text
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.utils.advice import warn_caller
 
@@ -202,10 +201,10 @@ def _write_result(
 
     try:
         columns = result.columns
-        rows = (row for batch in pa.RecordBatchReader.from_stream(result) for row in _rows(batch))
+        batches = pa.RecordBatchReader.from_stream(result)
+        rows = (row for batch in batches for row in zip(*(part.to_pylist() for part in batch.columns), strict=True))
         if output_format == "table":
             from agendaparse.cli.answers import print_rows
-            from agendaparse.display.console import render_text
 
             width = int(os.environ.get("COLUMNS") or 160)
             text = render_text(
@@ -222,7 +221,3 @@ def _write_result(
     except OSError as error:  # Arrow passes on an error in a later batch of rows
         check_parts(error, catalogue)
         raise
-
-
-def _rows(batch: Any) -> Iterable[tuple[Any, ...]]:
-    return zip(*(column.to_pylist() for column in batch.columns), strict=True)

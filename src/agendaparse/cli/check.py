@@ -125,6 +125,5 @@ def _write_reviews(report: CheckReport, folder: Output) -> None:
         except AgendaParseError as error:  # the paper has moved since it was parsed
             print_message(f"No review page for {paper.source!r}: {error}")
             continue
-        with folder.stream(path) as stream:
-            stream.write(page)
+        folder.write(page, path)
         print_message(f"Wrote {path}")

@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from agendaparse.cli.output import exit_codes
-from agendaparse.errors import EXIT_CODES
+from agendaparse.errors import EXIT_CODES, explain_exit
 
 
 def schema() -> None:
@@ -38,7 +38,6 @@ def explain(
     with exit_codes():
         from agendaparse.diagnostics import CATALOGUE
         from agendaparse.diagnostics import explain as explain_diagnostic
-        from agendaparse.errors import explain_exit
 
         if code is not None:
             typer.echo(explain_exit(code) or explain_diagnostic(code))

@@ -22,8 +22,7 @@ from agendaparse.errors import UsageError
 from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
-    from agendaparse.document import Document, DocumentLayout
-    from agendaparse.inspection.picture import Mark
+    from agendaparse.document import Document
 
 
 def inspect(
@@ -65,6 +64,9 @@ def inspect(
     from agendaparse.pipeline.profile import using_profile
 
     with exit_codes(), using_profile(profile):
+        from agendaparse.document.reprint import as_printed
+        from agendaparse.inspection.blocks.roles import Roles, role_marks
+        from agendaparse.inspection.picture import COLOURS, draw_page, page_marks, page_text
         from agendaparse.pipeline.layout import lay_out_pack
         from agendaparse.readers import FORMS, read
         from agendaparse.readers.source import open_source
@@ -82,16 +84,18 @@ def inspect(
         number = _page_number(document, page)
         layout = lay_out_pack(document)
         if block is not None:
-            from agendaparse.inspection.blocks.roles import Roles
-
             typer.echo(escape_controls(Roles(layout).explain(page if number else None, block)))
+        elif as_text and roles:
+            typer.echo(escape_controls(Roles(layout).text(number)))
         elif as_text:
-            typer.echo(escape_controls(_listing(layout, number, roles=roles)))
+            printed = as_printed(layout)
+            numbers = [number] if number else [shown.number for shown in printed.pages]
+            typer.echo(escape_controls("\n".join(page_text(printed, each) for each in numbers)))
         else:
-            from agendaparse.inspection.picture import draw_page
-
             number = number or 1
-            marks, colours = _boxes(layout, number, roles=roles)
+            marks, colours = (
+                role_marks(Roles(layout).on(number)) if roles else (page_marks(as_printed(layout), number), COLOURS)
+            )
             target = output or Path(f"{stem(file)}-page-{number}.png")
             draw_page(source, number, marks, target, colours=colours, password=password)
             typer.echo(escape_controls(str(target)))
@@ -110,25 +114,3 @@ def _page_number(document: Document, requested: int | None) -> int | None:
             remedy=f"Give a PDF page from 1 to {document.page_count}. Printed page numbers may differ.",
         )
     return number
-
-
-def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
-    """The blocks of a page as text, or of the whole document if `number` is None."""
-    from agendaparse.document.reprint import as_printed
-    from agendaparse.inspection.blocks.roles import Roles
-    from agendaparse.inspection.picture import page_text
-
-    if roles:
-        return Roles(layout).text(number)
-    layout = as_printed(layout)
-    numbers = [number] if number else [page.number for page in layout.pages]
-    return "\n".join(page_text(layout, page_number) for page_number in numbers)
-
-
-def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Mark], dict[str, str]]:
-    """The boxes to draw on a page, and their colours."""
-    from agendaparse.document.reprint import as_printed
-    from agendaparse.inspection.blocks.roles import Roles, role_marks
-    from agendaparse.inspection.picture import COLOURS, page_marks
-
-    return role_marks(Roles(layout).on(number)) if roles else (page_marks(as_printed(layout), number), COLOURS)

@@ -15,6 +15,9 @@ if TYPE_CHECKING:
 EngineName = Literal["auto", "pdfium", "pdfplumber"]
 TablesName = Literal["auto", "camelot"]
 FileArgument = Annotated[str, typer.Argument(metavar="FILE", help="A paper, or - for standard input.")]
+FilesArgument = Annotated[
+    list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
+]
 PagesOption = Annotated[
     str | None,
     typer.Option(

@@ -15,7 +15,7 @@ from typing import IO, Annotated, Any, Literal, TypeVar, cast
 
 import typer
 
-from agendaparse.display.console import escape_controls, print_error, print_message
+from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError, AgendaParseWarning, SourceError, UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import writing_output
@@ -55,7 +55,7 @@ class ExitStatus:
 
     def failed(self, error: AgendaParseError) -> None:
         """Print an error and record its exit code."""
-        print_error(error)
+        print_message(f"{error}\n  What to do: {error.remedy}")
         self.code = max(self.code, error.exit_code)
 
 
@@ -150,9 +150,9 @@ class Output:
         self.on_terminal = not self.to_file and self.folder is None and sys.stdout.isatty()
         self._start = "\ufeff" if bom and not self.on_terminal else ""
 
-    def write(self, text: str) -> None:
-        """Write the whole output at once."""
-        with self.stream() as stream:
+    def write(self, text: str, path: Path | None = None) -> None:
+        """Write the whole output at once, or the whole of one file in the folder."""
+        with self.stream(path) as stream:
             stream.write(text)
 
     @contextmanager

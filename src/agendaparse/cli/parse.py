@@ -12,6 +12,7 @@ from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
+    FilesArgument,
     InputFormatOption,
     MaxCharsOption,
     OcrOption,
@@ -33,7 +34,7 @@ from agendaparse.cli.output import (
     is_folder,
 )
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
-from agendaparse.display.console import escape_controls
+from agendaparse.display.console import escape_controls, render_text
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions
@@ -50,9 +51,7 @@ _OTHER_FORMATS = "See --format, or use `agendaparse export` for Excel, CSV and S
 
 @with_model_options
 def parse(
-    files: Annotated[
-        list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
-    ],
+    files: FilesArgument,
     format: Annotated[
         str | None,
         typer.Option(
@@ -117,11 +116,7 @@ def parse(
         target = Output(output, output_format, [*files, corrections, profile], advice=_OTHER_FORMATS)
         if merge and len(files) > 1:
             text = _render(options.parse(files), output_format, max_chars, terminal=target.on_terminal)
-            if target.folder:
-                with target.stream(target.paths_for(files[:1], _EXTENSIONS[output_format])[0]) as stream:
-                    stream.write(text)
-            else:
-                target.write(text)
+            target.write(text, target.paths_for(files[:1], _EXTENSIONS[output_format])[0] if target.folder else None)
             return
         write_each(
             files,
@@ -134,9 +129,7 @@ def parse(
 
 
 def sections(
-    file: Annotated[
-        list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
-    ],
+    file: FilesArgument,
     format: TableFormatOption = None,
     json: Annotated[bool, typer.Option("--json", help="The same as --format json.")] = False,
     output: OutputOption = None,
@@ -212,7 +205,6 @@ def _checked_format(output_format: str | None, max_chars: int | None) -> str | N
 def _render(pack: AgendaPack, output_format: str, max_chars: int | None, *, terminal: bool) -> str:
     if output_format == "summary":
         from agendaparse.cli.summary import print_summary
-        from agendaparse.display.console import render_text
 
         return render_text(lambda console: print_summary(pack, console), terminal=terminal)
     if output_format == "markdown":

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.cli.options import EngineName, FormatName, TablesName
 from agendaparse.cli.output import ExitStatus, Output
+from agendaparse.display.console import PageBar, print_message
 from agendaparse.errors import AgendaParseError, ModelError, UsageError
 from agendaparse.utils.logs import is_debugging
 
@@ -40,7 +41,6 @@ class ParseOptions:
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
         from agendaparse.api import parse
-        from agendaparse.display.console import PageBar
         from agendaparse.pipeline.checks.profile_entries import unmatched_in
 
         files = file if isinstance(file, list) else [file]
@@ -68,7 +68,6 @@ class ParseOptions:
 @contextmanager
 def reporting_unmatched() -> Iterator[UnmatchedEntries]:
     """Collect the profile entries that match nothing in a command's papers, and print them when it ends."""
-    from agendaparse.display.console import print_message
     from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries, describe_unmatched
 
     unmatched = UnmatchedEntries()
@@ -110,8 +109,7 @@ def write_each(
     if target.folder:
         for path, text in zip(target.paths_for(files, extension), texts, strict=True):
             if text is not None:
-                with target.stream(path) as stream:
-                    stream.write(header + text)
+                target.write(header + text, path)
         return
     if target.to_file:  # which stays as it is when nothing can be parsed
         done = [text for text in texts if text is not None]

@@ -13,6 +13,7 @@ from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     FileArgument,
+    FilesArgument,
     InputFormatOption,
     OcrOption,
     PasswordOption,
@@ -28,9 +29,7 @@ from agendaparse.pipeline.model_options import ModelOptions
 
 @with_model_options
 def review(
-    file: Annotated[
-        list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
-    ],
+    file: FilesArgument,
     output: OutputOption = None,
     password: PasswordOption = None,
     ocr: OcrOption = None,
@@ -72,8 +71,7 @@ def review(
                 model=reader,
             )
         path = target.paths_for(file[:1], "-review.html")[0] if target.folder else Path(destination)
-        with target.stream(path if target.folder else None) as stream:
-            stream.write(text)
+        target.write(text, path if target.folder else None)
         if output != "-":
             typer.echo(escape_controls(str(path)))
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import textwrap
 from collections.abc import Iterable, Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final
 
@@ -150,7 +151,6 @@ def _hit_text(hit: Hit, context: Iterable[str | None], *, bold: bool) -> str:
 
 
 def _as_data(hit: Hit) -> dict[str, Any]:
-    from dataclasses import asdict
 
     data = asdict(hit)
     del data["citation"]["bbox"]  # only useful for drawing

@@ -1,7 +1,5 @@
 """Corrections saved from a review page: load them, apply them to a result, or score a result against them."""
 
-from __future__ import annotations
-
 from agendaparse.corrections.apply import correct, with_corrections
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, judge, judge_all

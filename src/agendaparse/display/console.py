@@ -6,10 +6,8 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self
 
-from agendaparse.errors import AgendaParseError
 from agendaparse.runtime.ocr_monitor import OcrMonitor, OcrProgress, monitoring_ocr
 
 if TYPE_CHECKING:
@@ -17,11 +15,6 @@ if TYPE_CHECKING:
     from rich.progress import Progress
 
 MIN_PAGES_FOR_BAR = 30  # shorter files are read before a bar would be noticed
-
-
-def print_error(error: AgendaParseError) -> None:
-    """Print an error and its remedy."""
-    print_message(f"{error}\n  What to do: {error.remedy}")
 
 
 def print_message(message: str) -> None:
@@ -100,9 +93,7 @@ class PageBar(OcrMonitor):
         self._stack.enter_context(monitoring_ocr(self))
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         """Remove the bar from the screen."""
         self._stack.close()
         self._remove()

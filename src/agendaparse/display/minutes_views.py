@@ -31,7 +31,7 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import (
     ATTENDED,
-    attendees,
+    attendee,
     body_name,
     cited,
     counted,
@@ -118,7 +118,7 @@ def _attendance(minutes: Minutes) -> DisplayPart | None:
     if not groups:
         return None
     counts = ", ".join(_attendance_count(name, len(entries)) for name, entries in groups.items())
-    names = labelled((name, attendees(entries)) for name, entries in groups.items())
+    names = labelled((name, ", ".join(map(attendee, entries))) for name, entries in groups.items())
     return DisplayPart(f"Attendance: {counts}", [names]).folded()
 
 

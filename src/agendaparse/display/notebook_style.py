@@ -3,8 +3,6 @@
 It uses the host's font and text colour, and translucent tints, so a dark theme needs no rules of its own.
 """
 
-from __future__ import annotations
-
 import re
 
 # A container takes no width from its content, so it states one for a parent that does, such as an item of a flex row.

@@ -89,11 +89,6 @@ def meeting_status(meeting: Meeting) -> str | None:
     return meeting.not_held and "CANCELLED"
 
 
-def attendees(entries: Iterable[Attendance]) -> str:
-    """List people in one line, each with their role."""
-    return ", ".join(map(attendee, entries))
-
-
 def attendee(entry: Attendance) -> str:
     """A person at a meeting, with their role."""
     notes = [{"chair": "Chair", "vice_chair": "Vice-Chair"}[entry.role]] if entry.role else []

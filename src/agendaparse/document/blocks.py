@@ -68,6 +68,11 @@ class Line:
         """Every run of the line."""
         return (run for segment in self.segments for run in segment.runs)
 
+    @property
+    def bold(self) -> bool:
+        """Whether all of it is bold."""
+        return all(run.style.bold for run in self.runs)
+
 
 @dataclass(slots=True)
 class Block:

@@ -3,8 +3,6 @@
 The value of each is an example, in which " / " marks a line break. The rule decides the last break of its example.
 """
 
-from __future__ import annotations
-
 from enum import Enum, unique
 
 

@@ -27,7 +27,6 @@ from regex import (
     findall,
     finditer,
     fullmatch,
-    match,
     search,
     split,
     sub,
@@ -37,7 +36,7 @@ from agendaparse.grammar.precompiled import PatternKey, compile_pattern
 
 __all__ = [
     "DOTALL", "IGNORECASE", "IX", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
-    "any_of", "any_title_case", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search",
+    "any_of", "any_title_case", "compile", "either", "escape", "findall", "finditer", "fullmatch", "search",
     "split", "sub",
 ]  # fmt: skip
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
@@ -55,10 +55,6 @@ class ModelReader:
     def __reduce__(self) -> tuple[type[ModelReader], tuple[Selection, AnswerStore]]:
         """Pickle without the connection: the copy uses only stored answers."""
         return ModelReader, (self.selection, self.store)
-
-    def without_asking(self) -> ModelReader:
-        """A reader that uses only stored answers."""
-        return replace(self, ask=None)
 
     def answers(self, questions: Sequence[Question], wanted: Collection[Question]) -> list[Outcome]:
         """Return the outcome of each question.

@@ -3,8 +3,6 @@
 `AgendaPack` is the root. `AgendaPack.model_dump(mode="json")` gives the form that the JSON Schema describes.
 """
 
-from __future__ import annotations
-
 from agendaparse.diagnostics import Severity
 from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.agenda import AgendaItem, ItemDocument

@@ -83,11 +83,6 @@ def _numbers_under(agenda: Sequence[AgendaItem], item: AgendaItem) -> set[str]:
     return {number_key(number) for number in full_numbers(agenda)[first:end] if number}
 
 
-def section_of(pack: AgendaPack, record: Paper) -> Section | None:
-    """Find the section that a record was read from; see `AgendaPack.section_of`."""
-    return SectionIndex(pack).section_of(record)
-
-
 class SectionIndex:
     """Finds the sections of many records of one pack, without scanning all sections for each."""
 
@@ -230,11 +225,6 @@ def _best_section(record: Paper, sections: Sequence[Section]) -> Section | None:
         return sections[0]
     title = record.committee if isinstance(record, Minutes) else record.title
     return next((section for section in sections if title and title in section.text), None)
-
-
-def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
-    """Find the appendices of a report; see `AgendaPack.appendices_of`."""
-    return SectionIndex(pack).appendices_of(report)
 
 
 def meeting_date(pack: AgendaPack) -> dt.date | None:

@@ -8,6 +8,7 @@ Papers are identified by the place where they start.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.diagnostics import CATALOGUE
@@ -106,7 +107,7 @@ def merge_model_reading(
 
     starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, at, _ in exempt for page, _ in at if page)})
     if any(diagnostic.code == "model-unanswered" for diagnostic in starts.diagnostics):  # the papers may still change
-        reader = reader.without_asking()
+        reader = replace(reader, ask=None)
     rules = rules.under(starts.kinds)
     if not reader.selection.send_exempt:  # the new split may show more exempt minutes, or fewer
         exempt |= _exempt_blocks(rules)

@@ -5,8 +5,6 @@ from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple, TypedDict, cast
 
-from agendaparse.errors import UsageError
-
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.model_reader.settings import ModelFunction, ModelSettings
@@ -65,8 +63,6 @@ def settings_of(options: ModelOptions) -> "ModelSettings | None":
     Raises:
         UsageError: An option is unknown or invalid.
     """
-    if unknown := sorted(set(options).difference(ModelOptions.__annotations__)):
-        raise UsageError(f"There is no argument {unknown[0]!r}.", remedy="Check its spelling.")
     if all(options.get(name) is None for name in ("model", "model_url", "answers")):
         return None
     from agendaparse.model_reader.settings import ModelSettings

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from copy import copy
 from itertools import islice, takewhile
 
-from agendaparse.extractors.agenda.records import build_agenda
+from agendaparse.extractors.agenda.records.items import build_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import build_meeting
 from agendaparse.grammar import lazy_regex as regex

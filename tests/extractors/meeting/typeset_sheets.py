@@ -6,9 +6,9 @@ from pathlib import Path
 
 import typst
 
-from agendaparse.api import parse_document
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
+from tools.parsing import parse_document
 
 FOLDER = Path(__file__).with_name("typeset")
 NAMES = sorted(path.stem for path in FOLDER.glob("*.typ") if path.stem != "common")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Box, Cell, Furniture, Item, PageLayout, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports.label import label_report
-from agendaparse.extractors.reports.records import build_report
+from agendaparse.extractors.reports.records.build import build_report
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models.report import Report
 from agendaparse.split.paper import Paper

@@ -11,7 +11,7 @@ import regex
 
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.reports.label import label_report
-from agendaparse.extractors.reports.records import build_report
+from agendaparse.extractors.reports.records.build import build_report
 from agendaparse.models.report import Report
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read

@@ -8,7 +8,7 @@ import pytest
 import agendaparse
 from agendaparse.document import Style
 from agendaparse.extractors.reports.label import label_report
-from agendaparse.extractors.reports.records import report_title
+from agendaparse.extractors.reports.records.build import report_title
 from agendaparse.pipeline.checks.completeness.values import check_bodies
 from agendaparse.split import Paper
 from tests.extractors.reports import build

@@ -3,7 +3,7 @@
 import pytest
 
 from agendaparse.document import Box, Shape
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from tests.layout.build import document, lines, page, rule, run, texts
 
 BAND = Shape("area", Box(410, 110, 590, 730), fill=0xF2F2F2)

@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from itertools import accumulate, pairwise
 
-from agendaparse.api import parse_document
 from agendaparse.document import Tag
 from tests.layout.build import document
 from tests.layout.tables.build import BOLD, PLAIN, Canvas
+from tools.parsing import parse_document
 
 ROW_HEIGHT = 14.0
 SPACER = 10.0  # a column of this width never has borders

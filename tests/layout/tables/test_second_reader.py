@@ -8,8 +8,8 @@ import agendaparse
 from agendaparse import UsageError
 from agendaparse.document import Block, Box, Cell, DocumentLayout, Furniture, PageLayout, Table
 from agendaparse.document.source import Document
-from agendaparse.layout import reread
 from agendaparse.layout.tables.ruled import find_ruled_tables
+from agendaparse.layout.tables.second_reader import reread
 from tests.layout.tables.build import ROWS, Canvas, texts_of
 from tools.folders import FIXTURES
 

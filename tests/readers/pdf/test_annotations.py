@@ -9,7 +9,7 @@ import pytest
 from pikepdf import Array, Dictionary, Name, String
 
 from agendaparse import limits
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers import read
 
 pytestmark = pytest.mark.filterwarnings("ignore:This document has . form widget")  # the samples have fields but no form

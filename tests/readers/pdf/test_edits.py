@@ -8,7 +8,7 @@ from PIL import Image
 
 import agendaparse
 from agendaparse.grammar.text_widths import length_of
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers import read
 from tests.readers.pdf.build import page_of, pdf_of, text, with_annotations
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Box, Run, Shape, Style
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers import read
 from agendaparse.readers.pdf.geometry import merge, vertical_edges
 from fixtures.render.manifest import PACKS

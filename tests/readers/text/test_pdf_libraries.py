@@ -4,7 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Table
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.pipeline.layout import MEETING_WORDING
 from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.text.covers import with_whole_heading

@@ -8,7 +8,7 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Table
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers import read
 from agendaparse.readers.text.reader import read_text
 from fixtures.forms.text import TEXTS, converted, text

@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers.text.early_labels import in_reading_order
 from agendaparse.readers.text.reader import read_text
 from agendaparse.readers.text.side_labels import with_side_labels

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.layout import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.readers import read
 from tests.readers.word.build import docx, p, row, table
 from tests.readers.word.fragments import text_run

@@ -219,8 +219,7 @@ class Store:
 
     def copy_table(self, name: str, new_name: str) -> None:
         """Copy a part as it is."""
-        data = self._read_expected(name)
-        self.write(new_name, data, flush=True)
+        self.write(new_name, self._read_expected(name), flush=True)
 
     def dataset(self, names: Sequence[str], schema: pa.Schema) -> ds.Dataset:
         """Open some parts of one table without reading them."""

@@ -5,7 +5,7 @@
 >>> from agendaparse.examples import paper_of
 >>> from agendaparse.extractors.common.context import Context
 >>> from agendaparse.extractors.agenda.label import label_agenda
->>> from agendaparse.extractors.agenda.records import build_agenda
+>>> from agendaparse.extractors.agenda.records.items import build_agenda
 >>> paper = paper_of('''Agenda
 ... 1. Harbour Plan (Pages 3 - 8)
 ...

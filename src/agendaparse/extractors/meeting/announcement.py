@@ -6,7 +6,6 @@ import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.common.front_lines import is_before_items
@@ -31,9 +30,7 @@ from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.values import look_up
-
-if TYPE_CHECKING:
-    from agendaparse.models.meeting import MeetingKind
+from agendaparse.models.meeting import MeetingKind
 
 KINDS: dict[str, MeetingKind] = {
     "ordinary": "ordinary", "annual": "annual", "extraordinary": "extraordinary", "extra-ordinary": "extraordinary",

@@ -6,6 +6,7 @@ A table without rules is found only if it has several rows, and a meeting often 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 from agendaparse.document import Block
 from agendaparse.grammar.attendance.interests import INTEREST_HEADER, MEMBER_HEADER
@@ -25,11 +26,7 @@ def loose_rows(blocks: Sequence[Block], start: int) -> list[Sequence[Block]]:
 
     "Member" / "Item" / "Interest" / "Ann Ash" / "5" / "Owns a boat" is a header and one row.
     """
-    header: list[Block] = []
-    for block in blocks[start : start + MAX_COLUMNS]:
-        if not _is_header(block.text):
-            break
-        header.append(block)
+    header = list(takewhile(lambda block: _is_header(block.text), blocks[start : start + MAX_COLUMNS]))
     member = member_position(header)
     if member is None or not any(INTEREST_HEADER.search(block.text) for block in header):
         return []

@@ -1,7 +1,5 @@
 """The roles and classes that the grammar returns. They are apart from it so that the models can import them quickly."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 MemberRole = Literal["chair", "vice_chair", "member", "substitute", "co_opted", "ex_officio"]

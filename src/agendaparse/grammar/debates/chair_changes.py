@@ -1,7 +1,5 @@
 """The words with which an office or the chair changes hands during a meeting."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.voters import OFFICE
 from agendaparse.grammar.meetings.nouns import COMMITTEE, OWN_BODY

@@ -7,8 +7,6 @@ something else shows the vote: a seconder, a count or the word "motion". So a pa
 Each part is a group without capture that ignores case, and has no word boundary at either end.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 DEFEATED_WORDS = ("lost", "defeated", "negatived", "voted down", "outvoted", "not carried")

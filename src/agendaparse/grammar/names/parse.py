@@ -25,19 +25,7 @@ from agendaparse.grammar.names.split import split_list
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
-__all__ = [
-    "PersonText",
-    "find_people",
-    "is_job_title",
-    "is_person_name",
-    "names_somebody",
-    "parse_people",
-    "parse_person",
-    "parse_role",
-    "parse_standalone_name",
-    "same_person",
-    "starts_with_person",
-]
+__all__ = ["PersonText", "find_people", "is_job_title", "parse_role", "same_person"]  # from `person`
 
 MAX_NAME_CHARS = 60
 _BRACKETS = regex.compile(r"\s*[(\[][^()\[\]]*[)\]]")

@@ -1,7 +1,5 @@
 """The pieces of the patterns for periods and deadlines. They are for verbose patterns that ignore case."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, ORDINALS
 

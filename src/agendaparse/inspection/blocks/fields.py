@@ -165,8 +165,4 @@ def _cites(field: Field, page: int | None, box: Box | None) -> bool:
     boxes = [Box(*place.bbox) for place in field.where if place.page == page and place.bbox is not None]
     if box is None or not boxes:
         return True
-    return any(_contains_centre(cited_box, box) or _contains_centre(box, cited_box) for cited_box in boxes)
-
-
-def _contains_centre(box: Box, other: Box) -> bool:
-    return box.x0 <= other.mid_x <= box.x1 and box.top <= other.mid_y <= box.bottom
+    return any(cited.contains(box.mid_x, box.mid_y) or box.contains(cited.mid_x, cited.mid_y) for cited in boxes)

@@ -80,6 +80,7 @@ class Roles:
         self._reprint = self._layout.source.reprint
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
+        self._blocks = list(blocks_in(items))
         self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
         scored = (candidate for _, outline in self._labelled.minutes for candidate in outline.scores.candidates)
         self._probabilities = {
@@ -94,12 +95,11 @@ class Roles:
 
     @cached_property
     def _fields(self) -> Fields:
-        return Fields(self._pack, (block for page in self._layout.pages for block in blocks_in(page.items)))
+        return Fields(self._pack, self._blocks)
 
     def on(self, page: int | None) -> list[ExplainedBlock]:
         """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
-        blocks = (block for page_layout in self._layout.pages for block in blocks_in(page_layout.items))
-        found = (block for block in blocks if page is None or page in self._printed(block).pages)
+        found = (block for block in self._blocks if page is None or page in self._printed(block).pages)
         return [
             ExplainedBlock(
                 number, page, block, self.role_of(block), self._fields.paths_holding(block), self._printed(block)
@@ -115,8 +115,7 @@ class Roles:
         """The blocks of a reprint on its PDF pages, by the `id` of the originals."""
         if self._reprint is None:
             return {}
-        blocks = (block for page in self._layout.pages for block in blocks_in(page.items))
-        return {id(block): self._reprint.printed_block(block) for block in blocks}
+        return {id(block): self._reprint.printed_block(block) for block in self._blocks}
 
     @cached_property
     def _pdf_pages(self) -> list[int | None]:
@@ -304,7 +303,7 @@ class Roles:
 
 
 def _contains(paper: Paper, block: Block) -> bool:
-    return any(own is block for page in paper.pages for own in blocks_in(page.items))
+    return any(own is block for own in paper.blocks)
 
 
 def _describe_marks(block: Block) -> str:

@@ -168,11 +168,7 @@ def _regular_spellings(entries: Sequence[tuple[dt.date, str]], date: dt.date) ->
     near = [(other, name) for other, name in entries[start:end] if other != date]
     if len({other for other, _ in near}) < MIN_REGULAR_MEETINGS:
         return []
-    return sorted({name for _, name in near}, key=_longest_first)
-
-
-def _longest_first(name: str) -> tuple[int, str]:
-    return -len(name), name
+    return sorted({name for _, name in near}, key=lambda name: (-len(name), name))
 
 
 def _unlisted(surname: str, spellings: Sequence[str], listed: Sequence[str], top: str) -> list[str]:

@@ -13,7 +13,6 @@ from agendaparse.layout.aligned_tables.header_lines import (
     MIN_COLUMNS,
     count_pdf_header_lines,
     count_text_header_lines,
-    is_bold,
     is_certain_header,
     is_date_or_label,
     is_field_label,
@@ -98,7 +97,7 @@ def _starts_with_status_row(rows: Sequence[ChunkRow], wording: Wording) -> bool:
 
 
 def _is_clear_pdf_header(row: ChunkRow, wording: Wording) -> bool:
-    return not row.is_plain_text and is_bold(row) and is_certain_header(row, wording)
+    return not row.is_plain_text and row.line.bold and is_certain_header(row, wording)
 
 
 def _body_and_columns(
@@ -168,7 +167,7 @@ def _is_set_off(row: ChunkRow, table: Sequence[ChunkRow], wording: Wording) -> b
         return True
     if len(table[-1].chunks) == 1 and not table[-1].line.text[0].islower():  # the title of the next table
         return True
-    return (is_bold(row) and not row.is_plain_text) or is_certain_header(row, wording)
+    return (row.line.bold and not row.is_plain_text) or is_certain_header(row, wording)
 
 
 def _shifts_at_page_end(table: Sequence[ChunkRow], below: Sequence[ChunkRow]) -> bool:
@@ -193,7 +192,7 @@ def _starts_section(row: ChunkRow, first: ChunkRow) -> bool:
         return False
     if split_label(row.line.text)[0] is not None:
         return split_label(first.line.text)[0] is None
-    is_indented_heading = is_bold(row) and row.start > first.start + NARROW_COLUMN_CHARS
+    is_indented_heading = row.line.bold and row.start > first.start + NARROW_COLUMN_CHARS
     return is_indented_heading or (len(row.chunks) == 1 and ": " in row.line.text)
 
 

@@ -13,10 +13,9 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.agenda.paragraphs import is_on_next_line
 from agendaparse.grammar.furniture.stamps import read_stamp
 from agendaparse.grammar.numbers.pages import item_stamp
-from agendaparse.layout import lay_out
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.stages import page_layout, prepare_pages, without_position
+from agendaparse.layout.stages import lay_out, page_layout, prepare_pages, without_position
 from agendaparse.layout.tagged import tables_in
 from agendaparse.layout.wording import Wording
 from agendaparse.pipeline.reprints.detect import has_markup, is_typed, is_typed_under_headings

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Document, Line, Page
+from agendaparse.document import Document, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.lines import FurnitureText
 from agendaparse.grammar.furniture.stamps import read_stamp
@@ -76,12 +76,7 @@ def is_typed_under_headings(pages: Sequence[Page]) -> bool:
     if any(page.shapes for page in pages):
         return False
     lines = (line for page in pages for line in lines_of(page.runs, page.number)[1:-1])
-    return len({(run.style.size, run.style.bold) for line in lines if not is_bold(line) for run in line.runs}) == 1
-
-
-def is_bold(line: Line) -> bool:
-    """Whether all of a line is bold."""
-    return all(run.style.bold for run in line.runs)
+    return len({(run.style.size, run.style.bold) for line in lines if not line.bold for run in line.runs}) == 1
 
 
 def has_markup(pages: Sequence[Page]) -> bool:

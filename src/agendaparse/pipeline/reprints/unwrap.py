@@ -14,7 +14,6 @@ from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.lines import cut_segment
 from agendaparse.layout.typed_tables import spaced_text
-from agendaparse.pipeline.reprints.detect import is_bold
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_consecutive
 
@@ -57,7 +56,7 @@ class _Printer:
         self._chars = max(len(spaced_text(line)) for line in lines)
         self._min_wrapped = MIN_WRAPPED_WIDTH * page_width
         self._size = median(map(_size, lines))
-        self._is_all_bold = all(map(is_bold, lines))
+        self._is_all_bold = all(line.bold for line in lines)
 
     def is_next(self, above: Sequence[Line], line: Line) -> bool:
         """Whether no empty line is above a line, on its page or at the foot of the one before."""
@@ -73,7 +72,7 @@ class _Printer:
         """The lines of a paragraph. Bold type that replaced their markup becomes markup again: "**Agenda**"."""
         for wrapped in group_consecutive(paragraph, self.is_wrapped):
             line = _typed_line(wrapped)
-            if all(map(is_bold, wrapped)) and not self._is_all_bold and not line.text.startswith(("#", "*")):
+            if all(above.bold for above in wrapped) and not self._is_all_bold and not line.text.startswith(("#", "*")):
                 line = line._replace(text=f"**{line.text.strip()}**{HARD_BREAK}")
             yield line
 

@@ -1,7 +1,5 @@
 """The tables about files: which were found, which belong together, and which records are copies."""
 
-from __future__ import annotations
-
 from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     DATE,

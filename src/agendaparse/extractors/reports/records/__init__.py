@@ -1,5 +1,1 @@
 """Build `Report` models from labelled reports."""
-
-from agendaparse.extractors.reports.records.build import build_report, report_title
-
-__all__ = ["build_report", "report_title"]

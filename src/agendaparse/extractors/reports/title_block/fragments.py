@@ -56,7 +56,7 @@ class Fragment:
             return ""
         runs = list(self.lines[0].runs)
         end = next((i for i, run in enumerate(runs) if run.text.strip() and not run.style.bold), len(runs))
-        return _normalised_text(runs[:end])
+        return normalise("".join(run.text for run in runs[:end]))
 
     def is_left_of(self, other: Fragment) -> bool:
         """Whether another fragment starts to the right of this one, at the height of one of its lines."""
@@ -125,7 +125,3 @@ def _starts_value(before: Sequence[Run], run: Run) -> bool:
     if not 0 < len(words) <= _MAX_LABEL_RUNS or not run.text.strip():
         return False
     return run.box.x0 - words[-1].box.x1 > _CELL_GAP * run.style.size and label_field(text_of(before)) is not None
-
-
-def _normalised_text(runs: Sequence[Run]) -> str:
-    return normalise("".join(run.text for run in runs))

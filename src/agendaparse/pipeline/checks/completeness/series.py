@@ -39,7 +39,7 @@ def check_series(
     if not in_series:
         return
     numbered = [(index, block) for index, block in enumerate(blocks) if key_of(block.label) and block.text]
-    starts = {index: _start(block) for index, block in numbered}
+    starts = {index: key_of(block.full_text[:COMPARED_CHARS]) for index, block in numbered}
     printed = Counter(starts.values())
     series = ClauseSeries()
     last = 0
@@ -62,10 +62,6 @@ def lost_clause(block: SectionBlock) -> Diagnostic:
     """The diagnostic for a clause that is in no decision or recommendation."""
     message = f"{quoted(block.full_text)} is in a series of clauses, but in no decision or recommendation."
     return Diagnostic(code="decision-unclaimed", message=message, where=block.where)
-
-
-def _start(block: SectionBlock) -> str:
-    return key_of(block.full_text[:COMPARED_CHARS])
 
 
 def _holds(text: str, block: SectionBlock) -> bool:
