@@ -106,8 +106,11 @@ class TableReader(ArchiveResult):
         """The Parquet files as one Arrow dataset in the current schema, without the filter."""
         if self.compute is not None:
             return ds.dataset(self.compute())
-        with self.catalogue.scanning(self.name):
-            return open_table(self.catalogue, self.name)
+        opened, key = self.catalogue.lookup_tables, ("dataset", self.name)  # each filter makes a new reader
+        if key not in opened:
+            with self.catalogue.scanning(self.name):
+                opened[key] = open_table(self.catalogue, self.name)
+        return opened[key]
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""

@@ -93,8 +93,12 @@ class Catalogue:
 
     @cached_property
     def lookup_tables(self) -> dict[tuple[str, ...], Any]:
-        """A cache of the columns that give names for ids, by table and columns. A snapshot's rows never change."""
+        """A cache of open tables, and of the columns that give names for ids. A snapshot's rows never change."""
         return {}
+
+    def __getstate__(self) -> dict[str, object]:
+        """Pickle it without that cache."""
+        return {field.name: getattr(self, field.name) for field in fields(self)}
 
     @property
     def table_names(self) -> list[str]:
