@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from collections import deque
 from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import Future
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 
@@ -22,6 +24,7 @@ from agendaparse.readers import FORMS
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
+from agendaparse.runtime.workers import WorkerPool
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -29,6 +32,7 @@ if TYPE_CHECKING:
 PIXELS_PER_POINT = 1.5  # small print stays legible, at about 50 kB a page
 MAX_PIXELS = 2000  # of the longer side, for posters
 PALETTE_SIZE = 32  # enough for text, rules and RAG colours; photographs become JPEG
+ENCODERS = 2  # threads that compress images while the next page is rendered, which takes half as long
 MAX_LABEL_WORDS = 3
 MAX_LEAD_IN_WORDS = 10  # of a line that ends in a colon
 MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
@@ -158,19 +162,21 @@ def page_images(
     Yields:
         The number of each page that can be rendered, and its image as a data URL.
     """
-    with opened(source, password, None, []) as document:
+    with opened(source, password, None, []) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
+        started: deque[tuple[int, Future[str]]] = deque()
         for done, page in enumerate(pages, 1):
             scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
             try:
                 rendered = render_page(document, page.number, scale)
             except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
                 continue
-            yield (
-                page.number,
-                _data_url(rendered.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else rendered),
-            )
+            started.append((page.number, pool.submit(_data_url, rendered.rotate(-page.ocr_rotation, expand=True))))
+            if len(started) > ENCODERS:
+                number, encoded = started.popleft()
+                yield number, encoded.result()
             if progress is not None:
                 progress(done, len(pages))
+        yield from ((number, encoded.result()) for number, encoded in started)
 
 
 def _data_url(page: Image) -> str:
