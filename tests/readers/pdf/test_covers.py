@@ -105,6 +105,17 @@ def test_shorter_words_that_are_typed_on_a_cover_leave_the_line_whole():
     assert segments_of(content) == ["The tenant Li has paid no rent"]
 
 
+@pytest.mark.parametrize(("x", "is_covered"), [(148.5, True), (60, False)])
+def test_typed_blocks_hide_only_the_words_under_them(x, is_covered):
+    pdf = pikepdf.open(BytesIO(pdf_of(LINE + text("n", x, 698.5, "/B 14 Tf 380 Tz"))))
+    pdf.pages[0].Resources.Font.B.BaseFont = Name.ZapfDingbats  # whose "n" is a black square
+    pdf.save(file := BytesIO())
+    words, is_reported = words_of(file.getvalue())
+    assert ("Quigley" not in words, is_reported) == (is_covered, is_covered)
+    assert "tenant" in words
+    assert "paid" in words
+
+
 def test_text_on_top_of_a_map_is_judged_by_its_own_pixels():
     page = page_of(PAGE_PICTURE + LINE, picture=SCAN)
     (suspect,) = find_suspects(page.runs, [1], [Paint("drawing", page.runs[0].box, 0, handle=1)], page)

@@ -26,6 +26,7 @@ _BLOCKS = frozenset({*BLOCK_TAGS, *HEADING_LEVELS, "li", "ul", "ol", "table"})
 _INHERITED = ("", "inherit", "currentcolor", "none")
 _EFFECT = regex.compile(r"text-shadow|text-stroke|text-fill|background-clip")  # which shows text of any colour
 _TINY = regex.compile(r"(?:0++\.?0*+|\.0++)(?:[a-z]++|%)?(?![\w.])|(?:1|0?\.\d++)p[xt]")
+_NO_AREA = regex.compile(r"rect\((?:[01](?:px)?[ ,]*){4}\)|inset\((?:50|100)%\)|(?:circle|scale[xy]?)\(0(?:px|%)?\)")
 _OFF_SCREEN = regex.compile(r"-\d{4}|-\d{3}r?em")
 
 
@@ -71,7 +72,8 @@ def _is_not_shown(element: HtmlElement, declared: Declarations) -> bool:
     sizes = ("opacity", "height", "max-height", "width") if declared.get("overflow") == "hidden" else ("opacity",)
     offsets = ("text-indent", "left", "top") if "position" in declared else ("text-indent",)
     is_away = "background-image" not in declared and any(_OFF_SCREEN.match(declared.get(name, "")) for name in offsets)
-    is_unseen = is_away or any(_TINY.match(declared[name]) for name in declared.keys() & sizes)
+    is_clipped = any(_NO_AREA.search(declared.get(name, "")) for name in ("clip", "clip-path", "transform"))
+    is_unseen = is_away or is_clipped or any(_TINY.match(declared[name]) for name in declared.keys() & sizes)
     is_hidden = declared.get("display") == "none" or element.get("hidden") is not None
     is_moving = declared.keys() & {"transition", "animation", "animation-name"}
     return (is_hidden or (is_unseen and not is_moving)) and next(element.iter("body", "main"), None) is None

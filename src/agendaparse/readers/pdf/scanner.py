@@ -51,6 +51,7 @@ from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 from agendaparse.readers.pdf.visibility import split_by_visibility
 
+BLOCKS = "█■ "  # which may be typed over words to hide them
 MAX_FORM_DEPTH = 8
 MAX_FONT_NAME_BYTES = 256
 MAX_ICON_POINTS = 100_000  # on one page; only the arrows of a table need their outlines, and a map has millions
@@ -265,6 +266,8 @@ class PageScanner:
         if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
             run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
         run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
+        if not run.text.strip(BLOCKS):
+            page.paints.append(Paint("drawing", run.box, run.style.colour, handle))
         stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
         texts = []
         for part in split_superscripts((run, raw, start), page.characters, page.to_page):
