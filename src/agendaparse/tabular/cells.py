@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import json
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import IO, Any, Final
 
 from agendaparse.grammar import lazy_regex as regex
@@ -52,9 +53,13 @@ def write_rows(file: IO[str], rows: Iterable[Iterable[Any]]) -> None:
 
 def _csv_cell(value: Any) -> str:
     """A null is unquoted, unlike an empty text. `csv.writer` cannot tell them apart before Python 3.12."""
-    cell = safe_cell(value)
-    if isinstance(cell, bool):
-        cell = str(cell).lower()
-    if isinstance(cell, str):  # where the list separator is ";", unquoted text could be split into a formula
-        return '"' + cell.replace('"', '""') + '"'
-    return "" if cell is None else str(cell)
+    if value is None:
+        return ""
+    cell = str(value).lower() if isinstance(value, bool) else flat(value)
+    return _quoted(cell) if isinstance(cell, str) else str(cell)
+
+
+@lru_cache(maxsize=256)  # most cells repeat the one above, as a council's name does
+def _quoted(text: str) -> str:
+    """Where the list separator is ";", unquoted text could be split into a formula."""
+    return '"' + escape_formula(text).replace('"', '""') + '"'
