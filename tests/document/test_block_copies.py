@@ -12,7 +12,7 @@ def test_a_copy_starts_without_a_role_and_gives_its_role_to_its_sources() -> Non
     copy = title.copy()
     assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
     copy.text, copy.sources = "4. Trees", (number, *copy.sources)
-    copy.set_role(Role(RoleName.ITEM, runner_up=RoleName.PARAGRAPH))
+    copy.role = Role(RoleName.ITEM, runner_up=RoleName.PARAGRAPH)
     roles = SourceRoles()
     roles.add_copies([copy])
     assert roles.of(number) == roles.of(title) == copy.role

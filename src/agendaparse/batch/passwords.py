@@ -11,11 +11,10 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import DamagedArchiveError, json_name, staged_name, stored_results
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, sweep, vacuum
-from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import remove_files, rewrite_parts, select_files
 from agendaparse.batch.jobs import file_id
-from agendaparse.batch.locations import archived_files
-from agendaparse.batch.unlisted_results import replaced_files
+from agendaparse.batch.locations import archived_files, replaced_files
 from agendaparse.batch.work import read_staged
 from agendaparse.errors import without_login
 from agendaparse.tabular.collect import Row

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from typing import Final, NamedTuple
+from typing import Final
 
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import rows_in
@@ -73,13 +73,6 @@ def _as_failure(row: Row) -> Row:
     return {column: row[column] for column in (*_HISTORY, *council)} | failure
 
 
-class _Files(NamedTuple):
-    """Rows of the table `files`, and whether a paper has none because its stored result is lost."""
-
-    rows: list[Row]
-    lacks_results: bool
-
-
 class Repair:
     """The repair of some chunks. The caller holds the archive's lock, and links the archive afterwards."""
 
@@ -139,8 +132,8 @@ class Repair:
         if loss:
             yield f"Warning: left out, for lack of both a result and a source file: {loss}."
 
-    def _files(self) -> _Files:
-        """The rows of `files` that only the broken chunks had."""
+    def _files(self) -> tuple[list[Row], bool]:
+        """The rows of `files` that only the broken chunks had, and whether a paper has none as its result is lost."""
         parts = {chunk: self._files_of(chunk) for chunk in self._broken if self._has_files(chunk)}
         rows = [row for part in parts.values() for row in part]
         lacks_results = False
@@ -151,7 +144,7 @@ class Repair:
         missing = (row for row in rows if row["id"] not in stored and (row["pack"] or row["id"]) not in self._removed)
         # After a sync, two chunks may have one paper.
         distinct = {row["pack"] if row["json"] else row["id"]: row for row in missing}
-        return _Files(list(distinct.values()), lacks_results)
+        return list(distinct.values()), lacks_results
 
     def _has_files(self, chunk: str) -> bool:
         """Whether a chunk has rows of `files`. Without a recovery record, its manifest may be wrong about that."""
@@ -162,7 +155,7 @@ class Repair:
         record = read_record(self._store, chunk)
         return record.files if record else self._read("files", chunk)
 
-    def _recovered(self, chunks: Sequence[str], known: Sequence[Row]) -> _Files:
+    def _recovered(self, chunks: Sequence[str], known: Sequence[Row]) -> tuple[list[Row], bool]:
         """Make the rows for chunks that have lost them. The run finds duplicates and failures again."""
         settled = self._removed | {row["pack"] for row in known if row["json"]}
         versions = self._current_versions()
@@ -192,7 +185,7 @@ class Repair:
             restored_sections += len(result.sections)
         if not all(sections) and restored_sections < self._sections_needed(chunks):
             lacks_results = True
-        return _Files(sorted(rows, key=lambda row: row["source"]), lacks_results)
+        return sorted(rows, key=lambda row: row["source"]), lacks_results
 
     def _sections_needed(self, chunks: Sequence[str]) -> int:
         """The fewest sections that the results of some chunks have. A later chunk may have their papers already."""

@@ -18,7 +18,7 @@ from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.ocr_budget import OcrBudget

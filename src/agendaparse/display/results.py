@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from agendaparse.display.citations import citation_line
 from agendaparse.display.minutes_views import business_list_view, items_view
 from agendaparse.display.pack_views import part_of
 from agendaparse.display.record_tables import table_of
@@ -23,7 +22,7 @@ from agendaparse.display.view import (
     shortened,
     status_cell,
 )
-from agendaparse.display.wording import cited, joined
+from agendaparse.display.wording import citation_line, cited, joined
 from agendaparse.models import (
     MinuteItem,
     Minutes,

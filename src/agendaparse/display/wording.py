@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 
 from agendaparse.display.view import Line
 from agendaparse.models import (
@@ -16,9 +17,9 @@ from agendaparse.models import (
     Where,
 )
 from agendaparse.models.common import Record
-from agendaparse.models.context.parents import origin_of
-from agendaparse.models.minute_warnings import warning_codes
+from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.navigation import file_of
+from agendaparse.tabular.citation import Citation
 from agendaparse.utils.plurals import plural
 
 ATTENDED: dict[AttendanceStatus, str] = {
@@ -167,6 +168,25 @@ def cited_range(where: Iterable[Where]) -> str:
     if first.label and last.label:
         return f"pp.\u00a0{first.label}–{last.label}"
     return f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
+
+
+def citation_line(cited: Citation) -> Line:
+    """A citation to display, as a link if the document has a URL."""
+    return Line(str(replace(cited, url=None)), "faint", cited.link)
+
+
+def pages_line(citations: Sequence[Citation]) -> Line:
+    """The first of some citations, with the other pages that they cite in its file: "pack.pdf, PDF pages 6, 7, 9"."""
+    first = citations[0]
+    in_file = (cited for cited in citations if (cited.pack, cited.page_file) == (first.pack, first.page_file))
+    labels = {cited.page: cited.label for cited in in_file if cited.page}
+    if len(labels) < 2:
+        return citation_line(first)
+    pages = sorted(labels)
+    place = f"PDF pages {', '.join(map(str, pages))}"
+    if all(labels.values()):
+        place = f"printed pages {', '.join(str(labels[page]) for page in pages)} ({place})"
+    return Line(f"{replace(first, page=None, url=None)}, {place}", "faint", first.link)
 
 
 def without_pipes(excerpt: str) -> str:

@@ -19,41 +19,8 @@ from agendaparse.document.blocks import (
 from agendaparse.document.content import Image, Link, Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.layout import DocumentLayout, PageLayout
-from agendaparse.document.notice import Notice
 from agendaparse.document.position import Position
 from agendaparse.document.role import Role, RoleName
-from agendaparse.document.source import Document, ItemLink, OutlineEntry, Page
+from agendaparse.document.source import Document, ItemLink, Notice, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag
-
-__all__ = [
-    "Block",
-    "BlockKind",
-    "Box",
-    "Cell",
-    "Document",
-    "DocumentLayout",
-    "Furniture",
-    "FurnitureKind",
-    "Given",
-    "Image",
-    "Item",
-    "ItemLink",
-    "Line",
-    "Link",
-    "Notice",
-    "OutlineEntry",
-    "Page",
-    "PageLayout",
-    "Position",
-    "Role",
-    "RoleName",
-    "Run",
-    "Segment",
-    "Shape",
-    "SourceLine",
-    "Spans",
-    "Style",
-    "Table",
-    "Tag",
-]

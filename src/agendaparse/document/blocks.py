@@ -100,7 +100,7 @@ class Block:
         links: The targets of its hyperlinks.
         source_lines: The lines of a text file that it was read from, if it has no `lines`; see `source_lines_of`.
         wrapped_lines: The text of each line, if it has several but no `lines`; see `wrapped_lines_of`.
-        role: Its function in its paper; None on layout's own blocks.
+        role: Its function in its paper. Only a copy is given one; layout's own blocks have None.
         sources: The blocks of the page that it was copied from.
         number: Its parsed label; None for a bullet.
         position: Its position in a table or row.
@@ -243,10 +243,6 @@ class Block:
         moved = Block(*_all_values(self))
         moved.pages = (page,)
         return moved
-
-    def set_role(self, role: Role) -> None:
-        """Record its role. Only a copy is given one."""
-        self.role = role
 
     def has_role(self, *roles: RoleName) -> bool:
         """Whether it has one of these roles."""

@@ -6,8 +6,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document.blocks import Furniture, Item
 from agendaparse.document.content import Image, Shape
-from agendaparse.document.notice import Notice
-from agendaparse.document.source import Document
+from agendaparse.document.source import Document, Notice
 
 
 @dataclass(slots=True)

@@ -14,9 +14,8 @@ from collections.abc import Sequence
 from agendaparse.document import Line, Segment
 from agendaparse.document.blocks import is_bullet
 from agendaparse.grammar.sentences import ends_clause
-from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_label, is_reference_number, split_label
-from agendaparse.layout.margins import Margins, baseline_of, size_of
+from agendaparse.layout.margins import Margins, baseline_of, next_word_fitted, size_of
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_JUSTIFIED_SPACE_EM, MAX_TYPED_GAP_EM
 

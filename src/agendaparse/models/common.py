@@ -7,6 +7,7 @@ A value that was not found is `None`, and a list that was not found `()`.
 from __future__ import annotations
 
 import datetime as dt
+import inspect
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, lru_cache
 from itertools import islice
@@ -25,7 +26,6 @@ from pydantic import (
 )
 
 from agendaparse.models.displayed import Displayed
-from agendaparse.models.docstrings import docstring_with_fields, remove_fields_from_description
 from agendaparse.models.methods import deferred
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.arguments import checks_types
@@ -40,6 +40,7 @@ _NOT_CONTENT = frozenset({"where", "first_page", "last_page", "page_breaks", "ro
 
 K = TypeVar("K")
 V = TypeVar("V")
+_HEADING = "\n\nAttributes:\n"
 
 
 class FrozenMap(dict[K, V]):
@@ -108,6 +109,20 @@ LineRange = Annotated[tuple[int, int], AfterValidator(_validate_lines)]
 
 PdfPage = Annotated[int, Field(ge=1)]
 """A PDF page: the position of a page in the file, from 1, as opposed to its printed page number."""
+
+
+def docstring_with_fields(model: type[BaseModel]) -> str | None:
+    """The docstring of a model, followed by its fields' descriptions, because `help` does not show pydantic's."""
+    lines = [f"    {name}: {field.description}" for name, field in model.model_fields.items() if field.description]
+    if not model.__doc__ or not lines:
+        return model.__doc__
+    return inspect.cleandoc(model.__doc__) + _HEADING + "\n".join(lines)
+
+
+def remove_fields_from_description(schema: dict[str, Any]) -> None:
+    """Take the list out of a model's JSON Schema, which describes each field in its own place."""
+    if "description" in schema:
+        schema["description"] = schema["description"].partition(_HEADING)[0]
 
 
 class Model(Displayed, BaseModel):

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from pydantic import Field, model_validator
 
 from agendaparse.diagnostics import CATALOGUE, Severity, explain
-from agendaparse.diagnostics.parts import DEFAULT_PARTS, DiagnosticPart
+from agendaparse.diagnostics.entry import DEFAULT_PARTS, DiagnosticPart
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
 from agendaparse.models.context.parents import InMinute
 

@@ -60,8 +60,9 @@ class AgendaIndex:
         if not self.agenda.listed:
             return Listing(list_end=self.list_end)
         unnumbered = [item.title for item in self.agenda.listed if item.number is None]
+        last_page = max(item.last_page for item in self.agenda.listed)
         return Listing(
-            self.ranges, self.titles, self.promised, self.last_page, list_end=self.list_end, unnumbered=unnumbered
+            self.ranges, self.titles, self.promised, last_page, list_end=self.list_end, unnumbered=unnumbered
         )
 
     @property
@@ -69,11 +70,6 @@ class AgendaIndex:
         """The first and last printed page of each item that has papers."""
         items = self.agenda.listed
         return {n: item.pages for n, item in zip(full_numbers(items), items, strict=True) if n and item.pages}
-
-    @property
-    def last_page(self) -> int:
-        """The last PDF page on which an item is printed; 0 if there is none."""
-        return max((item.last_page for item in self.agenda.listed), default=0)
 
 
 def index_agenda(layout: DocumentLayout, initial: Sequence[Start], ctx: Context) -> AgendaIndex:

@@ -15,6 +15,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.document import Box, DocumentLayout, SourceLine
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
+from agendaparse.extractors.common.context import context_of
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground.paper import Reading, ground_paper
@@ -40,7 +41,6 @@ from agendaparse.models.minute_links import MinutePosition, in_minutes, new_posi
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.models.seriousness import warnings_in
 from agendaparse.pipeline.checks.quality import by_section, sections_of
-from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.records import Stages, check_pack, read_papers
 from agendaparse.pipeline.split import SplitPack, split_at
 from agendaparse.split import Paper

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple, get_args
 
-from agendaparse.diagnostics.parts import DiagnosticPart
+from agendaparse.diagnostics.entry import DiagnosticPart
 from agendaparse.document import DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.grammar.dates import find_dates

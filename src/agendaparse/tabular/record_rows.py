@@ -9,8 +9,7 @@ from typing import Any, Final
 from agendaparse import models
 from agendaparse.grammar.names.keys import person_key
 from agendaparse.models.common import line_columns
-from agendaparse.models.context.parents import origin_of
-from agendaparse.models.minute_warnings import warning_codes
+from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.values import figure_columns
 from agendaparse.tabular.columns import value_at
 from agendaparse.tabular.definitions.columns import CELLS, CLAUSES, DOCUMENTS, ColumnType

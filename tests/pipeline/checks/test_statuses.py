@@ -6,9 +6,9 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Box, Line, Segment, Shape
+from agendaparse.extractors.common.context import context_of
 from agendaparse.models import RagRow, RagTable
 from agendaparse.pipeline.checks.statuses.check import check_statuses
-from agendaparse.pipeline.context import context_of
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.readers import read

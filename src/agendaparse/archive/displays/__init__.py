@@ -20,10 +20,9 @@ from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
-from agendaparse.display.citations import citation_line
 from agendaparse.display.results import fields_view, parts_view
 from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
-from agendaparse.display.wording import in_pounds, joined
+from agendaparse.display.wording import citation_line, in_pounds, joined
 from agendaparse.models.rag import RagStatus
 from agendaparse.tabular.columns import one_line
 from agendaparse.tabular.frames import frame_cells

@@ -5,7 +5,6 @@ from __future__ import annotations
 from agendaparse.archive.displays.motions import parties_of
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.display import minutes_views
-from agendaparse.display.citations import citation_line
 from agendaparse.display.view import (
     MAX_PARTS,
     MAX_ROWS,
@@ -19,7 +18,7 @@ from agendaparse.display.view import (
     labelled,
     not_shown,
 )
-from agendaparse.display.wording import body_name, counted, joined, long_date, page_name, short_date
+from agendaparse.display.wording import body_name, citation_line, counted, joined, long_date, page_name, short_date
 from agendaparse.errors import SourceError
 
 

@@ -8,8 +8,7 @@ from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
-from agendaparse.archive.displays.messages import warning_messages
-from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.displays.motions import MotionSummary, motion_summaries, warning_messages
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
@@ -18,7 +17,6 @@ from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, De
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables
 from agendaparse.display.business import NO_WORDING
-from agendaparse.display.citations import citation_line
 from agendaparse.display.printed_lines import contains_wording, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -38,6 +36,7 @@ from agendaparse.display.wording import (
     ATTENDED,
     WITHDREW,
     body_name,
+    citation_line,
     counted,
     date_range,
     joined,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.display.citations import pages_line
 from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart
+from agendaparse.display.wording import pages_line
 from agendaparse.tabular.citation import Citation
 
 

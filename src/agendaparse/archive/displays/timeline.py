@@ -8,15 +8,13 @@ from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
-from agendaparse.archive.displays.messages import warning_messages
-from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
+from agendaparse.archive.displays.motions import MotionSummary, motion_summaries, warning_messages
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import Tables, load_pack
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
 from agendaparse.display.business import MOTION_KINDS, NO_WORDING, decision_outline, recommendation_outline
-from agendaparse.display.citations import citation_line
 from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -33,6 +31,7 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import (
     body_name,
+    citation_line,
     counted,
     date_range,
     decision_label,

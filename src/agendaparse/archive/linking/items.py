@@ -12,7 +12,7 @@ from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import PlacedFile
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.copies.files import text_hash
@@ -23,7 +23,7 @@ from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
 from agendaparse.models.common import line_columns
-from agendaparse.models.minute_warnings import warning_codes
+from agendaparse.models.context.parents import warning_codes
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.names import ID_HASH_CHARS
 

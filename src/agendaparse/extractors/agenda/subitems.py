@@ -50,8 +50,8 @@ def mark_sub_items(entries: Sequence[Block], *, partial: bool = False) -> None:
         if series and _are_items(item, series):
             for index in series:
                 label = _label(item[index])
-                item[index].set_role(
-                    Role(RoleName.SUB_ITEM, "is lettered, and could be an item of its own", RoleName.DESCRIPTION)
+                item[index].role = Role(
+                    RoleName.SUB_ITEM, "is lettered, and could be an item of its own", RoleName.DESCRIPTION
                 )
                 item[index].number = replace(label, depth=level_of(item[0]) + 1) if label else None
         _mark_by_number(item)
@@ -64,7 +64,7 @@ def _mark_by_number(item: Sequence[Block]) -> None:
     prefix = f"{item[0].numeral}."
     for entry in item[1:]:
         if "." in prefix[:-1] and (entry.numeral or "").startswith(prefix) and not _is_note(entry):
-            entry.set_role(Role(RoleName.SUB_ITEM, "its number extends that of the item", RoleName.DESCRIPTION))
+            entry.role = Role(RoleName.SUB_ITEM, "its number extends that of the item", RoleName.DESCRIPTION)
             entry.number = item_number(entry.numeral or "", level_of(item[0]) + 1)
 
 
@@ -78,7 +78,7 @@ def _mark_by_own_series(item: Sequence[Block]) -> None:
     for entry, number in found:
         entry.text = entry.full_text[number.end :]
         entry.label = number.raw
-        entry.set_role(Role(RoleName.SUB_ITEM, "is numbered in a series of its own", RoleName.DESCRIPTION))
+        entry.role = Role(RoleName.SUB_ITEM, "is numbered in a series of its own", RoleName.DESCRIPTION)
         entry.number = item_number(number.value, level_of(item[0]) + 1)
 
 
@@ -99,7 +99,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
             continue
         title = title or entry
         if paged and not _is_only_pages(title):
-            title.set_role(Role(RoleName.SUB_ITEM, "has pages of its own", RoleName.DESCRIPTION))
+            title.role = Role(RoleName.SUB_ITEM, "has pages of its own", RoleName.DESCRIPTION)
             title.number = item_number(title.numeral, level_of(item[0]) + 1) if title.numeral else None
         paged = True
         title = None

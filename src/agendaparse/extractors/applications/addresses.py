@@ -10,7 +10,7 @@ from agendaparse.grammar.applications.comments import read_comment
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score, is_address_line, split_subject, starts_site
 from agendaparse.grammar.text import POSTCODE, join_lines
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 
 
 def with_whole_addresses(lines: Sequence[FieldLine]) -> list[FieldLine]:

@@ -11,7 +11,7 @@ from agendaparse.extractors.applications.addresses import with_whole_addresses
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.entries import ApplicationEntry, split_entries
 from agendaparse.extractors.applications.headings import cites_next, cites_permission, leads_line
-from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
+from agendaparse.extractors.applications.lines import FieldLine, block_lines, schedule_columns, text_of, with_values
 from agendaparse.extractors.applications.list_headings import (
     find_list_outcomes,
     with_list_headings_marked,
@@ -75,6 +75,7 @@ _PLANNING_SUBHEADING = regex.compile(
 )
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 _SERIAL_NUMBER = regex.compile(r"/\d{3}")  # in a reference
+_REFERS_TO_ANNEX = regex.compile(r"\bapplications\b.{0,200}\b(?:annex|appendix|schedule)\b", regex.IGNORECASE)
 
 
 class BodyPowers(NamedTuple):
@@ -253,6 +254,16 @@ def consulted_applications(
         _with_list_outcome(application, headings.get(application.reference or ""))
         for application in _merge_duplicates(found)
     ]
+
+
+def annexed_schedules(blocks: Sequence[Block]) -> list[Block]:
+    """Return the blocks that are tables of applications with a column of decisions."""
+    return [block for block in blocks if block.table and "decision" in schedule_columns(block.table).values()]
+
+
+def refers_to_annex(decision: str) -> bool:
+    """Return whether a decision is like "that the applications be dealt with as set out in the Annex"."""
+    return _REFERS_TO_ANNEX.search(decision) is not None
 
 
 def _is_unnumbered_application(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 
 CELL_PADDING_PT = 6.0  # between the text of a cell and its right edge
 

@@ -32,7 +32,7 @@ from agendaparse.grammar.sentences import ends_clause, has_open_bracket, is_fini
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 from agendaparse.utils.grouping import join_consecutive
 
 LEFT_EDGE_TOLERANCE = 4.0  # points by which two left edges may differ

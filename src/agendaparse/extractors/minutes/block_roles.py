@@ -77,7 +77,7 @@ def assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> None:
         if role is None and index in listed:
             role = Role(RoleName.ATTENDANCE, "in a list of names")
         if role is not None:
-            block.set_role(role)
+            block.role = role
         labelled = labelled or starts_attendance(blocks, index)
 
 
@@ -94,15 +94,15 @@ def assign_remaining_roles(blocks: Sequence[Block]) -> None:
     first_heading = next((index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)), len(blocks))
     for index, block in enumerate(blocks):
         if _divides_business(blocks, index):
-            block.set_role(Role(RoleName.GROUP_HEADING, "names a part of the meeting", RoleName.ITEM))
+            block.role = Role(RoleName.GROUP_HEADING, "names a part of the meeting", RoleName.ITEM)
         if block.role is not None and block.role.name not in PROVISIONAL_ROLES:
             continue
         if block.role is None and _is_group_heading(blocks, index, started=first_heading < index):
-            block.set_role(Role(RoleName.GROUP_HEADING, "above the headings of items"))
+            block.role = Role(RoleName.GROUP_HEADING, "above the headings of items")
         elif index and blocks[index - 1].has_role(RoleName.GROUP_HEADING) and block.text[:1] + block.text[-1:] == "()":
-            block.set_role(Role(RoleName.GROUP_NOTE, "under the heading of a group"))
+            block.role = Role(RoleName.GROUP_NOTE, "under the heading of a group")
         else:
-            block.set_role(business_role(block))
+            block.role = business_role(block)
 
 
 def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | None:

@@ -22,7 +22,7 @@ def add_closing_actions(outline: Outline) -> None:
         return
     heading, *body = last.body[start:]
     del last.body[start:]
-    heading.set_role(Role(RoleName.ITEM, "heads a list of the meeting's actions"))
+    heading.role = Role(RoleName.ITEM, "heads a list of the meeting's actions")
     outline.items.append(OutlineItem(heading.text.strip(" :"), sources=[heading], body=body))
 
 

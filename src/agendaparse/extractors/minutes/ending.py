@@ -45,7 +45,7 @@ def mark_signatures(body: Sequence[Block]) -> None:
         if follows_close and index > 1 and not _says_more(body[index - 1].text):  # a minute keeps its only sentence
             lines.append(body[index - 1])
         for line in lines:
-            line.set_role(SIGNING)
+            line.role = SIGNING
 
 
 def _may_be_in_signature(block: Block) -> bool:

@@ -21,7 +21,7 @@ from agendaparse.extractors.minutes.body.actions import PrintedAction
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines, right_edge_of_prose
-from agendaparse.extractors.minutes.debate import Question
+from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.ending import closing_start, mark_signatures
 from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
@@ -315,4 +315,4 @@ def _attach_captions(body: Sequence[Block]) -> None:
         if block.table is not None and short and (above.emphasised or above.text.rstrip().endswith(":")):
             block.attach(RoleName.CAPTION, above)
             if above.has_role(RoleName.PARAGRAPH):
-                above.set_role(Role(RoleName.CAPTION, "above a table", RoleName.PARAGRAPH))
+                above.role = Role(RoleName.CAPTION, "above a table", RoleName.PARAGRAPH)

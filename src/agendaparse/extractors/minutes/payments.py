@@ -102,7 +102,7 @@ def mark_payment_lines(blocks: Sequence[Block]) -> None:
         if any(may_mention_payments(block.text) and subject_of(block.text) == "payments" for block in near):
             for block in _blocks_in_lists(_lines([block for block in near if block.table is None])):
                 if block.role is None:
-                    block.set_role(Role(RoleName.PARAGRAPH, "is in a list of payments"))
+                    block.role = Role(RoleName.PARAGRAPH, "is in a list of payments")
 
 
 def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:

@@ -30,7 +30,7 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
             title = heading if title_index is None else blocks[title_index]
             if title is not None and is_explicit:
                 reason = "is beside a table and is worded or tagged as a caption"
-                title.set_role(Role(RoleName.CAPTION, reason, RoleName.HEADING))
+                title.role = Role(RoleName.CAPTION, reason, RoleName.HEADING)
             is_beside = title_index is not None or title is blocks.get(min([index, *notes]) - 1)
             if title is not None and not is_beside:
                 title = replace(title, sources=())  # citing it would take in the text between it and the table

@@ -73,5 +73,5 @@ def _labels_figure(line: Block, section: ReportSection, size: int, margin: int) 
 
 
 def _as_text(line: Block, section: ReportSection, reason: str) -> ReportSection:
-    line.set_role(Role(RoleName.SECTION_TEXT, reason, RoleName.HEADING, detail="body"))
+    line.role = Role(RoleName.SECTION_TEXT, reason, RoleName.HEADING, detail="body")
     return ReportSection("body", items=[line, *section.items])

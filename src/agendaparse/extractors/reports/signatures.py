@@ -42,7 +42,7 @@ def take_signatures(flow: Flow) -> list[ReportSignature]:
         used = [*lines, *below]
     used = [*used, *(block for signature in found for block in signature.blocks)]
     for block in used:
-        block.set_role(Role(RoleName.SIGNATURE, "names a signatory or their job title"))
+        block.role = Role(RoleName.SIGNATURE, "names a signatory or their job title")
     flow[:] = [item for item in flow if not any(item is block for block in used)]
     return found
 

@@ -22,7 +22,7 @@ from agendaparse.grammar.tables.plan_dates import (
 )
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 from agendaparse.layout.tables.cut_rows import join_cells
 
 _SEVERAL = regex.compile(

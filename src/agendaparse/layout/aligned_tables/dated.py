@@ -22,8 +22,8 @@ from agendaparse.layout.aligned_tables.tolerances import (
     WRAPPED_LINES,
 )
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import split_label
+from agendaparse.layout.margins import next_word_fitted
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.wording import Wording

@@ -187,6 +187,16 @@ def minute_of(record: object) -> ParentMinute:
     return origin_of(record).minute or ParentMinute()
 
 
+def warning_codes(*records: object) -> str:
+    """The codes of the warnings and errors about the minutes of some records, in alphabetical order; "" if none.
+
+    An example is "decision-unclaimed; vote-count-mismatch". It is text so that a frame can be sorted and grouped by it.
+    """
+    origins = map(origin_of, records)
+    codes = {found.code for origin in origins for found in origin.diagnostics if found.severity != "info"}
+    return "; ".join(sorted(codes))
+
+
 def in_minute(record: R, minute: ParentMinute | None) -> R:
     """Put a record, with any vote on it, in a minute. One that is in another is copied, so that it stays there too."""
     if not isinstance(record, WithParent):  # `model_copy` and `model_construct` accept any value

@@ -191,7 +191,7 @@ def test_names_belong_to_the_action_level_with_them_on_their_page(layout: TableL
     names = [block("Clerk", 520, 1, 600), block("Chair", 520, 2, 100)]
     found = blocks_of_table(Table([Cell(0, 0, texts), Cell(0, 1, names)], "tagged"), layout)
     for name in found[len(texts) :]:
-        name.set_role(Role(RoleName.ACTION))
+        name.role = Role(RoleName.ACTION)
     owners = [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in attach_owners(found)]
     assert owners == [["Clerk"], ["Chair"], []]
 
@@ -211,7 +211,7 @@ def test_owners_that_wrap_after_a_slash_do_not_hide_later_ones() -> None:
     blocks = [blocks_of([run(text, x=x, y=top)], 1)[0] for text, x, top in (*lines, ("Clerk", 520, 140))]
     found = blocks_of_table(Table([Cell(0, 0, blocks[:2]), Cell(0, 1, blocks[2:])], "tagged"), None)
     for name in found[2:]:
-        name.set_role(Role(RoleName.ACTION))
+        name.role = Role(RoleName.ACTION)
     owners = [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in attach_owners(found)]
     assert owners == [["AA", "BE"], ["Clerk"]]
 

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from agendaparse.display.citations import citation_line
 from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
-from agendaparse.display.wording import body_name, joined, short_date, without_pipes
+from agendaparse.display.wording import body_name, citation_line, joined, short_date, without_pipes
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults

@@ -20,7 +20,7 @@ from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judg
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.sentences import ends_clause, has_finite_verb, has_open_bracket, is_finished
 from agendaparse.grammar.tables.payments import has_money
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 from agendaparse.utils.grouping import group_consecutive
 
 MIN_SENTENCE_WORDS = 5  # in a line that may be the start of a wrapped sentence

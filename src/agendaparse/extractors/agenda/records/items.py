@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 
-from agendaparse.document import Block, RoleName
+from agendaparse.document import Block, ItemLink, RoleName
 from agendaparse.extractors.agenda.label import Agenda
 from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.agenda.records.description import join_description, right_margin
@@ -20,8 +21,9 @@ from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.contact_labels import is_contact_line, names_contact
 from agendaparse.grammar.reports.contacts import find_details
-from agendaparse.models.agenda import AgendaItem
-from agendaparse.models.common import Contact, PageRange
+from agendaparse.grammar.text import folded_words
+from agendaparse.models.agenda import AgendaItem, ItemDocument
+from agendaparse.models.common import Contact, PageRange, same_number
 
 _LATER_LETTER = regex.compile(r"[b-hj-uw]")
 
@@ -203,3 +205,25 @@ def _note_letter_gaps(items: Sequence[ListedItem], ctx: Context) -> None:
         if item.level and _LATER_LETTER.fullmatch(letter) and (missing := chr(ord(letter) - 1)) not in seen:
             message = f"The agenda has no sub-item {missing} before {item.title!r}."
             ctx.add_diagnostic("agenda-number-gap", message, item.blocks, severity="warning")
+
+
+def with_documents(agenda: tuple[AgendaItem, ...], links: Sequence[ItemLink]) -> tuple[AgendaItem, ...]:
+    """Return the agenda with each row's links on the item that was read from that row. Both are in printed order."""
+    items = list(agenda)
+    start = 0
+    for _, same in groupby(links, key=lambda link: (link.number, link.item_title)):
+        row = list(same)
+        index = next((index for index in range(start, len(items)) if _is_row_of(items[index], row[0])), None)
+        if index is not None:
+            where = items[index].where[:1]
+            documents = tuple(ItemDocument(title=link.title, url=link.url, where=where) for link in row)
+            items[index] = items[index].model_copy(update={"documents": documents})
+            start = index + 1
+    return tuple(items)
+
+
+def _is_row_of(item: AgendaItem, link: ItemLink) -> bool:
+    """Whether an item has the number of a link's row, or else its title."""
+    if item.number and link.number and same_number(item.number, link.number):
+        return True
+    return folded_words(item.title) == folded_words(link.item_title)

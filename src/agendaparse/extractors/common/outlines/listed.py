@@ -81,7 +81,7 @@ def mark_listed_headings(
     numbers = {at: printed[at].number for printed in by_title.values() for at in _to_mark(printed, titles, usual)}
     _set_numbers(blocks, numbers, titles)
     for at in numbers:
-        blocks[at].set_role(LISTED)
+        blocks[at].role = LISTED
     return list(numbers)
 
 

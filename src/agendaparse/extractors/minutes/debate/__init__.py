@@ -16,16 +16,13 @@ from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.debate.ballots import join_ballots
-from agendaparse.extractors.minutes.debate.consistency import check_applications, check_motions
+from agendaparse.extractors.minutes.debate.consistency import check_motions
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.machine import Debate
 from agendaparse.extractors.minutes.debate.reader import EventReader
-from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.grammar.debates.votes import names_special_majority
 from agendaparse.grammar.decisions.sentences import ItemContext
 from agendaparse.grammar.names.parse import PersonText
-
-__all__ = ["Question", "Tally", "TallySide", "check_applications", "label_debate"]
 
 
 def label_debate(

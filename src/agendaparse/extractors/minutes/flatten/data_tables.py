@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.common.rated_tables import is_rated
+from agendaparse.extractors.common.printed_tables import is_rated
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.payments import is_table_of_amounts
 from agendaparse.grammar.applications.references import find_references

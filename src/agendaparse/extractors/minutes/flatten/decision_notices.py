@@ -231,7 +231,7 @@ def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Bl
     heading.position = HANGING._replace(number_left=blocks[0].number_left)
     heading.label = number.raw if number else None
     heading.number = number
-    heading.set_role(SUBJECT)
+    heading.role = SUBJECT
     return heading
 
 
@@ -243,7 +243,7 @@ def _value_blocks(blocks: Sequence[Block], label: str | None) -> list[Block]:
         copy.kind = "paragraph"
         copy.bold = False
         if is_decision and not is_nil_value(copy.text):
-            copy.set_role(DECIDED)
+            copy.role = DECIDED
     if label and copies and not is_decision:
         copies[0].text = f"{label} {copies[0].full_text}"
         copies[0].label = copies[0].number = None

@@ -88,7 +88,7 @@ def _mark_last_voters(blocks: Sequence[Block]) -> None:
         elif in_column and _is_members_name(blocks, at):
             block.kind = "paragraph"
             block.bold = False  # the reader of plain text may have taken it for a heading
-            block.set_role(Role(RoleName.VOTE, "a name below a column of voters"))
+            block.role = Role(RoleName.VOTE, "a name below a column of voters")
         else:
             in_column = False
 
@@ -279,5 +279,5 @@ def _row_block(row: Sequence[_Cell], blocks: Sequence[Block]) -> Block:
         number=None,
         sources=tuple(sources_of(blocks[at] for at in sorted({cell.at for cell in row}))),
     )
-    block.set_role(Role(RoleName.VOTE, "a side of a vote with its count"))
+    block.role = Role(RoleName.VOTE, "a side of a vote with its count")
     return block

@@ -28,11 +28,11 @@ def mark_listed_items(blocks: Sequence[Block]) -> None:
             continue
         is_empty = below is None or below.heads_meeting_row
         if not block.label and is_empty and (has_numbers or GROUP_HEADING.match(block.text)):
-            block.set_role(Role(RoleName.GROUP_HEADING, "an empty row without a number in the table of items"))
+            block.role = Role(RoleName.GROUP_HEADING, "an empty row without a number in the table of items")
             continue
         if block.label and block.number is None:
             block.number = Label("reference", block.label.strip(" .:"), block.label, len(block.label), 0)
-        block.set_role(LISTED_ITEM)
+        block.role = LISTED_ITEM
 
 
 def _is_note(title: str) -> bool:

@@ -124,5 +124,5 @@ def apply_listed_headings(
     titles = {at: blocks[at].text for at in candidates} | titles | {at: split_heading(blocks[at])[0] for at in listed}
     ignored = {at for at, title in titles.items() if is_ignored_heading(title, blocks[at].label)}
     for at in ignored & {*chosen, *listed}:
-        blocks[at].set_role(Role(RoleName.PARAGRAPH, IGNORED))
+        blocks[at].role = Role(RoleName.PARAGRAPH, IGNORED)
     return {at: replace(describe_heading(blocks, at), number=blocks[at].number) for at in listed}, ignored

@@ -24,7 +24,7 @@ from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause, has_finite_verb
 from agendaparse.grammar.text import in_capitals
 from agendaparse.grammar.vocabulary import cached
-from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.margins import next_word_fitted
 
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
 MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title

@@ -8,7 +8,8 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.body.decisions import Decision
-from agendaparse.extractors.minutes.debate import Question, Tally, TallySide
+from agendaparse.extractors.minutes.debate.events import Question
+from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.extractors.minutes.records.people import make_person
 from agendaparse.models import Motion, Vote, VoteSide
 

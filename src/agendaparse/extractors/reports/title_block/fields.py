@@ -66,7 +66,7 @@ def read_fields(
     segments = replace(segments, labels=not_title)
     labels = segments.head_labels
     for line in identity.title_blocks:
-        line.set_role(Role(RoleName.TITLE, "follows its label" if line.value_of else "is set as the title"))
+        line.role = Role(RoleName.TITLE, "follows its label" if line.value_of else "is set as the title")
     printed_title = _with_item_word(identity)
     prefix, title = split_item_prefix(subject_after_form_name(printed_title) or printed_title)
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"

@@ -34,7 +34,7 @@ def named_after_site(
     if title and (is_labelled or fold(title) == fold(listed_title or "") or _names_case(title, applications[0])):
         return block
     for line in block.title_lines:
-        line.set_role(Role(RoleName.PARAGRAPH, "does not name the application"))
+        line.role = Role(RoleName.PARAGRAPH, "does not name the application")
     return replace(block, title=None, title_lines=(), site=site)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from agendaparse.diagnostics import Severity
-from agendaparse.diagnostics.parts import DiagnosticPart
+from agendaparse.diagnostics.entry import DiagnosticPart
 from agendaparse.grammar.capitals import upper_first
 from agendaparse.models import Diagnostic, Evidence, MinuteItem
 from agendaparse.models.prose import minute_name

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.lines import lines_of
+from agendaparse.layout.margins import next_word_fitted
 from tests.layout.build import lines
 
 
