@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.model_reader.repetition import is_repeating
+from agendaparse.model_reader.replies import is_repeating
 
 pytestmark = pytest.mark.extended
 

@@ -19,7 +19,7 @@ from agendaparse.utils.extras import import_pandas
 if TYPE_CHECKING:
     import pandas as pd
 
-    from agendaparse.archive.query.search import SearchResults
+    from agendaparse.archive.query.search.hits import SearchResults
     from agendaparse.archive.query.tables import TableReader
 
 

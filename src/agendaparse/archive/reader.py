@@ -21,7 +21,7 @@ from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to
 from agendaparse.archive.query.people import find_people
 from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.query.results import ArchiveResult
-from agendaparse.archive.query.search import Hit, SearchResults
+from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
 from agendaparse.archive.query.tables import Tables, cited_files, load_pack

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, deque
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
@@ -21,9 +21,9 @@ from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import EMPTY, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.locations import is_gone, outermost
-from agendaparse.batch.unfinished import is_partial
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
+from agendaparse.runtime.ocr_monitor import OUT_OF_TIME
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.names import canonical_name, may_be_spelling_of
 from agendaparse.version import CORRECTED
@@ -49,6 +49,7 @@ _NUMBERS = re.compile(r"\d+")
 _FILES_PER_HASH_CALL = 16
 
 Submit = Callable[..., Future[list[str | SourceError]]]
+_RETRY_COLUMNS = ("id", "source", "status", "form", "review_reasons", "added", "recorded")
 
 
 @dataclass(slots=True)
@@ -405,3 +406,28 @@ def version_numbers(version: str) -> tuple[int, ...]:
 def _stat_key(source: str, size: int | None = None, modified: str | None = None) -> bytes:
     text = f"{source}\0{size}\0{modified}"
     return blake2b(text.encode(errors="surrogatepass"), digest_size=16).digest()
+
+
+def is_partial(row: Mapping[str, Any]) -> bool:
+    """Return whether time ran out during the OCR of a row of `files`."""
+    return row["status"] == "parsed" and OUT_OF_TIME in (row["review_reasons"] or ())
+
+
+def count_unfinished(catalogue: Catalogue, failed_now: Container[str]) -> tuple[int, int]:
+    """Count the partly read files, and the failures other than those with the ids `failed_now`.
+
+    A file does not count once another has been saved over it, as when a damaged download is repeated.
+    """
+    sources = {
+        row["source"] for row in rows_in(catalogue, "files", *_RETRY_COLUMNS) if is_partial(row) or _is_failure(row)
+    }
+    if not sources:
+        return 0, 0
+    versions = [row for row in rows_in(catalogue, "files", *_RETRY_COLUMNS) if row["source"] in sources]
+    latest = {row["source"]: row for row in sorted(versions, key=time_added)}.values()
+    return sum(map(is_partial, latest)), sum(_is_failure(row) and row["id"] not in failed_now for row in latest)
+
+
+def _is_failure(row: Mapping[str, Any]) -> bool:
+    """A file of a known kind that is not a paper, such as a spreadsheet, is no failure."""
+    return row["status"] == "failed" and not row["form"]

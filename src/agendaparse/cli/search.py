@@ -25,7 +25,7 @@ from agendaparse.cli.shell import search_text
 from agendaparse.display.console import escape_controls, print_message
 
 if TYPE_CHECKING:
-    from agendaparse.archive.query.search import Hit, SearchResults
+    from agendaparse.archive.query.search.hits import Hit, SearchResults
 
 _HITS_ON_SCREEN: Final = 10
 _HIT_COLUMNS: Final = (

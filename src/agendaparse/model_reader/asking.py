@@ -11,8 +11,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from agendaparse.errors import AgendaParseError
-from agendaparse.model_reader.repetition import is_repeating
-from agendaparse.model_reader.replies import Reply
+from agendaparse.model_reader.replies import Reply, is_repeating
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Server
 from agendaparse.model_reader.settings import CONCURRENT_REQUESTS, ModelSettings, reply_text

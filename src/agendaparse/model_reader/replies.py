@@ -69,6 +69,12 @@ _DELAY = regex.compile(
     regex.I | regex.VERBOSE,
 )
 _NUMBER = regex.compile(r"[0-9]{1,9}(?:\.[0-9]{1,9})?")
+MIN_REPEATED_CHARS = 500
+MIN_EXTRA_REPEATS = 5  # beyond those that the paper could account for
+
+_SHORT_NUMBER = regex.compile(r"[0-9]{1,6}")
+_QUOTE = regex.compile(r'"\[0[^"\]]{0,20}\]([^"]*)"')  # "[12] Ann Ash", after its numbers are replaced
+_WORD = regex.compile(r"\p{L}+")
 
 
 class NotACompletionError(ValueError):
@@ -202,6 +208,23 @@ def read_parts(chunks: Iterable[bytes], headers: Mapping[str, str]) -> Iterator[
             elif name in (b"data", b"error") and data:  # llama.cpp sends the second
                 body = _json_or_text(data)
                 yield _read_part({"error": body} if name == b"error" else body, headers, is_event=True)
+
+
+def is_repeating(reply: str, paper: str) -> bool:
+    """Whether a reply ends in copies of one passage, apart from their numbers, as a weak model's may.
+
+    A right answer can do that too ("Question 1", "Question 2"), but not more often than the paper has the words.
+    """
+    text = _SHORT_NUMBER.sub("0", reply).lower()
+    paper = paper.lower()
+    previous = text.rfind(text[-MIN_REPEATED_CHARS:], 0, -1)
+    if previous < 0 or not text:
+        return False
+    passage = text[previous + MIN_REPEATED_CHARS :]
+    quotes = [_WORD.findall(quote) for quote in _QUOTE.findall(passage * 2)]  # the passage may start inside a quote
+    printed = (min(map(paper.count, words)) for words in quotes if words)
+    copies = max(printed, default=paper.count("\n")) + MIN_EXTRA_REPEATS
+    return len(passage) * copies <= len(text) and text.endswith(passage * copies)
 
 
 def _json_or_text(data: bytes) -> object:

@@ -19,8 +19,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 from agendaparse.errors import MissingExtraError, ModelError, UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.model_reader.repetition import is_repeating
-from agendaparse.model_reader.replies import INTERRUPTED, Failure, NotACompletionError, Reply, read_parts
+from agendaparse.model_reader.replies import INTERRUPTED, Failure, NotACompletionError, Reply, is_repeating, read_parts
 from agendaparse.model_reader.requests import Request
 from agendaparse.utils.extras import how_to_install
 

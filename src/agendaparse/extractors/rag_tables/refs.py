@@ -113,7 +113,7 @@ def _may_be_damaged(text: str, ref: _Ref) -> bool:
         return False
     if _glyphs(text) == _glyphs(f"{ref.prefix}{ref.number}"):
         return True
-    shorter, longer = sorted((_letters(text), _letters(ref.prefix)), key=len)
+    shorter, longer = sorted(("".join(filter(str.isalpha, part)) for part in (text, ref.prefix)), key=len)
     if shorter not in longer:
         return False
     if not _WELL_FORMED.fullmatch(text):
@@ -121,10 +121,6 @@ def _may_be_damaged(text: str, ref: _Ref) -> bool:
     # A stamp over a reference damages both its letters and its section: "S 25.9" or "CS Pa.9" for "CS 1.9".
     section = _DIGITS.findall(ref.prefix)
     return 0 < len(shorter) < len(longer) and bool(section) and numbers[:-1] != section
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalpha, text))
 
 
 def _glyphs(text: str) -> str:
