@@ -63,12 +63,10 @@ class Archive(ArchiveResult):
 
     Attributes:
         store: Its location.
-        catalogue: The chunks it is made of.
         tables: Its tables by name.
     """
 
     store: Store
-    catalogue: Catalogue
     tables: Tables
 
     def __init__(self, store: Store | str | os.PathLike[str]) -> None:
@@ -107,6 +105,11 @@ class Archive(ArchiveResult):
         )
         return f"<Archive {self.store.url}: {counts}>"
 
+    @property
+    def catalogue(self) -> Catalogue:
+        """The chunks it is made of."""
+        return self._catalogue
+
     def refresh(self) -> Archive:
         """Load what was committed since the archive was opened.
 
@@ -115,8 +118,8 @@ class Archive(ArchiveResult):
         """
         self.close()
         note_reader(self.store)
-        self.catalogue = load_without_repeats(self.store)
-        self.tables = Tables(self.catalogue)
+        self._catalogue = load_without_repeats(self.store)
+        self.tables = Tables(self._catalogue)
         return self
 
     def close(self) -> None:
@@ -147,7 +150,7 @@ class Archive(ArchiveResult):
         """
         from agendaparse.archive.query.sql import SqlConnection  # DuckDB takes a moment to import
 
-        self.catalogue.check_present()  # the result is lazy, and DuckDB would report a missing file in its own words
+        self._catalogue.check_present()  # the result is lazy, and DuckDB would report a missing file in its own words
         tables = self._last_run_tables if since_run else self.tables
         return self._connections.for_thread(f"sql {since_run}", lambda: SqlConnection(tables)).run(query, params)
 
@@ -440,7 +443,7 @@ class Archive(ArchiveResult):
         """Return the file and page that a row of any table was read from."""
         if "pack" not in row:
             raise KeyError("The row has no column 'pack'. Give a whole row, as from archive.tables.decisions.rows().")
-        return citation(row, cited_files(self.catalogue, [row["pack"]]))
+        return citation(row, cited_files(self._catalogue, [row["pack"]]))
 
     @cached_property
     def _connections(self) -> Connections:
@@ -453,4 +456,4 @@ class Archive(ArchiveResult):
         added = self.tables["files"].where(status="parsed").filter(pc.field("added") >= began)
         fresh = added.to_arrow("pack")["pack"].drop_null().combine_chunks()
         only = {"added": pc.field("added") >= began, "pack": pc.field("pack").isin(fresh)}
-        return Tables(self.catalogue, only, known_records(self.tables, set(fresh.to_pylist())))
+        return Tables(self._catalogue, only, known_records(self.tables, set(fresh.to_pylist())))
