@@ -188,5 +188,13 @@ def test_a_possible_loss_is_reported(text, code, words):
     assert [words in one.message for one in parsed(text).diagnostics if one.code == code] == [True]
 
 
+@pytest.mark.parametrize(("aim", "done"), [("defer", "deferred"), ("approve", "approved")])
+def test_a_carried_motion_that_is_restated_further_on_is_one_decision(aim, done):
+    moved = f"Cllr Ash moved to {aim} the kiosk licence after advice from the surveyor on drains. This was carried."
+    talk = "Members spoke. | The Clerk replied. | Mr Yew left. | The Chair thanked the officers."
+    decided = f"that the request of Yew Ltd for a kiosk licence, as shown in the harbour plan, be {done}."
+    assert decisions(f"{moved} | {talk} | RESOLVED {decided}") == [f"cue: {decided}"]
+
+
 def test_a_carried_motion_without_a_mover_is_one_decision():
     assert decisions("A motion to sell the kiosk was put to the vote and carried.") == ["motion: to sell the kiosk"]
