@@ -67,6 +67,11 @@ def test_covered_words_are_left_out(cover, page):
     assert words_of(PAGES[page](COVERS[cover])) == (WITHOUT_NAME, True)
 
 
+@pytest.mark.parametrize(("again", "words"), [(LINE, (SENTENCE, False)), (LAYER, (WITHOUT_NAME, True))])
+def test_words_stay_if_they_are_drawn_again_on_their_outline(again, words):
+    assert words_of(pdf_of(f"{LINE} q 1 g {ROUNDED} Q {again}")) == words
+
+
 @pytest.mark.parametrize("page", PAGES)
 @pytest.mark.parametrize("cover", NO_COVERS)
 def test_words_that_can_be_read_stay(cover, page):

@@ -46,6 +46,12 @@ def test_struck_and_inserted_characters(parts, expected):
     assert edited(*parts) == expected
 
 
+@pytest.mark.parametrize(("colour", "expected"), [("0.6 G", "Harbour"), ("0 G", "Hbour"), ("1 0 0 RG", "Hbour")])
+def test_a_grey_line_of_a_map_strikes_no_letters_of_a_label(colour, expected):
+    line = f"{colour} 0.6 w {x_after('H')} 703 m {x_after('Har')} 703 l S "
+    assert [item.text for item in lay_out(read(pdf_of(line + text("Harbour")))).pages[0].items] == [expected]
+
+
 def layer(lines: list[str], shift: float, *, by_word: bool) -> str:
     return "".join(
         text(f"{words} ", x_after(line[: line.index(words)]) + shift, 700 - 12 * number + shift, "3 Tr")

@@ -14,6 +14,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
+from agendaparse.readers.invisible import is_black
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.textpage import TextPage, clean
@@ -35,7 +36,7 @@ def apply_edits(
     page: Page, insertions: Sequence[Insertion], parts: Sequence[Part], characters: TextPage, to_page: Matrix
 ) -> None:
     """Cut and complete the runs of a page. `parts` are those that were merged into its runs, in the same order."""
-    rules = [shape.box for shape in page.shapes if shape.kind == "rule"]
+    rules = [shape.box for shape in page.shapes if shape.kind == "rule" and not _is_grey(shape.stroke)]
     rules = sorted([box for box in rules if box.x1 - box.x0 > box.bottom - box.top], key=attrgetter("mid_y"))
     if not rules and not insertions:
         return
@@ -56,6 +57,11 @@ def apply_edits(
         edges = _edges(run, list(_letter_boxes(own, characters, to_page)))
         runs += _pieces(run, edges, level, carets.get(id(run), [])) if edges else [run]
     page.runs = runs
+
+
+def _is_grey(colour: int | None) -> bool:
+    """Whether a line has the colour of a map's, whose ends under a label are no marks of an editor."""
+    return colour is not None and not is_black(colour) and colour % 0x010101 == 0
 
 
 def _carets_by_run(insertions: Sequence[Insertion], runs: Sequence[Run]) -> dict[int, list[Insertion]]:

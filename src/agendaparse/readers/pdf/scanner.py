@@ -183,7 +183,7 @@ class PageScanner:
     def _read_objects(self, page: OpenPage) -> list[DrawnText]:
         """Add the shapes and images to the page, and return its text."""
         texts: list[DrawnText] = []
-        recent: deque[tuple[Matrix, list[DrawnText]]] = deque(maxlen=COPIES)
+        recent: deque[tuple[int, Matrix, list[DrawnText]]] = deque(maxlen=COPIES)
         after_space = False
         for count, (handle, kind, container, form) in enumerate(self._page_objects(page)):
             if count >= limits.MAX_PAGE_OBJECTS:
@@ -194,7 +194,7 @@ class PageScanner:
                 continue
             raw, start = page.characters.text_of(handle)
             if not raw:  # PDFium lists no characters for a copy of a word, or for a space on its own
-                self._embolden_originals(self._objects.matrix(handle, container), recent)
+                self._note_copy(page, handle, self._objects.matrix(handle, container), recent)
                 after_space = True
             elif not raw.isspace():
                 if after_space:
@@ -202,7 +202,7 @@ class PageScanner:
                 after_space = False
                 matrix = self._objects.matrix(handle, container)
                 parts = self._read_text(page, handle, raw, start, matrix, container, form)
-                recent.append((matrix, parts))
+                recent.append((handle, matrix, parts))
                 texts += parts
         return texts
 
@@ -302,11 +302,15 @@ class PageScanner:
         self._appearances[state] = self._intern(style), rotation, is_askew(along_x, along_y)
         return self._appearances[state]
 
-    def _embolden_originals(self, copy: Matrix, recent: Iterable[tuple[Matrix, list[DrawnText]]]) -> None:
-        """Make the recent text bold over which a copy is drawn."""
-        for original, texts in recent:
-            offset = abs(copy[4] - original[4]) + abs(copy[5] - original[5])
-            if texts and SAME_PT < offset < MAX_COPY_OFFSET * texts[0][0][0].style.size:
+    def _note_copy(
+        self, page: OpenPage, copy: int, matrix: Matrix, recent: Iterable[tuple[int, Matrix, list[DrawnText]]]
+    ) -> None:
+        """Note the recent text that is drawn again in its place, or make it bold if the copy is just beside it."""
+        for original, place, texts in recent:
+            offset = abs(matrix[4] - place[4]) + abs(matrix[5] - place[5])
+            if offset <= SAME_PT:
+                page.characters.originals[copy] = original
+            elif texts and offset < MAX_COPY_OFFSET * texts[0][0][0].style.size:
                 for (run, _, _), _ in texts:
                     run.style = self._intern(run.style._replace(bold=True))
 

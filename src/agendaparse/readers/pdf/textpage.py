@@ -44,6 +44,7 @@ class TextPage:
         chars: All characters, each at its PDFium index.
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
+        originals: For each text object that PDFium omits as a copy, the one in whose place it is drawn.
     """
 
     def __init__(self, page: c.FPDF_PAGE) -> None:
@@ -51,6 +52,7 @@ class TextPage:
         self._handle = c.FPDFText_LoadPage(page)
         self.address = bindings.pointer(bindings.address_of(self._handle))
         self.after_space: set[int] = set()
+        self.originals: dict[int, int] = {}
         count = c.FPDFText_CountChars(self._handle) if self._handle else 0
         self.chars = self._characters(count) if count > 0 else ""
 

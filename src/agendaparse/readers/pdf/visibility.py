@@ -56,6 +56,7 @@ def split_by_visibility(
     for (is_copied, is_overprinted), group in groups.items():
         removed = group if is_overprinted else suspects  # the text on a cover must not pass for that under it
         objects = {bindings.character_owner(characters.address, start) for _, (_, _, start) in removed}
+        objects |= {copy for copy, original in characters.originals.items() if original in objects}
         objects.update(*(suspect.copies for suspect, _ in group))
         seen = Mask(shown, _render_without(objects - {None}, handle, page, shown.region), only_strokes=is_copied)
         for suspect, part in group:
