@@ -24,3 +24,35 @@ from agendaparse.document.role import Role, RoleName
 from agendaparse.document.source import Document, ItemLink, Notice, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag
+
+__all__ = [
+    "Block",
+    "BlockKind",
+    "Box",
+    "Cell",
+    "Document",
+    "DocumentLayout",
+    "Furniture",
+    "FurnitureKind",
+    "Given",
+    "Image",
+    "Item",
+    "ItemLink",
+    "Line",
+    "Link",
+    "Notice",
+    "OutlineEntry",
+    "Page",
+    "PageLayout",
+    "Position",
+    "Role",
+    "RoleName",
+    "Run",
+    "Segment",
+    "Shape",
+    "SourceLine",
+    "Spans",
+    "Style",
+    "Table",
+    "Tag",
+]
