@@ -110,15 +110,31 @@ def test_shorter_words_that_are_typed_on_a_cover_leave_the_line_whole():
     assert segments_of(content) == ["The tenant Li has paid no rent"]
 
 
+def with_blocks(content: str) -> bytes:
+    """A page on which "n" in the font /B is a black square."""
+    pdf = pikepdf.open(BytesIO(pdf_of(content)))
+    pdf.pages[0].Resources.Font.B.BaseFont = Name.ZapfDingbats
+    pdf.save(file := BytesIO())
+    return file.getvalue()
+
+
 @pytest.mark.parametrize(("x", "is_covered"), [(148.5, True), (60, False)])
 def test_typed_blocks_hide_only_the_words_under_them(x, is_covered):
-    pdf = pikepdf.open(BytesIO(pdf_of(LINE + text("n", x, 698.5, "/B 14 Tf 380 Tz"))))
-    pdf.pages[0].Resources.Font.B.BaseFont = Name.ZapfDingbats  # whose "n" is a black square
-    pdf.save(file := BytesIO())
-    words, is_reported = words_of(file.getvalue())
+    words, is_reported = words_of(with_blocks(LINE + text("n", x, 698.5, "/B 14 Tf 380 Tz")))
     assert ("Quigley" not in words, is_reported) == (is_covered, is_covered)
     assert "tenant" in words
     assert "paid" in words
+
+
+def test_a_block_that_is_not_painted_is_neither_a_cover_nor_a_background():
+    block = f"q {text('n', 95, 690, '/B 40 Tf 300 Tz 3 Tr')} Q "
+    assert SENTENCE in words_of(with_blocks(LAYER + block))[0]
+    assert "Quigley" not in words_of(with_blocks(f"{block} {text(WITHOUT_NAME, y=600)} 1 g {text('Quigley')}"))[0]
+
+
+def test_white_letters_with_a_dark_outline_show_their_transparent_copy_on_a_blank_page():
+    letters = " ".join(f"{x} 700 m {x + 3} 709 l {x + 6} 700 l {x + 3} 703 l h" for x in range(100, 140, 7))
+    assert words_of(pdf_of(f"q 1 g 0 G 0.6 w {letters} B Q /Clear gs {text('Budget')}")) == ("Budget", False)
 
 
 def test_text_on_top_of_a_map_is_judged_by_its_own_pixels():

@@ -6,9 +6,11 @@ import io
 
 import pytest
 from pikepdf import Dictionary, Name, Pdf
+from pypdfium2 import PdfDocument
 
 from agendaparse.readers import read
-from tests.readers.pdf.build import page_of, small_objects, text
+from agendaparse.readers.pdf.scanner import PageScanner
+from tests.readers.pdf.build import page_of, pdf_of, small_objects, text
 from tools.folders import FIXTURES
 
 
@@ -197,3 +199,12 @@ def test_icons_lose_their_outlines_only_after_a_page_has_very_many_points(monkey
     assert [len(shape.points) for shape in whole] == [7, 7, 7, 0]
     assert [len(shape.points) for shape in limited] == [7, 7, 1, 0]
     assert [(shape.kind, shape.box) for shape in limited] == [(shape.kind, shape.box) for shape in whole]
+
+
+def test_the_appearances_of_stretched_words_do_not_pile_up_from_page_to_page() -> None:
+    with PdfDocument.new() as document:
+        for stretch in (90, 95, 105):
+            document.import_pages(PdfDocument(pdf_of(text("Cabinet", more=f"{stretch} Tz"))))
+        scanner = PageScanner(document)
+        assert [scanner.read(index).runs[0].text for index in range(3)] == ["Cabinet"] * 3
+    assert len(scanner._appearances) == 1

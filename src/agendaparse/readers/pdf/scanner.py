@@ -134,6 +134,7 @@ class PageScanner:
         handle = c.FPDF_LoadPage(self._document, index)
         if not handle:
             raise ValueError(f"page {index + 1} cannot be loaded")
+        self._appearances.clear()  # the text layer of a scan stretches each word differently
         try:
             page = Page(index + 1, c.FPDF_GetPageWidthF(handle), c.FPDF_GetPageHeightF(handle))
             to_page = page_matrix(handle)
@@ -241,7 +242,7 @@ class PageScanner:
             if len(shapes) != 1 or not is_thin(shapes[0]):  # most paths are borders
                 paints = self._objects.paints(handle, container, shapes)
                 is_blank = not page.paints and not page.paints_before  # many producers first paint the page white
-                page.paints += [paint for paint in paints if not (is_blank and paint.colour == WHITE)]
+                page.paints += [one for one in paints if not (is_blank and one.kind == "area" and one.colour == WHITE)]
         elif kind == c.FPDF_PAGEOBJ_SHADING:
             page.shadings.append(Shape("area", self._objects.bounds(handle, container), mcid=mcid))
             page.paints.append(Paint("picture", page.shadings[-1].box, handle=handle))
@@ -266,7 +267,7 @@ class PageScanner:
         if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
             run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
         run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
-        if not run.text.strip(BLOCKS):
+        if not run.text.strip(BLOCKS) and not run.hidden:
             page.paints.append(Paint("drawing", run.box, run.style.colour, handle))
         stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
         texts = []
