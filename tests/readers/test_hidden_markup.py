@@ -143,6 +143,8 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "clip-path:circle(0)", False),
         ("", "display:inline-block;transform:scaleY(0)", False),
         ("", "position:absolute;clip:rect(0, 100px, 10px, 0)", True),
+        ("", "clip:rect(0, 0, 0, 0)", True),
+        ("span{position:absolute;clip:rect(0 0 0 0)} @media (min-width:40em){span{position:static}}", "", True),
         ("", "clip-path:inset(5%);transform:scale(0.9)", True),
         ("", "transform:scale(0);animation:grow 1s forwards", True),
         ("#name { display: none } span { display: inline !important }", "", True),

@@ -72,7 +72,8 @@ def _is_not_shown(element: HtmlElement, declared: Declarations) -> bool:
     sizes = ("opacity", "height", "max-height", "width") if declared.get("overflow") == "hidden" else ("opacity",)
     offsets = ("text-indent", "left", "top") if "position" in declared else ("text-indent",)
     is_away = "background-image" not in declared and any(_OFF_SCREEN.match(declared.get(name, "")) for name in offsets)
-    is_clipped = any(_NO_AREA.search(declared.get(name, "")) for name in ("clip", "clip-path", "transform"))
+    clip = declared.get("clip", "") if declared.get("position") in ("absolute", "fixed") else ""
+    is_clipped = any(map(_NO_AREA.search, (clip, declared.get("clip-path", ""), declared.get("transform", ""))))
     is_unseen = is_away or is_clipped or any(_TINY.match(declared[name]) for name in declared.keys() & sizes)
     is_hidden = declared.get("display") == "none" or element.get("hidden") is not None
     is_moving = declared.keys() & {"transition", "animation", "animation-name"}
