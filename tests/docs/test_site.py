@@ -1,12 +1,14 @@
-"""The built site, in a browser."""
+"""The site's reference, and the built site in a browser."""
 
 from __future__ import annotations
 
+import runpy
 import subprocess
 import sys
 import threading
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pkgutil import resolve_name
 
 import pytest
 
@@ -54,3 +56,9 @@ def test_the_site_can_be_searched_and_its_tables_fit_the_screen(browser, site):
             browser.get(f"{site}/{page}.html")
             assert browser.find_elements("css selector", "table")
             assert browser.execute_script(TABLES_OFF_SCREEN) == 0, (page, width)
+
+
+def test_all_that_the_reference_documents_can_be_imported_from_there():
+    pytest.importorskip("mkdocs")
+    pages = runpy.run_path(str(ROOT / "docs" / "site_hooks.py"))["reference_pages"]()
+    assert all(resolve_name(path) for paths in pages.values() for path in paths)

@@ -3,3 +3,7 @@
 `tokens` analyses words, and `terms` a query. `index` stores the words of each text. `in_archive` and `in_pack` supply
 the `scope`, in which `ranking` chooses the matches and near matches. `snippets` finds the words in each of the `hits`.
 """
+
+from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
+
+__all__ = ["Hit", "ItemHits", "SearchResults"]  # the API reference gives them this path
