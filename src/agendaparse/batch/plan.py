@@ -45,11 +45,11 @@ _COLUMNS = (
     "added",
     "recorded",
 )
+_RETRY_COLUMNS = ("id", "source", "status", "form", "review_reasons", "added", "recorded")
 _NUMBERS = re.compile(r"\d+")
 _FILES_PER_HASH_CALL = 16
 
 Submit = Callable[..., Future[list[str | SourceError]]]
-_RETRY_COLUMNS = ("id", "source", "status", "form", "review_reasons", "added", "recorded")
 
 
 @dataclass(slots=True)

@@ -151,7 +151,6 @@ def _hit_text(hit: Hit, context: Iterable[str | None], *, bold: bool) -> str:
 
 
 def _as_data(hit: Hit) -> dict[str, Any]:
-
     data = asdict(hit)
     del data["citation"]["bbox"]  # only useful for drawing
     del data["citation"]["cited_name"]  # `text` has it

@@ -69,9 +69,9 @@ _DELAY = regex.compile(
     regex.I | regex.VERBOSE,
 )
 _NUMBER = regex.compile(r"[0-9]{1,9}(?:\.[0-9]{1,9})?")
+
 MIN_REPEATED_CHARS = 500
 MIN_EXTRA_REPEATS = 5  # beyond those that the paper could account for
-
 _SHORT_NUMBER = regex.compile(r"[0-9]{1,6}")
 _QUOTE = regex.compile(r'"\[0[^"\]]{0,20}\]([^"]*)"')  # "[12] Ann Ash", after its numbers are replaced
 _WORD = regex.compile(r"\p{L}+")
