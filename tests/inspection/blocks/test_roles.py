@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from io import BytesIO
 from pathlib import Path
 
 import pytest
+from pikepdf import Pdf
 from typer.testing import Result
 
 from agendaparse.errors import UsageError
@@ -15,6 +17,7 @@ from agendaparse.readers import read
 from agendaparse.readers.source import open_source
 from agendaparse.utils.readings import Reading, choose
 from tests.cli.commands import run
+from tools.builders import pdf
 from tools.folders import FIXTURES
 
 pytestmark = pytest.mark.extended
@@ -95,6 +98,15 @@ def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:
     for page, wanted in ((3, "99"), (None, "no such words"), (3, "0")):
         with pytest.raises(UsageError, match="No block"):
             roles.explain(page, wanted)
+
+
+def test_the_rest_of_a_paragraph_on_the_next_page_is_explained_with_its_paper() -> None:
+    line = "the harbour wall will be mended by the council in the spring and the work will be paid for by the"
+    first = Pdf.open(BytesIO(pdf.pdf_of("".join(pdf.text(line, 60, y) for y in (100, 88, 76)))))
+    second = Pdf.open(BytesIO(pdf.pdf_of(pdf.text("owners of boats, as agreed last year.", 60, 740))))
+    first.pages.extend(second.pages)
+    first.save(file := BytesIO())
+    assert "PDF pages 1 to 2" in Roles(lay_out_pack(read(file.getvalue(), ocr=False))).explain(2, "1")
 
 
 def test_the_command_prints_and_draws(tmp_path: Path) -> None:

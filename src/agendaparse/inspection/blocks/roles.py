@@ -303,7 +303,8 @@ class Roles:
 
 
 def _contains(paper: Paper, block: Block) -> bool:
-    return any(own is block for own in paper.blocks)
+    """Whether a paper's pages have a block. Its own `blocks` lack those that were joined over a page break."""
+    return any(own is block for page in paper.pages for own in blocks_in(page.items))
 
 
 def _describe_marks(block: Block) -> str:
