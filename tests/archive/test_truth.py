@@ -27,7 +27,7 @@ QUESTIONS = {
     "meetings": (0, "select council, meeting_date from meetings where source <> 'report'"),
     "who attended": (  # one of "Ann Ash - Elm and Bo Fir": a surname in two parts, printed as a place would be
         1,
-        "select council, meeting_date, name from attendance where status = 'present'",
+        "select council, meeting_date, name_raw from attendance where status = 'present'",
     ),
     "decisions": (
         0,
@@ -36,13 +36,13 @@ QUESTIONS = {
     ),
     "declarations": (
         0,
-        f"select minutes.council, minutes.meeting_date, {MINUTE}, name from minutes "
+        f"select minutes.council, minutes.meeting_date, {MINUTE}, name_raw from minutes "
         "join declarations on minute = minutes.id "
         "where name is not null",
     ),
     "how people voted": (
         0,
-        f"select people.council, people.meeting_date, {MINUTE}, people.name, "
+        f"select people.council, people.meeting_date, {MINUTE}, people.name_raw, "
         "case part when 'aye' then 'ayes' when 'no' then 'noes' else 'abstentions' end from people "
         "join votes on votes.id = people.record join motions on motions.id = motion "
         "join minutes on minutes.id = minute",
