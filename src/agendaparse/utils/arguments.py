@@ -17,6 +17,7 @@ from typing import Any, Final, ParamSpec, TypeVar, get_args
 from pydantic import ConfigDict, TypeAdapter, ValidationError
 
 from agendaparse.errors import UsageError
+from agendaparse.runtime.forks import delaying_forks
 from agendaparse.utils.argument_errors import describe_values, suggest_argument
 
 P = ParamSpec("P")
@@ -43,6 +44,7 @@ def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     return decorate
 
 
+@delaying_forks()  # pydantic imports modules as it builds a validator
 def check_arguments(
     function: Callable[..., object],
     arguments: Iterable[tuple[str, object]],
