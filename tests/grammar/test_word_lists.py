@@ -249,9 +249,10 @@ MAY_SPELL_OUT = {
     "grammar/names/person.py", "readers/scan/misreadings.py", "readers/scan/postprocess.py",  # misprints of "Cllr"
     "corrections/decisions.py", "matching/titles.py",  # stop words
     "readers/meeting_page/site.py",  # a menu of a web site
-    "models/common.py", "pipeline/single_part.py",  # examples for the user
+    "models/people.py", "pipeline/single_part.py",  # examples for the user
     "grammar/break_rules.py",  # examples of rules, which match nothing
-    "grammar/line_starts.py",  # the noun in a heading, which "Cllr" is not
+    "grammar/line_starts.py", "grammar/meetings/bodies.py",  # the noun in a heading, which "Cllr" is not
+    "archive/councillors/reading.py",  # the headers of a column
 }  # fmt: skip
 
 

@@ -26,6 +26,7 @@ LONG = "that the Clerk ask the county to mend the {} gate, fence, steps and rail
         ("that the bins be emptied weekly", "to empty the bins weekly"),
         ("that the offer be declined", "not to accept the offer"),
         ("that Cllr Ash be elected Mayor", "that the Mayor for the year be Cllr Ash"),
+        ("that Cllrs Ash and Elm inspect the pier", "that Councillors Ash and Elm inspect the pier"),
         ("that the rents stay the same", "that rents remain unchanged"),
         ("that the Council carry out a survey", "that a survey be carried out"),
         ("that the proposal to sell the pier be approved", "that the pier be sold"),

@@ -8,6 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.pairing import adopts_motion, root_of
 from agendaparse.grammar.debates.questions import with_aims_named
 from agendaparse.grammar.decisions.main_verbs import FORMULA, own_subjunctives, split_statements
+from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import fold, words_in
 
 MAX_CLAUSES = 50  # of each text that are compared, so that time is linear
@@ -23,10 +24,10 @@ _FORMS = {  # the words that are one term, besides those with the same stem
     "public": "press", "quote": "quotation", "same": "unchanged", "sell": "sold sale", "send": "sent",
     "spend": "spent", "write": "written",
 }  # fmt: skip
-_EMPTY_WORDS = frozenset(
-    """a about an and application are as at be by cllr committee consent council councillor do for from go have in is it
-    item its made make matter members of on once permission planning presented proposal regarding s should that the
-    their them these this to was we were with""".split()
+_EMPTY_WORDS = MEMBER_TITLE_WORDS.union(
+    """a about an and application are as at be by committee consent council do for from go have in is it item its made
+    make matter members of on once permission planning presented proposal regarding s should that the their them these
+    this to was we were with""".split()
 )
 _NOT_COMPARED = regex.compile(
     r"""  £\s?[\d,.]+\w* | \d[\d.]*+ \s? (?: % | per\s?cent | p\b | pence )     # sums

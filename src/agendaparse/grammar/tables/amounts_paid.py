@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.payments import ADDED_VAT, PENNY, is_vat_on, pounds_of
+from agendaparse.grammar.values import has_digits
 
 _VAT_HEADER = regex.compile(r"(?i)(?:vat|taw)\b(?!\W*(?:no|num|reg|rate|code|inc|%))")
 _NET_HEADER = regex.compile(r"(?i)\bnett?\b(?!\s(?:pay|sal|wage))|\b(?:ex\w*|before)\W*vat\b")
@@ -41,7 +42,7 @@ def _with_vat(headers: Sequence[str], row: PrintedPayment, headed: float | None,
     cells, column, pounds = row
     header, next_header = [*headers[column:], "", ""][:2]
     words = " ".join([*cells[:column], "|", *cells[column + 1 :]])
-    if (added := ADDED_VAT.search(words)) and not words[: added.start()][-1:].isdigit():  # added to no other amount
+    if (added := ADDED_VAT.search(words)) and not has_digits(words[: added.start()][-1:]):  # added to no other amount
         vat = pounds_of(added["vat"] or "")
         return round(pounds + vat, 2) if 0 < vat < pounds and not is_vat_on(vat, pounds - vat) else None
     beside = [] if next_header else _VAT_BESIDE.findall("".join(cells[column + 1 : column + 2]))
