@@ -23,13 +23,12 @@ from types import CodeType, FunctionType
 import agendaparse
 
 SOURCE = Path(agendaparse.__file__).parent
-PACKAGES = ("readers", "layout", "split", "grammar", "extractors", "checks", "pipeline")
+PACKAGES = ("readers", "layout", "split", "grammar", "extractors", "pipeline")
 PATTERN_METHODS = {"match", "fullmatch", "search", "finditer", "findall", "sub", "split"}
 STEMS_NAME = re.compile(r"(STEMS|HINTS|INITIALS)\b")
 CHEAP_FUNCTION = re.compile(r"(cheap|quick) test")
 CHEAP_PATTERNS = {"MAY_CONCLUDE", "_MAY_BE_CHANGED", "_THREE_DIGITS"}
 RULES = {
-    "checks.completeness.motions._voter_lists",  # only a label or a verb of voting makes names a list of voters
     "extractors.minutes.attendance.list_lines._parts_of",  # only a line with an e-mail address loses its contacts
     "grammar.applications.subjects.split_description",  # a site without an address needs a place after its comma
     "grammar.debates.motion_lines.parse_motion_line",  # a name alone is not a line of a motion
@@ -42,6 +41,7 @@ RULES = {
     "grammar.numbers.pages.is_blank_notice",  # punctuation alone is not a notice
     "grammar.reports.labels._may_start_with_label",  # built from the labels themselves; rejects a leading dash
     "grammar.tables.status.arrow_described",  # "up" is a direction only beside "arrow"
+    "pipeline.checks.completeness.motions._voter_lists",  # only a label or a verb of voting makes names voters
 }
 
 

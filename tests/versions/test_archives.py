@@ -20,6 +20,8 @@ pytestmark = [pytest.mark.extended, pytest.mark.filterwarnings("ignore:Results t
 
 # These are worked out from the stored rows, so a better rule may change their length.
 INFERRED = ("decisions", "interests", "items", "persons", "links", "copies")
+# Columns of those tables whose values now have another name. The changelog gives the step.
+RENAMED = {("decisions", "resolution_kind"): "kind", ("interests", "printed_name"): "name_raw"}
 
 
 def stored_by(release, folder):
@@ -36,7 +38,7 @@ def test_a_released_archive_keeps_its_rows_and_columns(release, tmp_path):
         assert {pack.source.name for pack in archive.packs()} == {"pack.pdf", "minutes.pdf", "paper.txt"}
     assert now["answers"] == before["answers"]
     for table, columns in before["columns"].items():
-        assert set(now["columns"][table]) >= set(columns), table
+        assert set(now["columns"][table]) >= {RENAMED.get((table, name), name) for name in columns}, table
         if table not in INFERRED:
             assert now["rows"][table] >= before["rows"][table], table
 
