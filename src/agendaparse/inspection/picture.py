@@ -11,7 +11,7 @@ from agendaparse.document import Block, Box, DocumentLayout, Item, Line, Table
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import save_output
-from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.opening import opened_with_covers
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 
@@ -97,7 +97,7 @@ def draw_page(
     from PIL import Image, ImageDraw
 
     check_output(target, "image", inputs=[source.path])
-    with opened(source, password, None, []) as document:
+    with opened_with_covers(source, password, [number]) as document:
         page = render_page(document, number, SCALE)
     legend_width = 40 + LEGEND_CHAR_WIDTH * max(map(len, colours), default=0)
     rendered = Image.new("RGB", (page.width + legend_width, page.height), "white")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Box
 from agendaparse.inspection.picture import HIGHLIGHT, SCALE
 from agendaparse.readers import read
-from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.opening import opened_with_covers
 from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
 from agendaparse.readers.source import Source
 
@@ -21,7 +21,7 @@ _ROTATIONS: dict[tuple[str, int], int] = {}
 
 def draw_boxes(file: Source, number: int, boxes: list[Box], password: str | None) -> Image | None:
     """Draw the part of a page that has some boxes; None if the file has no such page."""
-    with opened(file, password, None, []) as document:
+    with opened_with_covers(file, password, [number]) as document:
         if number > count_pages(document):
             return None
         page = render_page(document, number, SCALE)

@@ -21,7 +21,7 @@ from agendaparse.inspection.blocks.tracing import has_boxes
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.coverage import RecordIndex
 from agendaparse.readers import FORMS
-from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.opening import opened_with_covers
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 from agendaparse.runtime.workers import WorkerPool
@@ -162,7 +162,8 @@ def page_images(
     Yields:
         The number of each page that can be rendered, and its image as a data URL.
     """
-    with opened(source, password, None, []) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
+    numbers = [page.number for page in pages]
+    with opened_with_covers(source, password, numbers) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
         started: deque[tuple[int, Future[str]]] = deque()
         for done, page in enumerate(pages, 1):
             scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))

@@ -53,8 +53,6 @@ from agendaparse.readers.undecodable import undecodable_notice
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
 
-__all__ = ["opened", "read_pdf"]
-
 MAX_LISTED = 12  # pages or file names in a message
 LONG_DOCUMENT_PAGES = 100
 A4 = (595.0, 842.0)

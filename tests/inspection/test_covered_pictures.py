@@ -1,0 +1,39 @@
+"""No picture of a page shows the words that are marked for redaction."""
+
+from io import BytesIO
+
+import pytest
+from pikepdf import Name
+from PIL import Image
+
+from agendaparse.document import Box
+from agendaparse.inspection.evidence.boxes import draw_boxes
+from agendaparse.inspection.picture import draw_page
+from agendaparse.inspection.review.pages import page_images
+from agendaparse.readers import read
+from agendaparse.readers.source import open_source
+from tests.readers.pdf.build import pdf_of, text, with_annotations
+
+MARK = {"Subtype": Name.Redact, "Rect": [90, 680, 300, 720], "QuadPoints": [148, 712, 200, 712, 148, 694, 200, 694]}
+
+
+def evidence(source, _):
+    return draw_boxes(source, 1, [Box(90, 90, 300, 104)], None).tobytes()
+
+
+def inspected(source, folder):
+    draw_page(source, 1, [], folder / "page.png")
+    return Image.open(BytesIO((folder / "page.png").read_bytes())).tobytes()
+
+
+def reviewed(source, _):
+    return dict(page_images(source, None, read(source, ocr=False).pages))[1]
+
+
+@pytest.mark.parametrize("picture", [evidence, inspected, reviewed])
+def test_a_picture_shows_only_the_words_outside_a_mark(picture, tmp_path):
+    def drawn(words):
+        return picture(open_source(with_annotations(pdf_of(text(words)), MARK)), tmp_path)
+
+    assert drawn("The tenant Quigley") == drawn("The tenant Ash")
+    assert drawn("The tenant Quigley") != drawn("One tenant Quigley")
