@@ -17,11 +17,13 @@ def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
 
     The movers stay on the original motion, so that nobody's motion counts twice.
     """
-    return pack.model_copy(update={"minutes": tuple(map(_in_minutes, pack.minutes))})
+    minutes = tuple(map(_in_minutes, pack.minutes))
+    return pack if minutes == pack.minutes else pack.model_copy(update={"minutes": minutes})
 
 
 def _in_minutes(minutes: Minutes) -> Minutes:
-    return minutes.model_copy(update={"items": tuple(map(_with_wordings, minutes.items))})
+    items = tuple(map(_with_wordings, minutes.items))
+    return minutes if items == minutes.items else minutes.model_copy(update={"items": items})
 
 
 def _with_wordings(item: MinuteItem) -> MinuteItem:

@@ -45,7 +45,8 @@ def names_its_fill(text: str, fill: int) -> bool:
 
 def remove_from_titles(document: Document, invisible: Iterable[str], visible: Iterable[str]) -> None:
     """Remove from the properties and bookmarks of a document each word that its text has, but never shows."""
-    if not (secret := _telling_words(invisible)):
+    titles = [*document.properties.values(), *(entry.title for entry in document.outline)]
+    if not (secret := _telling_words(invisible) & _telling_words(titles)):
         return
     secret -= _telling_words(visible)
 
