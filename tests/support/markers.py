@@ -36,6 +36,7 @@ from tools.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 TESTS = Path(__file__).resolve().parents[1]
 TESTS_PER_FILE = 5  # in the short run
+ARCHIVE_TESTS = TESTS / "archive"  # most of them build an archive, so the short run takes one from each file
 SLOW_MARKERS = ("extended", "timing", "real_papers", "cluster", "s3", "browser")
 EXTENDED_FILE = re.compile(r"^pytestmark = \[?\s*pytest\.mark\.extended\b", re.MULTILINE)
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
@@ -70,9 +71,9 @@ def short_run(items: list[pytest.Item]) -> list[pytest.Item]:
         first_cases[item.path].setdefault(item.nodeid.partition("[")[0], item)
 
     chosen = []
-    for by_function in first_cases.values():
+    for path, by_function in first_cases.items():
         cases = list(by_function.values())
-        count = min(TESTS_PER_FILE, len(cases))
+        count = 1 if path.is_relative_to(ARCHIVE_TESTS) else min(TESTS_PER_FILE, len(cases))
         chosen += [cases[step * len(cases) // count] for step in range(count)]
     return chosen
 
