@@ -32,12 +32,12 @@ from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
 from agendaparse.readers.mail import is_mail
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, open_source
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.runtime.deadline import Deadline, checkpoint, working_until
 from agendaparse.runtime.progress import ParseProgress
 from agendaparse.runtime.progress import Progress as Progress
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.pages import PageSelection, select_pages
 
 if TYPE_CHECKING:

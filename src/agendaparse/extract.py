@@ -25,7 +25,7 @@ from agendaparse.readers.grids.continuations import join_grids
 from agendaparse.readers.grids.html import as_html
 from agendaparse.readers.grids.sources import TablesLike, grids_in
 from agendaparse.readers.source import SAMPLE, SourceLike, identify_text
-from agendaparse.utils.arguments import check_arguments, checks_types, describe_unknown
+from agendaparse.runtime.arguments import check_arguments, checks_types, describe_unknown
 from agendaparse.utils.pages import select_pages
 
 if TYPE_CHECKING:

@@ -27,7 +27,7 @@ from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary, word
 from agendaparse.models.common import FrozenMap
 from agendaparse.models.displayed import Displayed
 from agendaparse.readers.source import decode
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
 MAX_FILE_BYTES = 256 * 1024

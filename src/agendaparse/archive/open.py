@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.errors import MissingExtraError
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.extras import how_to_install
 
 if TYPE_CHECKING:

@@ -44,10 +44,10 @@ from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import RecordList
 from agendaparse.readers.source import Source, open_source
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import is_users_call, warn_caller
-from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     import duckdb

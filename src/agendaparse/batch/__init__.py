@@ -13,7 +13,7 @@ from agendaparse.archive.open import archive_needed
 from agendaparse.errors import MissingExtraError, without_login
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
-from agendaparse.utils.arguments import check_option_names, checks_types, wrong_type
+from agendaparse.runtime.arguments import check_option_names, checks_types, wrong_type
 from agendaparse.utils.paths import expand_home
 from agendaparse.version import PARSER_VERSION
 

@@ -30,8 +30,8 @@ from agendaparse.matching.substantive import has_repeated_wording, source_of_wor
 from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
 

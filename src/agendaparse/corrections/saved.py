@@ -12,7 +12,7 @@ from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models import CorrectionAction, Where
 from agendaparse.readers.source import decode
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.paths import expand_home
 

@@ -12,7 +12,7 @@ from types import MappingProxyType
 from agendaparse.diagnostics import archives, corrections, files, meetings, model, quality, tables
 from agendaparse.diagnostics.entry import CatalogueEntry, Severity
 from agendaparse.errors import UsageError
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 
 __all__ = ["CATALOGUE", "SUBJECTS", "CatalogueEntry", "Severity", "entry_for", "explain"]
 

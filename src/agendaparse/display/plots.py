@@ -23,7 +23,7 @@ from agendaparse.matching.repeats import RowIndex, distinct_rows, find_repeats
 from agendaparse.models import AgendaPack, Model, RagRow, RagTable
 from agendaparse.models.navigation import SectionIndex, meeting_date
 from agendaparse.models.rag import RagStatus, aspects_of
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.extras import how_to_install
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural

@@ -26,8 +26,8 @@ from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.opening import open_structure, reason_of
 from agendaparse.readers.source import Source, SourceLike, open_source
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.interruptions import reraise_interruption
-from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
 MAX_NAME_CHARS: Final = 60  # at four bytes each, they still fit in a file name

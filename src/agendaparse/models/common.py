@@ -27,8 +27,8 @@ from pydantic import (
 
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.methods import deferred
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.plurals import plural
 
 REPR_FIELDS = 4  # fields that a repr shows

@@ -29,7 +29,7 @@ from agendaparse.models.displayed import Displayed
 from agendaparse.models.guesses import call_for_list, no_attribute
 from agendaparse.models.methods import deferred
 from agendaparse.models.people import Person, PersonEntry, entries_for, person_of
-from agendaparse.utils.arguments import wrong_type
+from agendaparse.runtime.arguments import wrong_type
 
 if TYPE_CHECKING:
     import pandas as pd

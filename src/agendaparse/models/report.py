@@ -24,7 +24,7 @@ from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 from agendaparse.models.people import Person
 from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 
 
 class Consideration(Record):

@@ -1,1 +1,1 @@
-"""How a parse shares a process with its caller: time limits, exceptions, forks, memory and other programs."""
+"""How a parse shares a process with its caller: arguments, time limits, exceptions, forks, memory and programs."""

@@ -16,7 +16,7 @@ from agendaparse.models import AgendaPack
 from agendaparse.models.common import describe_lines
 from agendaparse.readers import only_paper
 from agendaparse.readers.source import Source, SourceLike, open_source
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import save_output
-from agendaparse.utils.arguments import checks_types
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
 MAX_EMBEDDED_CHARS = 5_000_000  # a notebook stores what it shows, and a larger output makes it slow to save

@@ -34,9 +34,9 @@ from agendaparse.pipeline.stages import run_stages
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, papers_in, read
 from agendaparse.readers.source import Source, SourceLike, open_source
+from agendaparse.runtime.arguments import check_option_names, checks_types, describe_unknown
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.arguments import check_option_names, checks_types, describe_unknown
 from agendaparse.utils.paths import expand_home
 
 SCRIPTS = (

@@ -38,9 +38,9 @@ from agendaparse.pipeline.checks.votes import absent_voters
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
+from agendaparse.runtime.arguments import check_option_names, checks_types, wrong_type
 from agendaparse.runtime.interruptions import is_from_signal_handler, reraise_interruption
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.arguments import check_option_names, checks_types, wrong_type
 from agendaparse.utils.paths import expand_home
 
 if TYPE_CHECKING:

@@ -17,8 +17,8 @@ from typing import Any, Final, ParamSpec, TypeVar, get_args
 from pydantic import ConfigDict, TypeAdapter, ValidationError
 
 from agendaparse.errors import UsageError
+from agendaparse.runtime.argument_errors import describe_values, suggest_argument
 from agendaparse.runtime.forks import delaying_forks
-from agendaparse.utils.argument_errors import describe_values, suggest_argument
 
 P = ParamSpec("P")
 T = TypeVar("T")
