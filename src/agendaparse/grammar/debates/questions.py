@@ -219,6 +219,11 @@ def with_aims_named(text: str) -> str:
     return _AIM.sub(lambda words: words.lastgroup or "", text)
 
 
+def without_aims(text: str) -> str:
+    """Remove all words for an aim, which leaves what it is about."""
+    return _AIM.sub("", text)
+
+
 def rejects_aim(decision: str, aim: Aim | None) -> bool:
     """Return whether a decision defeats a motion that it calls by its aim: "not to support deferral"."""
     match = _AIM_REJECTED.match(decision)

@@ -26,7 +26,7 @@ from agendaparse.grammar.debates.pairing import (
     is_related,
     repeats,
 )
-from agendaparse.grammar.debates.questions import aim_of
+from agendaparse.grammar.debates.questions import aim_of, without_aims
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.decisions.cues import Cue
 from agendaparse.grammar.decisions.paragraph_kinds import is_narrative, is_operative
@@ -192,6 +192,7 @@ def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     if is_unlinked and decision.basis == "cue":
         aim = aim_of(motion.text)
         is_same = (aim is not None and aim == aim_of(decision.text)) or does_the_same(motion.text, decision.text)
-        return is_inside or repeats(motion.text, decision.text) or (is_same and is_related(motion.text, decision.text))
+        subjects = map(without_aims, (motion.text, decision.text))
+        return is_inside or repeats(motion.text, decision.text) or (is_same and is_related(*subjects))
     is_free = is_unlinked or bool(decision.clauses)  # each clause may have had its own vote
     return is_free and repeats(motion.text, decision.text)
