@@ -14,8 +14,9 @@ from cssselect2 import ElementWrapper
 from tinycss2.color4 import Color, parse_color
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.html.cascade import HIDING, Cascade
 from agendaparse.readers.html.elements import BLOCK_TAGS, HEADING_LEVELS, SKIPPED_TAGS, is_site_furniture
-from agendaparse.readers.html.styles import HIDING, UNREADABLE, Cascade, Declarations, read_colour
+from agendaparse.readers.html.styles import UNREADABLE, Declarations, read_colour
 from agendaparse.readers.invisible import UNKNOWN, WHITE, blends_in, is_black
 
 if TYPE_CHECKING:

@@ -11,6 +11,7 @@ from agendaparse.document import Document, ItemLink
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
+from agendaparse.readers.html.cascade import Cascade
 from agendaparse.readers.html.elements import mark_menus_after_items
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
@@ -20,7 +21,7 @@ from agendaparse.readers.html.item_table import is_named_table
 from agendaparse.readers.html.links import base_url, page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
-from agendaparse.readers.html.styles import Cascade, inline_class_styles
+from agendaparse.readers.html.styles import inline_class_styles
 from agendaparse.readers.html.tables import check_table_sizes
 from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.text.reader import read_text

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import cache, lru_cache
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 import tinycss2
-from cssselect2 import ElementWrapper, Matcher, SelectorError, compile_selector_list
 from tinycss2.ast import Node
 from tinycss2.color4 import Color, parse_color
 
@@ -33,7 +32,6 @@ STYLE_PROPERTIES = (
     "border",
 )
 """The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
-HIDING = ("none", "hidden", "collapse")
 
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
 _LENGTH = regex.compile(r"(-?\d*\.?\d+)\s*(px|pt|)(?![\w%.])", regex.IGNORECASE)
@@ -43,13 +41,6 @@ _SUBSET = regex.compile(r"^['\"]?[A-Z]{6}\+")
 _BOLD_FACE = regex.compile(r"bold|black|heavy|demi", regex.IGNORECASE)
 _ITALIC = regex.compile(r"ital|obli", regex.IGNORECASE)
 _BOLD_WEIGHT = regex.compile(r"bold|[6-9]00", regex.IGNORECASE)
-_SCREENS = frozenset({"", "all", "screen", "only screen"})
-_ATTRIBUTES = {"bgcolor": "background", "background": "background-image", "color": "color", "text": "color"}
-_SHORTHANDS = {"background-color": "background", "font": "font-size"}  # one name for both, so that the later wins
-_SELECTOR = regex.compile(r"(?:[^,(]|\([^)]*+\))++")
-_FIRST_NAME = regex.compile(r"^[^.#(\[]*+[.#]([\w-]++)")
-_NAME = regex.compile(r"[\w-]++")
-_VARIABLE = regex.compile(r"var\(\s*+(--[\w-]++)[^()]*+\)")
 _ELEMENT_STYLES = {
     "b": "bold", "strong": "bold", "i": "italic", "em": "italic", "u": "underlined", "ins": "underlined",
     "s": "struck", "strike": "struck", "del": "struck", "sup": "raised",
@@ -130,76 +121,6 @@ def _style_changes(declarations: Declarations, style: HtmlStyle) -> dict[str, An
     if declarations.get("font-weight") in ("normal", "400"):
         changes.setdefault("bold", False)
     return changes if colour is None else changes | {"colour": colour}
-
-
-class Cascade:
-    """The rules of a page. A value is "unknown" if it depends on the screen, or on a variable with several values."""
-
-    def __init__(self, root: HtmlElement) -> None:
-        """Read the style sheets in a tree. It `is_complete` without an external one. A button shows its `panels`."""
-        self.panels = set(root.xpath("//@aria-controls"))
-        self.is_complete = not root.xpath("//link[contains(@rel, 'tylesheet')] | //style[contains(., '@import')]")
-        self.sheets: list[list[Node]] = []  # as tokens, which are slow to make
-        self._rules = Matcher()
-        self._variables: Declarations = {}
-        self._inline = cache(lambda style: list(self._declarations(tinycss2.parse_blocks_contents(style))))
-        self._names = set(_NAME.findall(" ".join(root.xpath("//@class | //@id"))))
-        for sheet in root.xpath("//style[not(ancestor::noscript)]"):
-            with suppress(*UNREADABLE):
-                self.sheets.append(tinycss2.parse_component_value_list(sheet.text or "", skip_comments=True))
-                self._add(tinycss2.parse_stylesheet(self.sheets[-1]), sheet.get("media", ""))
-
-    def of(self, node: ElementWrapper) -> Declarations:
-        """The declarations of an element. What its columns, `::before` or `::after` paint may be behind its text."""
-        element = node.etree_element
-        matches = self._rules.match(node)
-        found = [(False, name, value.lower()) for key, name in _ATTRIBUTES.items() if (value := element.get(key))]
-        found += [(False, "background", "yellow")] if element.tag == "mark" else []
-        found += [(False, "font-size", "unknown")] if element.get("size") else []
-        found += [one for *_, part, declarations in matches if not part for one in declarations]
-        with suppress(*UNREADABLE):
-            found += self._inline(element.get("style", ""))
-        declared = {name: self._resolved(value) for _, name, value in sorted(found, key=lambda one: one[0])}
-        behind = [name for *_, part, declarations in matches if part for _, name, _ in declarations]
-        if element.tag in ("table", "colgroup"):
-            columns = (child for child in node.iter_children() if child.local_name in ("col", "colgroup"))
-            behind += [name for column in columns for name in self.of(column)]
-        is_painted = any(name.startswith("background") for name in behind)
-        return declared | {"background-image": "unknown"} if is_painted else declared
-
-    def _add(self, rules: Iterable[Node], media: str) -> None:
-        """Add rules. One that holds only on some screens, or is nested in another, may show text but hides none."""
-        is_certain = not _SCREENS.isdisjoint(map(str.strip, media.lower().split(",")))
-        for rule in rules if media != "print" else ():
-            if rule.type == "at-rule" and rule.content:
-                condition = tinycss2.serialize(rule.prelude).strip() if is_certain else media
-                self._add(tinycss2.parse_blocks_contents(rule.content), condition)
-            elif rule.type == "qualified-rule" and (selectors := self._in_use(tinycss2.serialize(rule.prelude))):
-                block = tinycss2.parse_blocks_contents(rule.content)
-                found = list(self._declarations(block, is_certain=is_certain))
-                for selector in selectors:
-                    with suppress(SelectorError):
-                        self._rules.add_selector(compile_selector_list(selector.replace("&", "*"))[0], found)
-                self._add(block, "nested")
-
-    def _in_use(self, selectors: str) -> list[str]:
-        """The selectors of a list, except those of a class or id that the page lacks. Compiling them is slow."""
-        return [one for one in _SELECTOR.findall(selectors) if self._names.issuperset(_FIRST_NAME.findall(one)[:1])]
-
-    def _declarations(self, block: Iterable[Node], *, is_certain: bool = True) -> Iterator[tuple[bool, str, str]]:
-        """Whether each declaration is important, its name and its value. Variables are noted."""
-        for node in block:
-            if node.type == "declaration":
-                value = tinycss2.serialize(part for part in node.value if part.type != "comment").strip().lower()
-                if is_certain or value not in HIDING:
-                    name, value = _SHORTHANDS.get(node.lower_name, node.lower_name), value if is_certain else "unknown"
-                    if name.startswith("--") and self._variables.setdefault(name, value) != value:
-                        self._variables[name] = "unknown"
-                    is_picture = name == "background" and "url(" in value  # which a later colour does not replace
-                    yield node.important, "background-image" if is_picture else name, value
-
-    def _resolved(self, value: str) -> str:
-        return _VARIABLE.sub(lambda variable: self._variables.get(variable[1], "unknown"), value)
 
 
 class StyleSheet:

@@ -1,0 +1,99 @@
+"""Nested rules, layers and `@supports` hide what they hide in a browser, and nothing else."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+
+MANY = ", ".join(f"p:not(.other{number})" for number in range(100))
+
+HIDING = [
+    "p { span { display: none } }",
+    "p { & > .private { visibility: hidden } }",
+    "td, p { > span { color: white } }",
+    "span { &.private { display: none } }",
+    "span { p & { display: none } }",
+    "p { > span { body & { display: none } } }",
+    "body { p { span { font-size: 0 } } }",
+    "span { @media screen { display: none } }",
+    "span { display: inline; @media screen { display: none } }",
+    "span { display: none; @media print { display: inline } }",
+    "#absent, p { span { display: none } } p span { display: inline } p { span { display: none } }",
+    "span { display: none } td { span { display: inline } }",
+    "@layer { span { display: none } }",
+    "@layer base { span { display: none } }",
+    "@layer base { #name { display: inline } } span { display: none }",
+    "@layer a, b; @layer b { span { display: none } } @layer a { #name { display: inline } }",
+    "@layer a { span { display: none } @layer b { #name { display: inline } } }",
+    "@layer a { span { display: none } } @layer a.b { #name { display: inline } }",
+    "@layer a { span { display: none !important } } #name { display: inline !important }",
+    "@layer a { span { display: none !important } } @layer b { #name { display: inline !important } }",
+    "@layer { #name { display: inline } } @layer { span { display: none } }",
+    "@supports (display: grid) { span { display: none } }",
+    "@supports (display: grid) and (gap: 1em) { @layer a { p { span { opacity: 0 } } } }",
+    "@supports selector(p:not(.a)) { span { display: none } }",
+    f"{MANY} {{ color: black; b {{ color: red }} }} span {{ display: none }}",
+]
+SHOWING = [
+    "td { span { display: none } }",
+    "body { > span { display: none } }",
+    "p { &.private { display: none } }",
+    "p { &:hover span { display: none } }",
+    "span { &::after { display: none } }",
+    "span { @media print { display: none } }",
+    "span { @media (max-width: 20em) { display: none } }",
+    "span { display: none; @media (min-width: 20em) { display: inline } }",
+    "span { @media screen { display: none } display: inline }",
+    "span { @starting-style { opacity: 0 } }",
+    "@media (max-width: 20em) { p { span { display: none } } }",
+    "@media (max-width: 20em) { @layer a { span { display: none } } }",
+    "@media (max-width: 20em) { @media screen { span { display: none } } }",
+    "@layer base { #name { display: none } } span { display: inline }",
+    "@layer a, b; @layer b { span { display: inline } } @layer a { #name { display: none } }",
+    "@layer a { span { display: inline !important } } #name { display: none !important }",
+    "@supports not (display: grid) { span { display: none } }",
+    "@supports (display: grid) and (not (gap: 1em)) { span { display: none } }",
+    "@supports (-ms-ime-align: auto) { span { display: none } }",
+    "span { display: none } @supports not (-ms-ime-align: auto) { span { display: inline } }",
+    f"span {{ color: white }} {MANY} {{ span {{ background: navy }} }}",
+    f"{MANY.replace('p:', 'td:')} {{ span {{ display: none }} }}",
+]
+
+
+def page(rules: str, style: str = "") -> str:
+    body = f'<p>Tenant <span id="name" class="private" style="{style}">Quigley</span> has paid no rent.</p>'
+    return f"<html><head><style>{rules}</style></head><body>{body}</body></html>"
+
+
+def is_read(markup: str) -> bool:
+    pack = agendaparse.parse(markup.encode())
+    assert "paid no rent" in pack.to_markdown()
+    is_found = "Quigley" in pack.to_json()
+    assert any(one.code == "invisible-text-removed" for one in pack.diagnostics) != is_found
+    return is_found
+
+
+@pytest.mark.parametrize("rules", HIDING, ids=lambda rules: rules[-90:])
+def test_rules_that_hide(rules):
+    assert not is_read(page(rules))
+
+
+@pytest.mark.parametrize("rules", SHOWING, ids=lambda rules: rules[-90:])
+def test_rules_that_do_not_hide(rules):
+    assert is_read(page(rules))
+
+
+@pytest.mark.parametrize("importance", ["", "!important"])
+def test_the_style_of_an_element_beats_a_layer(importance):
+    assert is_read(page(f"@layer a {{ span {{ display: none {importance} }} }}", f"display: inline {importance}"))
+
+
+def test_a_layer_beats_an_attribute():
+    markup = page("@layer a { span { color: black } }").replace("<span", "<span color=white")
+    assert is_read(markup)
+
+
+@pytest.mark.parametrize("opening", ["& & { color: red; ", "b, i { color: red; ", "b { color: red; "])
+def test_deep_nesting_does_not_multiply_the_work(opening):
+    assert not is_read(page(f"td {{ {opening * 100} {'}' * 100} }} span {{ display: none }}"))
