@@ -100,8 +100,10 @@ _BY_NAME = {entry.name: entry for entry in EXIT_CODES}
 
 
 def without_login(text: str) -> str:
-    """Take the user name and password out of each URL in a text."""
-    return _LOGIN.sub("", text)
+    """Take the user name, the password and any key or signature out of each URL in a text."""
+    from agendaparse.url_keys import without_keys  # too slow for `import agendaparse`
+
+    return without_keys(_LOGIN.sub("", text))
 
 
 class AgendaParseError(Exception):

@@ -14,13 +14,13 @@ import pyarrow.parquet as pq
 import pytest
 
 import agendaparse
-from agendaparse import errors
+from agendaparse import errors, url_keys
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
 from agendaparse.archive.manifest import vacuum
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
-from agendaparse.batch.progress import Progress
+from agendaparse.batch.progress import Lines, Progress
 from tests.batch.archives import files, table
 from tests.batch.withdrawn_paper import SECRET, folders_with_secret
 from tests.readers.word.build import packed
@@ -320,6 +320,37 @@ def test_a_token_is_taken_out_of_stored_results_and_their_links(server, batch, t
     summary, rows = batch("/page.html")
     assert (summary.skipped, rows["page.html"]["url"]) == (1, f"{plain_url}/page.html")
     assert not folders_with_secret(tmp_path / "archive")
+
+
+@pytest.fixture
+def signed(server):
+    """The paths of a paper under two signatures, two that only a token names, a zip file and two failures."""
+    bodies = {
+        "/a.pdf?sig={}1": b"Item", "/a.pdf?sig={}2": b"Item", "/get?token={}1": b"One", "/get?token={}2": b"Two",
+        "/b.zip?api_key={}": packed({"b.pdf": "Other"}), "/bad.zip?sig=a/{}": b"No zip file",
+    }  # fmt: skip
+    server.replies = {path.format(SECRET): [reply(body=body)] for path, body in bodies.items()}
+    return [*server.replies, f"/gone.pdf?password={SECRET}"]
+
+
+def test_a_key_in_a_url_is_used_and_not_stored(server, batch, signed, tmp_path, capsys):
+    summary, rows = batch(*signed, progress=Lines())
+    assert (summary.parsed, summary.failed) == (4, {"damaged": 1, "unreadable": 1})
+    assert rows["a.pdf"]["url"] == f"{server.url}/a.pdf"
+    assert SECRET not in repr((summary, capsys.readouterr()))
+    assert not folders_with_secret(tmp_path / "archive")
+    assert len(agendaparse.remove_papers(tmp_path / "archive", server.url + signed[2]).files) == 1
+
+
+def test_the_next_run_takes_keys_out_of_an_archive(batch, signed, tmp_path, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(url_keys, "_QUERY", re.compile("(?!)"))
+        batch(*signed)
+    assert folders_with_secret(tmp_path / "archive") >= {"tables", "recovery"}
+    summary, rows = batch(*signed)
+    assert not folders_with_secret(tmp_path / "archive")
+    assert (summary.parsed, summary.duplicates) == (0, 0)
+    assert sorted(rows) == ["a.pdf", "b.pdf", "bad.zip", "get", "gone.pdf"]
 
 
 def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch, tmp_path):

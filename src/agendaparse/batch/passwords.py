@@ -1,4 +1,4 @@
-"""Take the logins out of the URLs that releases before 0.22 stored."""
+"""Take the logins and keys out of the URLs that releases before 0.22 stored."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from contextlib import suppress
 import pyarrow as pa
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.inputs.found import clean_name
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import DamagedArchiveError, json_name, staged_name, stored_results
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, sweep, vacuum
@@ -46,8 +47,8 @@ def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
         changes: Row = {name: without_login(row[name]) for name in ("source", "message", "url") if row.get(name)}
         if row.get("documents"):
             changes["documents"] = list(map(cleaned, row["documents"]))
-        if f"://{row.get('name')}" in (row.get("source") or ""):  # a URL without a path is named after its host
-            changes["name"] = row["name"].rpartition("@")[2]
+        if row.get("id") in new_ids and clean_name(row["source"]) == row["name"]:  # it may have the login or the query
+            changes["name"] = clean_name(changes["source"])
         return row | changes | {name: new_ids[row[name]] for name in ("id", "duplicate_of") if row.get(name) in new_ids}
 
     def change(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:

@@ -113,7 +113,50 @@ def test_a_login_is_taken_out(login):
         "s3://arn:aws:s3:eu:1:accesspoint/a@b.pdf",
         "zip://a:b@c.pdf::C:\\a@b.zip",
         "file://C:\\a@b.pdf",
+        "https://files/mgConvert2PDF.aspx?ID=123&ISATT=1",
+        "https://files/Document.ashx?czJKcaeAi5tUFL1DTL2UE4zNRBcoShgo=Zm9vYmFyZm9vYmFyZm9vYmFy%3d%3d",
+        "https://files/get?key=123&auth=E07000111",
+        "https://files/get?key=0a1b2c3d-0a1b-0a1b-0a1b-0a1b2c3d4e5f",
+        "https://files/get?design=2&sp=1&Policy=7&tokens=3&",
+        "https://files/a.pdf?",
+        "zip://why?token=1.pdf::/a.zip",
+        "file:///why?token=1.pdf",
     ],
 )
 def test_an_address_without_a_login_is_unchanged(source):
     assert without_login(source) == source
+
+
+LONG = "sesame" * 4
+
+
+@pytest.mark.parametrize(
+    ("url", "address"),
+    [
+        ("a.pdf?token=sesame", "a.pdf"),
+        ("May minutes.DOCX?Access_Token=sesame#page=2", "May minutes.DOCX#page=2"),
+        ("get?ID=1&token=sesame&page=2", "get?ID=1&page=2"),
+        ("get?name=May minutes&password=it's sesame", "get?name=May minutes"),
+        ("get?api_key=sesame&sp=1", "get?sp=1"),
+        (f"a.pdf?key={LONG}", "a.pdf"),
+        ("a?sv=2030&se=2031&sp=r&sig=sesame%3D", "a"),
+        ("a?versionId=2&X-Amz-Credential=sesame&X-Amz-Date=2031&X-Amz-Signature=sesame", "a?versionId=2"),
+        ("a?AWSAccessKeyId=sesame&Expires=1&Signature=sesame&policy=7", "a?policy=7"),
+    ],
+)
+def test_a_key_is_taken_out_of_a_query(url, address):
+    assert without_login(f"zip://a.pdf::https://files/{url}") == f"zip://a.pdf::https://files/{address}"
+    message = "'https://files/?a=1': no https://files/?b=2 at {!r}, or 'https://files/?c=3'."
+    assert str(SourceError(message.format(f"https://files/{url}"))).replace('"', "'") == message.format(
+        f"https://files/{address}"
+    )
+
+
+@pytest.mark.parametrize(
+    "url", ["get?token={}&download=1", f"get?key={LONG}{{}}", "view?url=https%3A%2F%2Ffiles%2F{}.pdf%3Fsig%3Dsesame"]
+)
+def test_papers_that_only_a_token_tells_apart_keep_two_addresses(url):
+    first, second = (without_login(f"https://files/{url.format(token)}") for token in ("sesame1", "sesame2"))
+    assert first != second
+    assert "sesame" not in first
+    assert without_login(first) == first

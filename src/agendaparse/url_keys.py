@@ -1,0 +1,49 @@
+"""Take the keys and signatures out of the queries of URLs, and keep the parameters that name a paper."""
+
+from __future__ import annotations
+
+import re
+from hashlib import sha256
+from typing import Final
+from urllib.parse import unquote
+
+_QUERY: Final = re.compile(
+    r"""(?P<path> (?<!zip) (?<!file) :// (?: (?!://) [^?#\n] )* ) \?
+    (?P<query> (?: (?! ['"] (?:[\s.,:)]|$) | \s\S*:// ) [^#\n] )* )    # up to a closing quote, or the next URL
+    """,
+    re.VERBOSE,
+)
+_KEY: Final = re.compile(
+    r"""(?: [^=]*[-_;] )? (?: (?P<signature> sig|signature|hmac ) | pwd | pass | credentials? | jwt )=
+    | [^=]* (?: passw(?:or)?d | secret | (?:api|access|auth|subscription)[-_]?key (?:id)? | sess(?:ion)?_?id )=
+    """,
+    re.VERBOSE | re.IGNORECASE,
+)
+_TOKEN: Final = re.compile(  # It may be all that names the paper. A short key or a GUID is only an id.
+    r"[^=]*token= | [^=]*(?:key|auth)= (?![\da-f]{8}-[-\da-f]{27}$) .{20}", re.VERBOSE | re.IGNORECASE
+)
+_TERMS_OF_SIGNATURE: Final = re.compile(  # These change with each signing, so they would give a paper many addresses.
+    r"(?:(?i:x-amz-[-\w]+|x-goog-[-\w]+|expires)|GoogleAccessId|Key-Pair-Id|Policy|s[eiprstv]|sip|spr|srt|sk\w+)="
+)
+_NAMES_PAPER: Final = re.compile(r"\.(?:pdf|docx?|odt|rtf|txt|md|eml|msg|zip)\?|[?&](?:doc\w*|file)?id=", re.IGNORECASE)
+
+
+def without_keys(text: str) -> str:
+    """Clean each URL in a text. A second call changes nothing."""
+    return _QUERY.sub(_address, text)
+
+
+def _address(url: re.Match[str]) -> str:
+    """A URL with only its ordinary parameters. If nothing else names the paper, a token leaves its digest."""
+    parameters = url["query"].split("&")
+    is_signed = any(key and key["signature"] for key in map(_KEY.match, parameters))
+    kept = []
+    for parameter in parameters:
+        if _KEY.match(parameter) or (is_signed and _TERMS_OF_SIGNATURE.match(parameter)):
+            continue
+        decoded = unquote(parameter)  # it may be another URL
+        if not _TOKEN.match(parameter) and without_keys(decoded) == decoded:
+            kept.append(parameter)
+        elif not _NAMES_PAPER.search(url[0]):
+            kept.append(f"digest={sha256(parameter.encode(errors='replace')).hexdigest()[:16]}")
+    return f"{url['path']}?{'&'.join(kept)}" if kept else url["path"]
