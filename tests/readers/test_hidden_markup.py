@@ -110,6 +110,7 @@ def test_a_footnote_goes_with_its_mark(mark, is_seen):
     assert ("Quigley" in pack.to_json()) == is_seen
 
 
+MOVED_UP = "position:relative;top:-4em"
 EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
 
 
@@ -157,7 +158,8 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "color:white;-webkit-text-stroke:1px black", True),
         ("", "color:transparent;background:linear-gradient(red,blue);-webkit-background-clip:text", True),
         ("", "color:white;box-shadow:inset 0 0 0 2em navy", True),
-        ("", "color:white;position:relative;top:-4em", True),
+        ("html::before { content: ''; background: teal } p { background: white }", f"color:white;{MOVED_UP}", True),
+        ("", f"color:white;{MOVED_UP}", False),
         (EXTERNAL, "color:white", True),
         ("", "font-size:0.9em;opacity:0.5", True),
         ("", "color:white;text-shadow:0 0 2px black", True),

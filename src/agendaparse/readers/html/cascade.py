@@ -30,6 +30,7 @@ _SELECTOR = regex.compile(r"(?:[^,(]|\([^)]*+\))++")
 _FIRST_NAME = regex.compile(r"^[^.#(\[]*+[.#]([\w-]++)")
 _NAME = regex.compile(r"[\w-]++")
 _VARIABLE = regex.compile(r"var\(\s*+(--[\w-]++)[^()]*+\)")
+_OFFSET = regex.compile(r"(?<=(?:^|;) ?(?:top|left): ?)[\d.]++")  # hides nothing, and is read as 0 to share a parse
 _SOME_BROWSERS = regex.compile(r"(?<![\w:-])(?:not\b|-[a-z]++-)")  # in `@supports`: a negation, or a vendor's prefix
 
 _Rank = tuple[float, ...]  # of a declaration: whether it is important, then its layer. The highest wins
@@ -96,7 +97,7 @@ class Cascade:
         found += [((), "font-size", "unknown")] if element.get("size") else []
         found += [one for *_, part, declarations in matches if not part for one in declarations]
         with suppress(*UNREADABLE):
-            found += self._inline(element.get("style", ""))
+            found += self._inline(_OFFSET.sub("0", element.get("style", "")))
         declared = {name: self._resolved(value) for _, name, value in sorted(found, key=lambda one: one[0])}
         behind = [name for *_, part, declarations in matches if part for _, name, _ in declarations]
         if element.tag in ("table", "colgroup"):

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from functools import lru_cache
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from cssselect2 import ElementWrapper
@@ -16,18 +17,22 @@ from tinycss2.color4 import Color, parse_color
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.cascade import HIDING, Cascade
 from agendaparse.readers.html.elements import BLOCK_TAGS, HEADING_LEVELS, SKIPPED_TAGS, is_site_furniture
-from agendaparse.readers.html.styles import UNREADABLE, Declarations, read_colour
-from agendaparse.readers.invisible import UNKNOWN, WHITE, blends_in, is_black
+from agendaparse.readers.html.styles import UNREADABLE, Declarations, parse_transform, read_colour
+from agendaparse.readers.invisible import UNKNOWN, WHITE, blends_in, is_black, is_same_colour
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
 _TRANSPARENT = -2
+_ANYWHERE = -3  # the fill of a positioned element, which may lie on any other
+_PICTURES = ("img", "svg", "canvas", "video", "object", "embed", "iframe")
 _BLOCKS = frozenset({*BLOCK_TAGS, *HEADING_LEVELS, "li", "ul", "ol", "table"})
 _INHERITED = ("", "inherit", "currentcolor", "none")
 _EFFECT = regex.compile(r"text-shadow|text-stroke|text-fill|background-clip")  # which shows text of any colour
 _TINY = regex.compile(r"(?:0++\.?0*+|\.0++)(?:[a-z]++|%)?(?![\w.])|(?:1|0?\.\d++)p[xt]")
 _NO_AREA = regex.compile(r"rect\((?:[01](?:px)?[ ,]*){4}\)|inset\((?:50|100)%\)|(?:circle|scale[xy]?)\(0(?:px|%)?\)")
+_EDGES = ("border", "outline", "box-shadow")
+_THICK = regex.compile(r"(?<![\d.])(?:\d{2,}+[\d.]*+p[xt]|[1-9][\d.]*+(?:r?em|v[hw]|cm))")  # enough to hold text
 _OFF_SCREEN = regex.compile(r"-\d{4}|-\d{3}r?em")
 
 
@@ -40,15 +45,55 @@ class _Look(NamedTuple):
     is_sizeless: bool = False
 
 
-def remove_invisible(root: HtmlElement, rules: Cascade) -> list[str]:
+@dataclass
+class _WebPage:
+    """A tree with its rules. It `has_lines` if a converter has positioned each line."""
+
+    root: ElementWrapper
+    rules: Cascade
+    has_lines: bool
+
+    @property
+    def paper(self) -> _Look:
+        return _Look(0, WHITE if self.rules.is_complete else UNKNOWN)
+
+    @cached_property
+    def fills(self) -> set[int]:
+        """The colours of all that positioned text may lie on. That of a picture is unknown."""
+        fills = set()
+        for node in self.root.iter_subtree():
+            declared = self.rules.of(node)
+            look = _look(node.etree_element, declared, self.paper, self.rules.is_complete)
+            has_edge = any(name.startswith(_EDGES) and _THICK.search(value) for name, value in declared.items())
+            fills.add(UNKNOWN if has_edge or node.local_name in _PICTURES else look.fill)
+        return fills - {_ANYWHERE}
+
+    @cached_property
+    def is_all_white(self) -> bool:
+        return all(is_same_colour(fill, WHITE) for fill in self.fills)
+
+    @property
+    def has_text_layer(self) -> bool:
+        """Whether transparent text is taken to repeat the words of a picture of the page."""
+        return self.has_lines and UNKNOWN in self.fills
+
+
+def remove_invisible(root: HtmlElement, rules: Cascade, *, has_lines: bool) -> list[str]:
     """Take the invisible text out of a tree. Return it, except for that of the site's menus."""
-    return list(_remove(ElementWrapper.from_html_root(root), rules, _Look(0, WHITE if rules.is_complete else UNKNOWN)))
+    page = _WebPage(ElementWrapper.from_html_root(root), rules, has_lines)
+    if not has_lines:
+        return list(_remove(page.root, page, page.paper))
+    if not root.xpath("boolean(//@style | //@class)"):  # a converter's XML
+        return []
+    return list(_remove(page.root, page, _Look(0, UNKNOWN)))  # lines that lack their `position` lack their style sheet
 
 
-def _remove(node: ElementWrapper, rules: Cascade, around: _Look) -> Iterator[str]:
+def _remove(node: ElementWrapper, page: _WebPage, around: _Look) -> Iterator[str]:
     """Blank the invisible text in an element, and yield it."""
-    element = node.etree_element
+    element, rules = node.etree_element, page.rules
     declared = rules.of(node)
+    if "opacity" in declared and page.has_text_layer:
+        del declared["opacity"]
     if _is_not_shown(element, declared) and element.get("id") not in rules.panels:
         yield from element.xpath(".//text()[not(ancestor::script or ancestor::style)]")
         element.set("hidden", "")
@@ -59,9 +104,9 @@ def _remove(node: ElementWrapper, rules: Cascade, around: _Look) -> Iterator[str
     children = {child.etree_element: child for child in node.iter_children()}
     for holder, place in [(element, "text"), *((child, "tail") for child in element)]:
         if holder in children and holder.tag not in SKIPPED_TAGS:
-            removed = list(_remove(children[holder], rules, look))
+            removed = list(_remove(children[holder], page, look))
             yield from removed if removed and not is_site_furniture(holder) else ()
-        if (text := getattr(holder, place)) and _is_invisible(text, look):
+        if (text := getattr(holder, place)) and _is_invisible(text, look, page):
             yield text
             setattr(holder, place, " ")
             for link in element.xpath("ancestor-or-self::a"):  # the address may spell out the words
@@ -89,8 +134,10 @@ def _look(element: HtmlElement, declared: Declarations, around: _Look, is_comple
     if own_fill is not None and own_fill != _TRANSPARENT:
         fill = own_fill
         colour = UNKNOWN if may_be_restyled else colour
-    elif "position" in declared or (may_be_restyled and element.get("class")):
+    elif may_be_restyled and element.get("class"):
         fill = UNKNOWN
+    elif "position" in declared:
+        fill = _ANYWHERE
     if element.get("href") and (not is_black(colour) or (is_black(around.fill) and element.getparent().tag in _BLOCKS)):
         colour = UNKNOWN  # a link has a colour of its own, but a black highlight is meant to hide it
     if (own_colour := _colour(declared.get("color", ""))) is not None:
@@ -103,13 +150,20 @@ def _look(element: HtmlElement, declared: Declarations, around: _Look, is_comple
     if "visibility" in declared and element.tag not in ("html", "body"):
         is_hidden = declared["visibility"] in HIDING
     if "font-size" in declared or may_be_restyled:
-        is_sizeless = _TINY.match(declared.get("font-size", "")) is not None
+        is_sizeless = _TINY.match(declared.get("font-size", "")) is not None and parse_transform(declared)[0] <= 1
     return _Look(colour, colour if background == "currentcolor" else fill, is_hidden, is_sizeless)
 
 
-def _is_invisible(text: str, look: _Look) -> bool:
-    is_never_seen = look.is_hidden or look.is_sizeless or look.colour == _TRANSPARENT
-    return not text.isspace() and (is_never_seen or blends_in(text, look.colour, look.fill))
+def _is_invisible(text: str, look: _Look, page: _WebPage) -> bool:
+    if text.isspace():
+        return False
+    if look.is_hidden or look.is_sizeless:
+        return True
+    if look.colour == _TRANSPARENT:
+        return not page.has_text_layer
+    if look.fill == _ANYWHERE:
+        return blends_in(text, look.colour, WHITE) and page.is_all_white
+    return blends_in(text, look.colour, look.fill)
 
 
 @lru_cache(maxsize=256)

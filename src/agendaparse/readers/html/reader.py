@@ -27,6 +27,7 @@ from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
+_BODY_COLOUR = regex.compile(r"""<body\s[^<>]*?\bbgcolor=["']?(#?\w++)""", regex.IGNORECASE)
 _TOO_DEEP = f"boolean({'/*' * MAX_DEPTH})"
 _TITLE_SEPARATOR = regex.compile(r"\s+[-–|:>»›]\s+")
 MIN_CONTENT_WORDS = 20
@@ -60,14 +61,18 @@ def read_html(text: str) -> Document:
             read_text(plain), properties=document.properties, language=document.language, has_source_lines=False
         )
     positioned = read_positioned(text, root)
+    rules = Cascade(root)
+    invisible = remove_invisible(root, rules, has_lines=positioned is not None)
+    if positioned is not None and invisible:
+        positioned = read_positioned(text, root)
     if positioned is not None:
         document.pages, document.outline = positioned
+        report_invisible(document, invisible, (run.text for page in document.pages for run in page.runs))
         document.paged = True
         document.drawn = False
         document.page_count = len(document.pages)
         return document
-    rules = Cascade(root)
-    report_invisible(document, remove_invisible(root, rules), root.xpath("//body//text()[not(parent::script)]"))
+    report_invisible(document, invisible, root.xpath("//body//text()[not(parent::script)]"))
     inline_class_styles(root, rules.sheets)
     document.url = page_url(text, root)
     base = base_url(root, document.url)
@@ -111,7 +116,11 @@ def tree_of(text: str) -> lxml_html.HtmlElement | None:
     if not text.strip():
         return None
     root = _parsed(text)
-    return _parsed(flatten(text)) if root is not None and root.xpath(_TOO_DEEP) else root
+    root = _parsed(flatten(text)) if root is not None and root.xpath(_TOO_DEEP) else root
+    body = None if root is None else root.find("body")
+    if body is not None and not body.attrib and (colour := _BODY_COLOUR.search(text)) is not None:
+        body.set("bgcolor", colour[1])  # which the parser drops if a stray element in the head has begun the body
+    return root
 
 
 def _parsed(text: str) -> lxml_html.HtmlElement | None:
