@@ -25,6 +25,7 @@ from tests.archive.linking.editions import add, rows_of
 from tests.batch.archives import assert_same, content
 from tests.batch.withdrawn_paper import DECISIONS, DRAFT, SECRET, WITHDRAWN, every_file, folders_with_secret, hits
 from tests.cli.commands import run
+from tests.matching.files import again
 from tests.matching.papers import agenda, minutes, report
 
 pytestmark = pytest.mark.extended
@@ -76,6 +77,54 @@ def test_a_removed_paper_comes_back_only_on_request(batch, archive, papers, shar
     run("batch", papers / "renamed.md", "--out", archive, "--restore-removed")
     assert hits(archive, SECRET)
     assert not batch(redo=True).removed
+
+
+NOTE = "Dear Clerk,\n\nMr Quoxford is unwell.\n"
+
+
+@pytest.mark.parametrize("options", [{}, {"model": "manual"}], ids=["rules", "model"])
+@pytest.mark.parametrize(("text", "name"), [(WITHDRAWN, "new.md"), (NOTE, "june.md")], ids=["minutes", "note"])
+def test_a_removed_paper_stays_out_if_it_is_saved_anew(batch, archive, papers, text, name, options):
+    batch({"june.md": text, "other.md": OTHER})
+    remove_papers(archive, "june.md")
+    (papers / "june.md").unlink()
+    for _ in range(2):
+        summary = batch({name: again(text), f"x/{name}": again(text)}, **options)
+        assert summary.removed == (str(papers / name), str(papers / "x" / name))
+        assert (summary.duplicates, summary.failed) == (0, {})
+        assert rows_of(archive, "select name from files") == ["other.md"]
+        assert not folders_with_secret(archive)
+    assert batch(sources=papers / name, restore_removed=True).parsed == 1
+    assert batch({name: again(again(text))}).parsed == 1
+
+
+def test_a_paper_that_was_saved_anew_is_parsed_only_once(batch, archive):
+    batch({"june.md": WITHDRAWN})
+    remove_papers(archive, "june.md")
+    batch({"june.md": again(WITHDRAWN)})
+    assert batch(parser="tests.batch.parsers:quick").removed
+
+
+@pytest.mark.parametrize(
+    ("removed", "name", "text"),
+    [
+        (WITHDRAWN, "june.md", OTHER),
+        (WITHDRAWN, "june.md", WITHDRAWN.replace("Quoxford", "[redacted]")),
+        ("Crown copyright", "map.md", again("Crown copyright")),
+    ],
+    ids=["another paper", "a redacted edition", "another map"],
+)
+def test_a_removal_keeps_no_other_paper_out(batch, archive, removed, name, text):
+    batch({"june.md": removed})
+    remove_papers(archive, "june.md")
+    assert batch({name: text}).parsed == 1
+
+
+def test_a_second_download_that_was_not_removed_is_still_parsed_again(batch, archive, papers):
+    batch({"june.md": WITHDRAWN, "kept.md": again(WITHDRAWN)})
+    remove_papers(archive, "june.md")
+    summary = batch(redo=True)
+    assert (summary.parsed, summary.removed) == (1, (str(papers / "june.md"),))
 
 
 def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):

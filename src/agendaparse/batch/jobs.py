@@ -71,6 +71,8 @@ class Setup:
         profile: The council's own names and wording. It travels with each job, so workers need no file.
         model: The model reader, if the run names a model or the archive has answers.
         may_stop_ocr: Whether to store a partial result if time runs out. False for a file that has a whole one.
+        removed: The hashes of removed papers, by which a file that was saved anew is known after its parse.
+        restore_removed: Whether to add such a file again.
     """
 
     store: Store
@@ -84,6 +86,8 @@ class Setup:
     profile: Profile | None = None
     model: ModelSetup | None = None
     may_stop_ocr: bool = True
+    removed: frozenset[str] = frozenset()
+    restore_removed: bool = False
 
     def version_for(self, pack: str | None) -> str:
         """The value of `files.version` for a paper: the parser version, and marks of the model and its corrections."""

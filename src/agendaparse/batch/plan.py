@@ -67,7 +67,7 @@ class Planner:
         left_out: The locations of the removed papers that were found, and not added.
         skipped: Number of files that need no work.
         reassigned: Ids of files that need only the user's council, not another parse.
-        superseded: Ids of the rows that say that a file could not be read, although it now can.
+        superseded: Ids of the rows to delete, such as the failure of a file that can now be read.
         kept_for: What the run lacks → number of outdated files that are therefore not parsed again.
         moved: Id of a stored file that is gone → id of the duplicate that the run found.
         restored: Ids of files that are back at a location where other content had replaced them.

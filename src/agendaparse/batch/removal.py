@@ -19,7 +19,7 @@ from agendaparse.archive.linking.state import last_linked_chunks
 from agendaparse.archive.lost_manifests import check_manifests
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
-from agendaparse.archive.storage.folder import Store, removed_name, staged_name
+from agendaparse.archive.storage.folder import Store, mark_removed, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
 from agendaparse.archive.writing.writer import select_files
@@ -29,6 +29,7 @@ from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, l
 from agendaparse.batch.work import read_staged
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError, without_login
+from agendaparse.matching.copies.files import print_hash
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
 
@@ -143,7 +144,7 @@ def carry_out(store: Store, removal: Removal) -> None:
         SourceError: The archive cannot be written.
     """
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import for a run
-    from agendaparse.batch.traces import Traces
+    from agendaparse.batch.traces import Traces, read_results
 
     contents = _contents(removal.files)
     with locked(store) as run:
@@ -151,8 +152,9 @@ def carry_out(store: Store, removal: Removal) -> None:
         files = [file for file in known if file.content in contents]  # a run may have added a copy
         unfinished = [file for file in unfinished_removals(store) if file.content not in contents]
         _write_journal(store, unfinished + files)
-        for pack in {file.pack for file in files if file.pack and file.pack != EMPTY}:
-            store.write(removed_name(pack), b"removed", flush=True)
+        prints = [print_hash(result) for _, result in read_results(store, contents)]
+        for digest in filter(None, {*prints, *(file.pack for file in files)} - {EMPTY}):
+            mark_removed(store, digest)
         try:
             own_files = _own_files(files, Traces(store, contents, known))  # a run may have added answers since the plan
             strays = _stray_copies(load_catalogue(store), files, own_files)

@@ -46,7 +46,7 @@ from agendaparse.archive.writing.writer import remove_files, set_council
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
-from agendaparse.batch.locations import MissingPapers
+from agendaparse.batch.locations import MissingPapers, archived_files
 from agendaparse.batch.lost_results import LostResults
 from agendaparse.batch.passwords import remove_passwords
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers, count_unfinished
@@ -164,7 +164,7 @@ class Summary(Displayed):
             self.duplicates += 1
         elif outcome.left and outcome.form:
             self.left[outcome.form] = self.left.get(outcome.form, 0) + 1
-        else:
+        elif outcome.status == "failed":
             reason = outcome.reason or "defect"
             self.failed[reason] = self.failed.get(reason, 0) + 1
 
@@ -217,6 +217,7 @@ class BatchRun:
         self._lost = LostResults(setup.store)
         self._profiles: dict[str, Profile] = {}
         self._failed: set[str] = set()
+        self._saved_anew: dict[str | None, str] = {}  # hash → location
         self._stop = threading.Event()
         self._jobs: dict[Future[Outcome | Waiting], tuple[Job, _Chunk]] = {}
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
@@ -261,9 +262,10 @@ class BatchRun:
                 profiles=self._profiles,
             ).load(catalogue)  # fmt: skip
             staged = {} if redo or retry else read_staged(store)
+            self._setup = replace(self._setup, removed=frozenset(removed_packs(store)), restore_removed=restore_removed)
             plan = Planner(
                 known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds,
-                removed_packs(store), (lambda pack: store.remove(removed_name(pack))) if restore_removed else None,
+                self._setup.removed, (lambda pack: store.remove(removed_name(pack))) if restore_removed else None,
             )  # fmt: skip
             try:
                 self._run_jobs(plan(self._reporting_skipped(self._missing.watch(found), plan)))
@@ -275,6 +277,7 @@ class BatchRun:
             self._summary.skipped = plan.skipped
             self._summary.corrections_missing = plan.kept_for.pop("corrections", 0)
             self._summary.kept_for = dict(plan.kept_for)
+            self._leave_out_copies(plan)
             self._summary.removed = tuple(plan.left_out)
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
@@ -341,6 +344,15 @@ class BatchRun:
         summary.gone = self._missing.of(catalogue)
         summary.partly_removed = tuple(sorted({file.source for file in unfinished_removals(catalogue.store)}))
 
+    def _leave_out_copies(self, plan: Planner) -> None:
+        """Add the removed papers that were saved anew to the plan, with the files that it took for their duplicates."""
+        if self._saved_anew:
+            files = archived_files(load_catalogue(self._setup.store))
+            copies = [file for file in files if file.pack in self._saved_anew and file.status == "duplicate"]
+            plan.left_out += [*self._saved_anew.values(), *(file.source for file in copies)]
+            plan.superseded += [file.id for file in copies]
+            self._summary.duplicates = max(0, self._summary.duplicates - len(copies))
+
     def _update_stored_files(self, plan: Planner) -> None:
         """Make the changes to `files` that need no parse."""
         if plan.superseded and not self._stop.is_set():
@@ -373,11 +385,13 @@ class BatchRun:
             self._collect()
             if self._waiting:
                 for waiting, chunk in self._waiting.take_ready():
-                    setup = replace(self._setup_for(waiting.job), model=waiting.model)
+                    setup = replace(self._setup_for(waiting.job), model=waiting.model, removed=frozenset())
                     self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
 
     def _setup_for(self, job: Job) -> Setup:
         setup = replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
+        if job.id in self._known.parsed:  # a second download that the user kept
+            setup = replace(setup, removed=frozenset())
         digest = self._known.earlier_profile(job)
         if digest not in self._profiles:
             return setup
@@ -466,7 +480,9 @@ class BatchRun:
         elif outcome.status == "failed":
             self._failed.add(outcome.job.id)
         self._progress.done(outcome)
-        if outcome.status == "failed" and outcome.job.id in self._known.parsed:
+        if outcome.status == "removed":
+            self._saved_anew[outcome.job.pack] = outcome.job.source
+        elif outcome.status == "failed" and outcome.job.id in self._known.parsed:
             self._setup.store.remove(staged_name(outcome.job.id))  # keep the earlier result
         else:
             chunk.outcomes.append(outcome)

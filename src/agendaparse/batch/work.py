@@ -16,7 +16,7 @@ from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage.compression import compress
-from agendaparse.archive.storage.folder import Store, json_name, staged_name
+from agendaparse.archive.storage.folder import Store, json_name, mark_removed, removed_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import write_chunk
@@ -24,6 +24,7 @@ from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setu
 from agendaparse.batch.ocr_budget import OcrBudget
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
+from agendaparse.matching.copies.files import print_hash
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.profile_entries import unmatched_in
 from agendaparse.readers import FORMS
@@ -86,11 +87,17 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
-        modelled = {"model": setup.model.reader} if setup.model else {}
+        # The model must not see a removed paper, so it is asked only in a further parse.
+        held_back = setup.model if setup.removed and setup.model and setup.model.selection.name else None
+        modelled = {"model": setup.model.reader} if setup.model and not held_back else {}
         file, url = fetch(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
         budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
         with monitoring_ocr(budget):
             pack = resolve_name(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
+        if _stays_removed(pack, setup):
+            return Outcome(job, "removed")
+        if held_back:
+            return Waiting(job, (), held_back, attempt)
         pack = with_url(pack, job.source, url)
         data = compress(pack.to_json())
     except AnswersNeeded as needed:
@@ -110,6 +117,18 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     outcome = replace(outcome, attempts=attempt, seconds=round(time.monotonic() - started, 3), peak_mb=_peak_mb())
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome
+
+
+def _stays_removed(pack: AgendaPack, setup: Setup) -> bool:
+    """Whether a file is a removed paper that was saved anew. Its bytes are then noted, to save the next run a parse."""
+    digest = print_hash(pack) if setup.removed else None
+    if digest is None or digest not in setup.removed:
+        return False
+    if setup.restore_removed:
+        setup.store.remove(removed_name(digest))
+        return False
+    mark_removed(setup.store, pack.source.sha256)
+    return True
 
 
 def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[str, ...] = ()) -> list[str]:

@@ -13,6 +13,7 @@ from agendaparse.matching.copies.files import (
     is_conversion,
     is_dated,
     main_edition,
+    print_hash,
     text_hash,
 )
 from tests.matching.files import (
@@ -89,6 +90,12 @@ RERATED = correct(
 def test_marks_that_are_not_text(case):
     first, second, expected = case
     assert have_same_marks(file_of(first).pack, file_of(second).pack) == expected
+
+
+def test_the_hash_of_a_print_needs_text_and_covers_other_marks():
+    assert print_hash(changed(MINUTES, sections=())) is None
+    green, red = (print_hash(file_of(coloured_tracker(colour)).pack) for colour in ("#00b050", "#ff0000"))
+    assert green != red
 
 
 @cases({

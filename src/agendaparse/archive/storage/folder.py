@@ -11,7 +11,7 @@ packs/AB/HASH-VERSION.json.zst.lost   marks that a run found it missing or damag
 corrections/HASH.json                 the corrections that every run applies to a paper
 councillors/list.json                 the user's list of councillors
 profiles/DIGEST.json                  the profiles that papers were parsed with
-removed/HASH                          marks a paper that was removed, and that no run adds again
+removed/HASH                          marks the bytes or the print of a removed paper, which no run adds again
 enclosed/HASH-HASH                    marks that a model was asked about a file inside an e-mail
 linked/TIME.json                      what had been linked when a run ended
 runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
@@ -411,8 +411,13 @@ def removed_name(pack: str) -> str:
     return f"removed/{pack}"
 
 
+def mark_removed(store: Store, digest: str) -> None:
+    """Note the hash of a removed paper's bytes, or its `print_hash`."""
+    store.write(removed_name(digest), b"removed", flush=True)
+
+
 def removed_packs(store: Store) -> set[str]:
-    """Return the hashes of the papers that were removed."""
+    """Return both kinds of hash of the papers that were removed."""
     return {name.removeprefix("removed/") for name in store.names("removed")}
 
 

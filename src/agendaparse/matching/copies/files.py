@@ -56,6 +56,13 @@ def text_hash(pack: AgendaPack) -> str | None:
     return hashlib.sha256(text).hexdigest()
 
 
+def print_hash(pack: AgendaPack) -> str | None:
+    """Return a hash that a file keeps when it is saved anew, or None if it has no text. Little text needs its name."""
+    words = _text(pack).split()
+    identity = text_hash(pack) or (pack.source.name, words)
+    return hashlib.sha256(ascii((identity, _unwritten_marks(pack))).encode()).hexdigest() if words else None
+
+
 def _has_business(pack: AgendaPack) -> bool:
     """Whether more than words was read from a file. Any lone page may be read as a report, so that is not enough."""
     if pack.agenda or pack.minutes or pack.rag_tables or pack.work_plans:
