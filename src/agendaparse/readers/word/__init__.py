@@ -17,7 +17,7 @@ from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
-from agendaparse.readers.word.backgrounds import paper_colour
+from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.embedded import from_items, paragraph
 from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import R, W, attribute_of, children_of
@@ -70,7 +70,7 @@ class _WordReader:
         self._depth = depth
         self._styles = Styles(self._related_part("styles"), self._related_part("theme"))
         self._numbering = Numbering(self._related_part("numbering"), self._styles)
-        self._paper = paper_colour(package.body(), map(package.part, package.related(package.main, "header")))
+        self._backgrounds = Backgrounds(package, self._styles)
         self._pages = PageBuilder()
         self._header_cache: dict[str | None, list[str]] = {}
 
@@ -111,7 +111,7 @@ class _WordReader:
         return self._package.part(names[0]) if names else None
 
     def _story(self, part: str) -> Story:
-        return Story(RunReader(self._styles, self._numbering, self._package, part), self._chunk, self._paper)
+        return Story(RunReader(self._styles, self._numbering, self._package, part), self._chunk, self._backgrounds)
 
     def _chunk(self, story: Story, chunk: Element, left: float, right: float, tag: Tag) -> Iterator[PageStrip]:
         """Lay out an embedded file (`w:altChunk`), which Word merges into the text when it opens the document."""

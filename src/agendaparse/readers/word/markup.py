@@ -11,6 +11,7 @@ if TYPE_CHECKING:
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 R = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}"
 DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
+VML = "{urn:schemas-microsoft-com:vml}"
 MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
 
 _UNDERSTOOD = ("/wordprocessingShape", "/wordprocessingGroup", "/wordprocessingCanvas", "/2010/wordml", ":vml")
@@ -47,6 +48,12 @@ def parse_number(text: str | None, limit: int = 100_000) -> int | None:
         return None if text is None else max(-limit, min(limit, int(float(text))))
     except (ValueError, OverflowError):
         return None
+
+
+def vml_style(shape: Element) -> dict[str, str]:
+    """The properties in the `style` attribute of an old shape."""
+    pairs = (pair.partition(":") for pair in shape.get("style", "").split(";"))
+    return {name.strip(): value.strip() for name, _, value in pairs}
 
 
 def children_of(element: Element) -> Iterator[Element]:

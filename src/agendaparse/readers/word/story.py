@@ -9,7 +9,7 @@ from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
 from agendaparse.readers.invisible import UNKNOWN, blends_in
-from agendaparse.readers.word.backgrounds import colour_behind, has_shape_behind
+from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.lines import PageStrip, set_paragraph
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
@@ -25,6 +25,7 @@ ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip
 """Lays out the file that a `w:altChunk` embeds, between two margins and under a tag."""
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
+MAX_SPECK_PT = 1.0  # type of this size prints as a faint line
 TABLE_GAP_PT = 12.0  # between different tables that touch, so that their borders do not make one grid
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
@@ -35,10 +36,11 @@ _BLOCKS = (f"{W}p", f"{W}tbl", f"{W}sdt", f"{W}altChunk")
 class Story:
     """Lays out one part of a file."""
 
-    def __init__(self, runs: RunReader, read_chunk: ReadChunk, paper: int) -> None:
-        """Take the reader of the part's runs, the function that reads embedded files, and the colour of the pages."""
+    def __init__(self, runs: RunReader, read_chunk: ReadChunk, backgrounds: Backgrounds) -> None:
+        """Take the reader of the part's runs, the function that reads embedded files, and the file's backgrounds."""
         self.runs = runs
         self._read_chunk = read_chunk
+        self._backgrounds = backgrounds
         self._styles = runs.styles
         self._numbering = runs.numbering
         self._budget = runs.package.budget
@@ -50,7 +52,6 @@ class Story:
         self._paragraphs = 0 if root is None else sum(1 for _ in root.iter(f"{W}p"))
         if self._paragraphs > limits.MAX_PARAGRAPHS:  # before any time is spent on them
             raise TooLargeError.beyond(self._budget.name, limits.MAX_PARAGRAPHS, "paragraphs")
-        self._paper = UNKNOWN if root is None or has_shape_behind(root) else paper
 
     def strips(
         self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False
@@ -168,16 +169,17 @@ class Story:
         return spans
 
     def _visible(self, spans: list[FormattedText], paragraph: Element, fill: int | None) -> list[FormattedText]:
-        """Drop hidden text, and put a space for text in the colour of its background. `fill` is the paragraph's."""
+        """Drop hidden text, and put a space for text that is tiny or blends in. `fill` is the paragraph's."""
         if fill is None:
             is_coloured = any(span.run_format.ink != UNKNOWN for span in spans)
-            fill = colour_behind(paragraph, self._styles, self._paper) if is_coloured else UNKNOWN
+            fill = self._backgrounds.behind(paragraph) if is_coloured else UNKNOWN
         visible = []
         covered_links = set()  # an address may spell out the words
         for span in spans:
             look = span.run_format
             backdrop = fill if look.backdrop is None else look.backdrop
-            if look.hidden or (not span.icon and not span.text.isspace() and blends_in(span.text, look.ink, backdrop)):
+            is_unreadable = look.style.size <= MAX_SPECK_PT or blends_in(span.text, look.ink, backdrop)
+            if look.hidden or (is_unreadable and not span.icon and not span.text.isspace()):
                 self._budget.invisible.append(span.text)
                 self.runs.unseen_notes.add(span.note)
                 if not look.hidden:

@@ -21,6 +21,7 @@ HIGHLIGHTS = {
     "darkRed": 0x800000, "darkGreen": 0x008000, "darkBlue": 0x000080,
     "darkYellow": 0x808000, "darkCyan": 0x008080, "darkMagenta": 0x800080,
 }  # fmt: skip
+_THEME_ROLES = {"lt1": "bg1", "dk1": "tx1", "lt2": "bg2", "dk2": "tx2"}  # other names of a theme's colours
 _EFFECTS = ("outline", "shadow", "emboss", "imprint")  # which show white letters on white
 _SWITCHES = {f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "specVanish", *_EFFECTS)}
 
@@ -50,7 +51,7 @@ class Styles:
 
         Args:
             root: The styles part, if there is one.
-            theme: The theme part, which names the fonts of headings and text, if there is one.
+            theme: The theme part, which names fonts and colours, if there is one.
         """
         elements = [] if root is None else root.findall(f"{W}style")
         self._styles = {attribute_of(style, "styleId") or "": style for style in elements}
@@ -58,6 +59,7 @@ class Styles:
         run_defaults = None if defaults is None else defaults.find(f"{W}rPrDefault/{W}rPr")
         paragraph_defaults = None if defaults is None else defaults.find(f"{W}pPrDefault/{W}pPr")
         self._theme_fonts = dict(_theme_fonts(theme))
+        self.theme_colours = dict(_theme_colours(theme))
         self._run_defaults = self._run_formatting(run_defaults) | {"own_colour": None}  # table styles override it
         self._paragraph_defaults = paragraph_formatting(paragraph_defaults)
         self.language = child_value(run_defaults, "lang")
@@ -253,6 +255,14 @@ def colour(text: str | None) -> int | None:
         return int(text, 16) if text and len(text) == 6 else None
     except ValueError:
         return None
+
+
+def _theme_colours(theme: Element | None) -> Iterator[tuple[str, int]]:
+    for element in () if theme is None else theme.iterfind(f"*/{DRAWING}clrScheme/*/*"):
+        name = element.getparent().tag.removeprefix(DRAWING)
+        if (value := colour(element.get("lastClr") or element.get("val"))) is not None:
+            yield name, value
+            yield _THEME_ROLES.get(name, name), value
 
 
 def _theme_fonts(theme: Element | None) -> Iterator[tuple[str, str]]:

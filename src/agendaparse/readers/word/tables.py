@@ -13,6 +13,7 @@ from agendaparse.readers.tab_tables import is_header_line
 from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number, parse_twips
 from agendaparse.readers.word.styles import Styles, shading
+from agendaparse.readers.word.table_styles import options_of
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -116,11 +117,7 @@ class TableSetter:
 
 def _header_format(properties: Element | None, styles: Sequence[Element]) -> tuple[bool, int | None]:
     """Return whether a table's style makes its first row bold, and the fill it gives that row."""
-    options = None if properties is None else properties.find(f"{W}tblLook")
-    mask = attribute_of(options) or ""  # older files have a hexadecimal bit mask, in which 0x0020 is the first row
-    if attribute_of(options, "firstRow") not in ("1", "true", "on") and not (
-        len(mask) == 4 and mask[2] in "2367abefABEF"
-    ):
+    if "firstRow" not in (options_of(properties) or ()):
         return False, None
     parts = (part for style in styles for part in style.findall(f"{W}tblStylePr"))
     headers = [part for part in parts if attribute_of(part, "type") == "firstRow"]

@@ -1,0 +1,137 @@
+"""Text in the colour of its text box, table style or page is left out. Text on any other colour stays."""
+
+from __future__ import annotations
+
+import io
+import zipfile
+
+import pytest
+
+import agendaparse
+from tests.readers.word.build import STYLES, docx, p, packed, row, table
+from tests.readers.word.fragments import text_run
+from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
+
+NAVY = "1F3864"
+PLACE = (0, 30, 200, 40)
+OPENING = p("One tenant has paid no rent.")
+THEME = f"""<a:themeElements xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"><a:clrScheme name="a">
+<a:lt1><a:sysClr val="window" lastClr="FFFFFF"/></a:lt1><a:accent1><a:srgbClr val="{NAVY}"/></a:accent1>
+</a:clrScheme></a:themeElements>"""
+STYLED = '<wps:style><a:fillRef idx="{}"><a:schemeClr val="accent1"/></a:fillRef></wps:style>'
+SHADING = f'<w:shd w:val="clear" w:fill="{NAVY}"/>'
+BANNER = f'<w:style w:type="paragraph" w:styleId="Banner"><w:name w:val="Banner"/><w:pPr>{SHADING}</w:pPr></w:style>'
+
+
+def name(colour: str = "FFFFFF", more: str = "") -> str:
+    return p(text_run("Quigley", f'<w:color w:val="{colour}"/>{more}'))
+
+
+def file_of(body: str, styles: str = BANNER, **parts: str) -> bytes:
+    section = '<w:sectPr><w:headerReference w:type="default" r:id="header"/></w:sectPr>' if "header" in parts else ""
+    return docx(OPENING + body + p() + section, {"styles": STYLES + styles, "theme": THEME, **parts})
+
+
+def box(fill: str, colour: str = "FFFFFF", style: str = "") -> str:
+    return p(floating(shape(fill, name(colour), style=style), PLACE))
+
+
+def old_box(attributes: str, colour: str = "FFFFFF", fill: str = "") -> str:
+    return p(
+        old_shape(PLACE, attributes, f"{fill}<v:textbox><w:txbxContent>{name(colour)}</w:txbxContent></v:textbox>")
+    )
+
+
+def styled_table(at: tuple[int, int], part: str, look: str, more: str = "", cell: str = "", heads: int = 0) -> bytes:
+    """A table of five rows and three columns with the white name in one cell, and a style that shades one part."""
+    shaded = f"<w:tcPr>{SHADING}</w:tcPr>"
+    shaded = f'<w:tblStylePr w:type="{part}">{shaded}</w:tblStylePr>' if part else shaded
+    bands = f'<w:tblPr><w:tblStyleRowBandSize w:val="{2 if "wide" in look else 1}"/>{COLUMN_BANDS}</w:tblPr>'
+    style = f'<w:style w:type="table" w:styleId="Grid"><w:name w:val="Grid"/>{bands}{shaded}</w:style>'
+    own = f"<w:tc><w:tcPr>{cell}</w:tcPr>{name()}</w:tc>"
+    rows = [row(*(own if (down, across) == at else "Plot" for across in range(3))) for down in range(5)]
+    rows[:heads] = [one.replace("<w:tr>", "<w:tr><w:trPr><w:tblHeader/></w:trPr>") for one in rows[:heads]]
+    options = f"<w:tblLook {look.removesuffix('wide')}/>" if look else ""
+    return file_of(table(*rows, properties=f'<w:tblStyle w:val="Grid"/>{more}{options}', grid=(2000,) * 3), style)
+
+
+def on_page(background: str, colour: str, settings: str = "<w:displayBackgroundShape/>") -> bytes:
+    with zipfile.ZipFile(io.BytesIO(file_of(name(colour), settings=settings))) as archive:
+        parts = {part: archive.read(part).decode() for part in archive.namelist()}
+    return packed({part: xml.replace("<w:body>", f"{background}<w:body>") for part, xml in parts.items()})
+
+
+COLUMN_BANDS = '<w:tblStyleColBandSize w:val="1"/>'
+HEADED, PLAIN, ALL = 'w:val="0420"', 'w:val="0600"', 'w:val="01E0"'
+PAGE = f'<w:background w:color="{NAVY}"/>'
+TEXTURE = '<v:background xmlns:v="urn:schemas-microsoft-com:vml"><v:fill type="tile"/></v:background>'
+
+HIDDEN = {
+    "white box": file_of(box(solid("FFFFFF"))),
+    "box in the theme's white": file_of(box(solid("bg1"))),
+    "navy on a navy box": file_of(box(solid(NAVY), NAVY)),
+    "navy on the fill of a box's style": file_of(box("", NAVY, STYLED.format(1))),
+    "clear box on a blank page": file_of(box(NO_FILL)),
+    "box whose style has no fill": file_of(box("", style=STYLED.format(0))),
+    "old box": file_of(old_box("")),
+    "navy on an old navy box": file_of(old_box(f'fillcolor="#{NAVY} [1604]"', NAVY)),
+    "old clear box": file_of(old_box('filled="f" fillcolor="black"')),
+    "old shape in front": file_of(p(old_shape(PLACE, 'fillcolor="black"')) + p() * 6 + name()),
+    "frame behind": file_of(p(floating(shape(NO_FILL), PLACE, behind=1)) + name()),
+    "below a shaded header row": styled_table((1, 1), "firstRow", HEADED),
+    "header row that is switched off": styled_table((0, 1), "firstRow", PLAIN),
+    "above a shaded last row": styled_table((3, 1), "lastRow", ALL),
+    "beside a shaded column": styled_table((1, 1), "firstCol", ALL),
+    "between bands": styled_table((2, 1), "band1Horz", HEADED),
+    "between wide bands": styled_table((3, 1), "band1Horz", HEADED + "wide"),
+    "bands that are switched off": styled_table((0, 1), "band1Horz", PLAIN),
+    "beside a corner": styled_table((0, 1), "nwCell", ALL),
+    "cell that clears its shading": styled_table(
+        (0, 1), "firstRow", HEADED, cell='<w:shd w:val="clear" w:fill="auto"/>'
+    ),
+    "navy on a navy page": on_page(PAGE, NAVY),
+    "page colour that is not displayed": on_page(PAGE, "FFFFFF", settings=""),
+    "one point": file_of(name("000000", '<w:sz w:val="2"/>')),
+}
+SEEN = {
+    "navy box": file_of(box(solid(NAVY))),
+    "box in the theme's navy": file_of(box(solid("accent1"))),
+    "box in a darkened white": file_of(box(solid("bg1", '<a:lumMod val="50000"/>'))),
+    "navy fill of a box's style": file_of(box("", style=STYLED.format(1))),
+    "gradient of a box's style": file_of(box("", NAVY, STYLED.format(3))),
+    "clear box on a shape": file_of(p(floating(shape(), (0, 30, 200, 80))) + box(NO_FILL)),
+    "clear box on a picture": file_of(box(NO_FILL) + p(inline(picture("photo"), 200, 100))),
+    "clear box on shading": file_of(box(NO_FILL) + p("", SHADING) * 6),
+    "clear box on a shaded style": file_of(box(NO_FILL) + p("", '<w:pStyle w:val="Banner"/>') * 6),
+    "clear box on a header": file_of(box(NO_FILL), header=p("", SHADING)),
+    "old navy box": file_of(old_box('fillcolor="navy"')),
+    "old gradient": file_of(old_box("", fill='<v:fill type="gradient" color2="black"/>')),
+    "shape behind": file_of(p(floating(shape(), (0, 0, 200, 80), behind=1)) + name()),
+    "old shape behind": file_of(p(old_shape((0, 0, 200, 80), 'fillcolor="black"', style="z-index:-1")) + name()),
+    "banner in front of a header": file_of(name(), header=p(floating(shape(), (0, 0, 400, 200)))),
+    "header row": styled_table((0, 1), "firstRow", HEADED),
+    "header row by name": styled_table((0, 1), "firstRow", 'w:firstRow="1"'),
+    "header row by default": styled_table((0, 1), "firstRow", ""),
+    "second header row": styled_table((1, 1), "firstRow", HEADED, heads=2),
+    "header row of a white table": styled_table((0, 1), "firstRow", HEADED, '<w:shd w:val="clear" w:fill="FFFFFF"/>'),
+    "last row": styled_table((4, 1), "lastRow", ALL),
+    "first column": styled_table((2, 0), "firstCol", ALL),
+    "last column": styled_table((2, 2), "lastCol", ALL),
+    "corner": styled_table((4, 0), "swCell", ALL),
+    "band": styled_table((3, 1), "band1Horz", HEADED),
+    "second band": styled_table((2, 1), "band2Horz", HEADED),
+    "wide band": styled_table((2, 1), "band1Horz", HEADED + "wide"),
+    "band of columns": styled_table((2, 1), "band1Vert", ALL),
+    "whole table": styled_table((2, 1), "", PLAIN),
+    "navy page": on_page(PAGE, "FFFFFF"),
+    "textured page": on_page(f'<w:background w:color="FFFFFF">{TEXTURE}</w:background>', "FFFFFF"),
+    "three points": file_of(name("000000", '<w:sz w:val="6"/>')),
+}
+
+
+@pytest.mark.parametrize("case", [*HIDDEN, *SEEN])
+def test_text_on_its_background(case):
+    pack = agendaparse.parse((HIDDEN | SEEN)[case])
+    assert "paid no rent" in pack.to_markdown()
+    assert ("Quigley" in pack.to_json()) == (case in SEEN)
+    assert any(one.code == "invisible-text-removed" for one in pack.diagnostics) == (case in HIDDEN)
