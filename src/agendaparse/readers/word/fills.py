@@ -12,6 +12,7 @@ from agendaparse.readers.word.styles import colour
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
+_VML_OFF = ("f", "false")
 _VML_COLOURS = {"white": WHITE, "window": WHITE, "black": 0}
 
 
@@ -19,7 +20,7 @@ def fill_of(shape: Element, theme: Mapping[str, int]) -> int | None:
     """The colour inside a shape, which is unknown unless it is plain and opaque; None if it has no fill."""
     if shape.tag.startswith(VML):
         return _vml_fill(shape)
-    fill = fill_element(shape)
+    fill = _fill_element(shape)
     if fill is None:
         return None
     is_solid = fill.tag == f"{DRAWING}solidFill" or fill.get("idx") == "1"
@@ -29,7 +30,17 @@ def fill_of(shape: Element, theme: Mapping[str, int]) -> int | None:
     return _known(theme.get(name, colour(name)))
 
 
-def fill_element(shape: Element) -> Element | None:
+def has_opaque_fill(shape: Element) -> bool:
+    """Whether a shape is filled with colours through which nothing shows."""
+    if shape.tag.startswith(VML):
+        return shape.get("filled") not in _VML_OFF and shape.find(f"{VML}fill[@opacity]") is None
+    fill = _fill_element(shape)
+    if fill is None or fill.tag == f"{DRAWING}blipFill":
+        return False
+    return all(alpha.get("val") in ("100000", "100%") for alpha in fill.iter(f"{DRAWING}alpha"))
+
+
+def _fill_element(shape: Element) -> Element | None:
     """The element that fills a DrawingML shape, which may be a reference in its style; None if nothing does."""
     own = (child for child in shape.iterfind("{*}spPr/*") if child.tag.endswith("Fill"))
     fill = next(own, shape.find(f"{{*}}style/{DRAWING}fillRef"))
@@ -39,7 +50,7 @@ def fill_element(shape: Element) -> Element | None:
 def _vml_fill(shape: Element) -> int | None:
     if any(shape.find(VML + path) is not None for path in ("imagedata", "fill[@type]", "fill[@opacity]")):
         return UNKNOWN
-    if shape.get("filled") in ("f", "false"):
+    if shape.get("filled") in _VML_OFF:
         return None
     name = shape.get("fillcolor", "white").partition(" ")[0]  # "black [3213]"
     return _known(_VML_COLOURS.get(name, colour(name.removeprefix("#"))))

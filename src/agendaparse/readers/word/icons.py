@@ -38,7 +38,7 @@ def icon_of(drawing: Element, picture: Callable[[str | None], tuple[int | None, 
     size = drawing.find(f"*/{_WP}extent")
     if size is None:
         return None
-    width, height = (_points(size.get(side)) for side in ("cx", "cy"))
+    width, height = (points(size.get(side)) for side in ("cx", "cy"))
     if not 0 < width <= MAX_ICON_SIZE or not 0 < height <= MAX_ICON_SIZE:
         return None
     properties = drawing.find(f"*/{_WP}docPr")
@@ -48,11 +48,11 @@ def icon_of(drawing: Element, picture: Callable[[str | None], tuple[int | None, 
         else _GENERATED_ALT_TEXT.sub("", properties.get("descr") or properties.get("title") or "").strip()
     )
     if (blip := drawing.find(f".//{DRAWING}blip")) is not None:
-        main_colour, points = picture(blip.get(R + "embed"))
+        main_colour, corners = picture(blip.get(R + "embed"))
         is_turned = any(
             transform.get(name, "0") != "0" for transform in drawing.iter(f"{DRAWING}xfrm") for name in ("rot", "flipV")
         )
-        return Icon(width, height, main_colour, alt, () if is_turned else points)
+        return Icon(width, height, main_colour, alt, () if is_turned else corners)
     shape = drawing.find(f".//{DRAWING}prstGeom")
     outline = None if shape is None else shape.getparent()
     fill = None if outline is None else outline.find(f"{DRAWING}solidFill/{DRAWING}srgbClr")
@@ -79,5 +79,6 @@ def read_picture(data: bytes) -> tuple[int | None, Outline]:
     return describe_icon([pixels[at : at + side] for at in range(0, len(pixels), side)], Box(0, 0, 1, 1))
 
 
-def _points(text: str | None) -> float:
+def points(text: str | None) -> float:
+    """A length of a drawing, in points."""
     return (parse_number(text, 10**9) or 0) / _EMU_PER_POINT

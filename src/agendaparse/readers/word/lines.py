@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
 from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.invisible import WHITE
+from agendaparse.readers.word.drawings import Cover
 from agendaparse.readers.word.runs import LINE, PAGE, TAB, FormattedText
 from agendaparse.readers.word.styles import Formatting, RunFormat
 
@@ -38,6 +39,9 @@ class PageStrip:
     Attributes:
         space: The space above it, which is dropped at the top of a page.
         ends_page: Whether a manual page break follows it.
+        covers: The opaque shapes that are anchored in it.
+        floats: Whether it belongs to a text box or frame, which Word prints elsewhere.
+        starts_anew: Whether its distance from the strips above is unknown, because of a picture or a new page.
     """
 
     height: float = 0.0
@@ -46,6 +50,9 @@ class PageStrip:
     shapes: list[Shape] = field(default_factory=list)
     space: float = 0.0
     ends_page: bool = False
+    covers: list[Cover] = field(default_factory=list)
+    floats: bool = False
+    starts_anew: bool = False
 
     def add(self, other: PageStrip, y: float) -> None:
         """Add the content of another strip, moved down by an offset."""
@@ -53,18 +60,29 @@ class PageStrip:
         self.runs += other.runs
         self.tags += other.tags
         self.shapes += other.shapes
+        self.covers += [cover._replace(box=moved_down(cover.box, y)) for cover in other.covers]
+        self.starts_anew |= other.starts_anew
+
+    def remove(self, tags: Container[int]) -> Iterator[str]:
+        """Take out the covers, and the runs of the elements with these `id`s. Return the text of those runs."""
+        self.covers = []
+        pairs = list(zip(self.runs, self.tags, strict=True))
+        self.runs = [run for run, tag in pairs if id(tag) not in tags]
+        self.tags = [tag for tag in self.tags if id(tag) not in tags]
+        return (run.text for run, tag in pairs if id(tag) in tags)
 
     def move_down(self, offset: float) -> None:
         """Move its content down."""
         for run in self.runs:
-            run.box = _moved_down(run.box, offset)
+            run.box = moved_down(run.box, offset)
             run.baseline += offset
         for shape in self.shapes:
-            shape.box = _moved_down(shape.box, offset)
+            shape.box = moved_down(shape.box, offset)
             shape.points = tuple((x, y + offset) for x, y in shape.points)
 
 
-def _moved_down(box: Box, offset: float) -> Box:
+def moved_down(box: Box, offset: float) -> Box:
+    """A box, lower by an offset."""
     return Box(box.x0, box.top + offset, box.x1, box.bottom + offset)
 
 
@@ -99,7 +117,7 @@ def set_paragraph(
     edge = max(right - formatting.get("right", 0.0), indent + MIN_LINE_WIDTH)
     line = _OpenLine(x=max(indent + formatting.get("first", 0.0), 0.0))
     stops = _stops(formatting, left, indent)
-    spacing = min(max(formatting.get("line", 1.0), MIN_LINE_SPACING), MAX_LINE_SPACING)
+    spacing = _line_spacing(formatting)
     for word in _unbreakable_units(spans):
         tag, first = word[0]
         text = first.text
@@ -120,6 +138,21 @@ def set_paragraph(
             for tag, span in word:
                 _append(line, tag, span, edge)
     yield _finish_line(line, formatting, indent, edge, spacing)
+
+
+def top_of(formatting: Formatting, space: float) -> float:
+    """Where Word's top of a paragraph is, from the start of the `space` above it.
+
+    It is above the paragraph's own space, but below the extra spacing of a line, which we put above and Word below.
+    """
+    extra = (_line_spacing(formatting) - 1) * LEADING * formatting["size"]
+    top: float = space - min(space, formatting.get("before", 0.0)) + extra
+    return top
+
+
+def _line_spacing(formatting: Formatting) -> float:
+    spacing: float = min(max(formatting.get("line", 1.0), MIN_LINE_SPACING), MAX_LINE_SPACING)
+    return spacing
 
 
 def _unbreakable_units(spans: Iterable[tuple[Tag, FormattedText]]) -> Iterator[Sequence[tuple[Tag, FormattedText]]]:

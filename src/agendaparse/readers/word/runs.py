@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.readers.icon_pixels import Outline
+from agendaparse.readers.word.drawings import is_opaque, takes_room
 from agendaparse.readers.word.embedded import DIAGRAM, from_diagram
 from agendaparse.readers.word.icons import Icon, icon_of, read_picture
 from agendaparse.readers.word.markup import MC, R, W, attribute_of, child_value, children_of, is_on, parse_number
@@ -67,6 +68,7 @@ class RunReader:
         part: The name of the part that is being read.
         heading: The heading level of the paragraph that is being read.
         boxes: The text boxes found since the caller last cleared this list.
+        drawings: Likewise the drawings, except for icons in the line.
         notes: The kind and id of each footnote and endnote reference so far.
         unseen_notes: The numbers of those whose reference nobody sees.
         note: The number of the note that is being read.
@@ -79,12 +81,14 @@ class RunReader:
     part: str
     heading: int | None = None
     boxes: list[Element] = field(default_factory=list)
+    drawings: list[Element] = field(default_factory=list)
     notes: list[tuple[str, str]] = field(default_factory=list)
     unseen_notes: set[int] = field(default_factory=set)
     note: int = 0
     deleted: bool = False
     _fields: list[_Field] = field(default_factory=list)
     _pictures: dict[str, tuple[int | None, Outline]] = field(default_factory=dict)
+    _opaque: dict[str, bool] = field(default_factory=dict)
 
     def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[FormattedText]:
         """Return the spans of a paragraph, including hidden text."""
@@ -164,8 +168,17 @@ class RunReader:
         boxes = [] if struck or run_format.hidden else [*_text_boxes(drawing), *self._diagrams(drawing)]
         self._report_objects(drawing)
         self.boxes += boxes
-        if not boxes and not struck and (icon := icon_of(drawing, self._picture)) is not None:
+        icon = None if boxes or struck else icon_of(drawing, self._picture)
+        if not (struck or run_format.hidden or (icon and takes_room(drawing))):
+            self.drawings.append(drawing)
+        if icon is not None:
             yield FormattedText(ICON, run_format, icon=icon)
+
+    def is_opaque(self, relation: str) -> bool:
+        """Whether a picture hides what is behind it."""
+        if (name := self._target(relation)) not in self._opaque:
+            self._opaque[name] = is_opaque(self.package.content(name) or b"")
+        return self._opaque[name]
 
     def _picture(self, relation: str | None) -> tuple[int | None, Outline]:
         if (name := self._target(relation)) not in self._pictures:

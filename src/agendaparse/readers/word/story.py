@@ -10,7 +10,9 @@ from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
 from agendaparse.readers.invisible import UNKNOWN, blends_in
 from agendaparse.readers.word.backgrounds import Backgrounds
-from agendaparse.readers.word.lines import PageStrip, set_paragraph
+from agendaparse.readers.word.covers import covered_tags
+from agendaparse.readers.word.drawings import Cover, cover_of, takes_room
+from agendaparse.readers.word.lines import PageStrip, moved_down, set_paragraph, top_of
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
@@ -26,6 +28,7 @@ ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
 MAX_SPECK_PT = 1.0  # type of this size prints as a faint line
+MIN_BAR_RATIO = 1.3  # of width to height. A disc or a square shows a status
 TABLE_GAP_PT = 12.0  # between different tables that touch, so that their borders do not make one grid
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
@@ -48,37 +51,48 @@ class Story:
         self._depth = 0
         self._drop_cap = ""
         self._unfinished: list[FormattedText] = []  # of paragraphs whose marks are deleted
+        self._floating: set[int] = set()  # the `id` of each structure element in a text box or frame
+        self._notes: dict[int, list[int]] = {}  # those that each structure element refers to, by its `id`
         root = runs.package.part(runs.part)
         self._paragraphs = 0 if root is None else sum(1 for _ in root.iter(f"{W}p"))
         if self._paragraphs > limits.MAX_PARAGRAPHS:  # before any time is spent on them
             raise TooLargeError.beyond(self._budget.name, limits.MAX_PARAGRAPHS, "paragraphs")
 
-    def strips(
-        self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False
-    ) -> Iterator[PageStrip]:
-        """Lay out some elements, line by line and row by row.
+    def strips(self, elements: Iterable[Element], left: float, right: float, tag: Tag) -> Iterator[PageStrip]:
+        """Lay out some elements, line by line and row by row, without the paragraphs that a shape covers.
 
         Args:
             elements: Paragraphs, tables and other block-level elements.
             left: Left margin.
             right: Right margin.
             tag: The structure element that gains a child for each.
-            bold: Whether their table's style makes them bold.
 
         Raises:
             TooLargeError: The file has too much text.
         """
+        strips = list(self._strips(elements, left, right, tag))
+        if any(strip.covers for strip in strips):
+            covered = set(map(id, covered_tags(strips, self.runs.is_opaque))) - self._floating
+            self._budget.invisible += [text for strip in strips for text in strip.remove(covered)]
+            self.runs.unseen_notes.update(note for one in covered for note in self._notes.get(one, ()))
+        yield from strips
+
+    def _strips(
+        self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False
+    ) -> Iterator[PageStrip]:
+        """Lay out some elements, which are `bold` if their table's style says so."""
         self._depth += 1
         table: Tag | None = None  # adjacent tables print as one
         above: TableOutline | None = None  # of the first of them that has columns
         for element in elements:
             if element.tag == f"{W}p":
-                yield from self._paragraph(element, left, right, tag, bold)
+                lines = self._paragraph(element, left, right, tag, bold)
+                yield from lines if element.find(f"{W}pPr/{W}framePr") is None else self._float(lines)
                 boxes, self.runs.boxes = self.runs.boxes, []
                 for box in boxes:
-                    yield from self.strips(children_of(box), left, right, tag)
+                    yield from self._float(self._strips(children_of(box), left, right, tag))
             elif element.tag == f"{W}tbl" and (content := self._content_without_grid(element)) is not None:
-                yield from self.strips(content, left, right, tag, bold)
+                yield from self._strips(content, left, right, tag, bold)
             elif element.tag == f"{W}tbl":
                 outline = outline_of(element)
                 if above and outline and not outline.continues(above):
@@ -92,11 +106,18 @@ class Story:
                 self._previous_spacing = 0.0, None
                 continue
             elif element.tag in (f"{W}ins", f"{W}moveTo"):
-                yield from self.strips(children_of(element), left, right, tag, bold)
+                yield from self._strips(children_of(element), left, right, tag, bold)
             elif element.tag == f"{W}altChunk":
                 yield from self._read_chunk(self, element, left, right, tag)
             table = above = None
         self._depth -= 1
+
+    def _float(self, strips: Iterable[PageStrip]) -> Iterator[PageStrip]:
+        """Mark the strips of a text box or frame, which neither cover nor are covered where we put them."""
+        for strip in strips:
+            strip.floats, strip.covers = True, []
+            self._floating.update(map(id, strip.tags))
+            yield strip
 
     def _content_without_grid(self, table: Element) -> Iterable[Element] | None:
         """The content of a table that only draws a border around the paper, or is nested too deeply; else None."""
@@ -114,7 +135,7 @@ class Story:
     ) -> Iterator[PageStrip]:
         before, self.runs.deleted = self.runs.deleted, self.runs.deleted or deleted
         self._previous_spacing = 0.0, None
-        yield from self.strips(children_of(cell), left, right, tag, bold)
+        yield from self._strips(children_of(cell), left, right, tag, bold)
         self.runs.deleted = before
 
     def _paragraph(self, element: Element, left: float, right: float, tag: Tag, bold: bool) -> Iterator[PageStrip]:
@@ -149,12 +170,25 @@ class Story:
         )
         if formatting.get("page_break"):
             yield PageStrip(ends_page=True)
-        tagged = self._tagged(spans, list_label, heading, tag, mark_format)
         space = self._space(formatting, style)
+        anchors = self._anchors(element, left, top_of(formatting, space))
+        if anchors.covers or anchors.starts_anew:
+            yield anchors
+            spans = _without_bars(spans, anchors.covers)
+        tagged = self._tagged(spans, list_label, heading, tag, mark_format)
         for strip in set_paragraph(tagged, formatting, left, right):
             strip.space, space = space, 0.0
             yield strip
         self._previous_spacing = formatting.get("after", 0.0), style if formatting.get("contextual_spacing") else None
+
+    def _anchors(self, paragraph: Element, left: float, top: float) -> PageStrip:
+        """An empty strip with the covers of a paragraph that starts `top` below it. They may lie on its picture."""
+        drawings, self.runs.drawings = self.runs.drawings, []
+        if any(map(takes_room, drawings)):
+            return PageStrip(starts_anew=True)
+        found = (cover for drawing in drawings if (cover := cover_of(drawing, left)) is not None)
+        covers = [cover._replace(box=moved_down(cover.box, top)) for cover in found]
+        return PageStrip(covers=covers, starts_anew=_has(paragraph, f"{W}lastRenderedPageBreak"))
 
     def _spans(self, paragraph: Element, style: str | None, bold: bool) -> list[FormattedText]:
         """The spans of a paragraph, counted against the limits."""
@@ -236,6 +270,8 @@ class Story:
                 yield text, FormattedText(list_label.level.suffix, run_format)
         for index, span in enumerate(spans):
             yield text, span
+            if span.note:
+                self._notes.setdefault(id(text), []).append(span.note)
             if span.text == LINE and heading is None and _may_open_sentence(spans[index + 1 : index + 1 + _LOOKAHEAD]):
                 text = Tag("P")
                 parent.children.append(text)
@@ -243,6 +279,14 @@ class Story:
 
 def _has(element: Element, *tags: str) -> bool:
     return next(element.iterdescendants(*tags), None) is not None
+
+
+def _without_bars(spans: list[FormattedText], covers: Sequence[Cover]) -> list[FormattedText]:
+    """Drop the icons that are bars over a paragraph with words. In the line they would push those words aside."""
+    if not any(span.text.strip() for span in spans if not span.icon):
+        return spans
+    bars = {(round(box.width), round(box.height)) for box, _ in covers if box.width > MIN_BAR_RATIO * box.height}
+    return [span for span in spans if not span.icon or (round(span.icon.width), round(span.icon.height)) not in bars]
 
 
 def _runs_on(paragraph: Element, spans: Sequence[FormattedText]) -> bool:

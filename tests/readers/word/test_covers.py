@@ -1,0 +1,146 @@
+"""A paragraph with words under an opaque shape is left out. Shapes that hide nothing take nothing."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+from PIL import Image
+
+import agendaparse
+from agendaparse.readers import read
+from tests.readers.word.build import docx, p, row, table
+from tests.readers.word.fragments import text_run
+from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
+
+
+def bitmap(mode: str, colour: tuple[int, ...], kind: str = "PNG") -> bytes:
+    out = io.BytesIO()
+    Image.new(mode, (40, 10), colour).save(out, kind)
+    return out.getvalue()
+
+
+PICTURES = {
+    "photo.jpg": bitmap("RGB", (90, 90, 200), "JPEG"),
+    "capture.png": bitmap("RGBA", (0, 0, 0, 255)),
+    "clear.png": bitmap("RGBA", (0, 0, 0, 0)),
+    "broken.png": b"\x89PNG",
+}
+SECTION = '<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:left="1440" w:right="1440" w:top="1440"/></w:sectPr>'
+OPENING = p("One tenant has paid no rent.")
+WORDS = text_run("The tenant is Quigley")
+NAME = (65, 0, 42, 13)  # the place of the last of these words
+NEXT_NAME = (65, 13, 42, 13)
+BAR = floating(shape(), NAME)
+PHOTO = inline(picture("photo.jpg"), 200, 100)
+PROSE = "The committee heard that the roof of the hall has leaked since the storm in March, and asked for quotes. "
+LABEL = p("Redacted")
+
+
+def over(drawing: str, properties: str = "") -> str:
+    return p(drawing + WORDS, properties)
+
+
+def in_cell(content: str) -> str:
+    return table(row("Plot", "Name"), row("7", f"<w:tc>{content}</w:tc>"), grid=(3000, 3000))
+
+
+COVERED = {
+    "black bar": over(BAR),
+    "white bar": over(floating(shape(solid("FFFFFF")), NAME)),
+    "rounded bar": over(floating(shape(outline="roundRect"), NAME)),
+    "bar that is fully opaque": over(floating(shape(solid("000000", '<a:alpha val="100000"/>')), NAME)),
+    "bar from the paragraph above": p(floating(shape(), NEXT_NAME)) + p(WORDS),
+    "bar from the paragraph below": p(WORDS) + p(floating(shape(), (65, -13, 42, 13))),
+    "bar from the edge of the page": over(floating(shape(), (137, 0, 42, 13), origin="page paragraph")),
+    "bar below a space": over(floating(shape(), (65, 24, 42, 13)), '<w:spacing w:before="480"/>'),
+    "bar in double spacing": over(BAR, '<w:spacing w:line="480"/>'),
+    "bar after a space": p("", '<w:spacing w:after="480"/>') + over(BAR),
+    "bar on a later line": p(floating(shape(), (0, 26, 420, 13)) + text_run(PROSE * 2) + WORDS),
+    "bar on the only word of a cell": in_cell(p(floating(shape(), (0, 0, 45, 13)) + text_run("Quigley"))),
+    "block on several paragraphs": p(floating(shape(), (0, 0, 300, 128))) + p("Plot 7") * 8 + p(WORDS),
+    "labelled box": p(floating(shape(solid("FFFFFF"), LABEL), (60, 13, 70, 14))) + p(WORDS),
+    "labelled box in a cell": in_cell(over(floating(shape(solid("FFFFFF"), LABEL), (60, 0, 70, 14)))),
+    "bar beside an icon": p(BAR + WORDS + inline(shape(), 8, 8)),
+    "photograph": over(floating(picture("photo.jpg"), NAME)),
+    "screenshot": over(floating(picture("capture.png"), NAME)),
+    "old bar": over(old_shape(NAME, 'fillcolor="black [3213]"')),
+    "old picture": over(old_shape(NAME, 'type="#_x0000_t75"', '<v:imagedata r:id="photo.jpg"/>', kind="shape")),
+}
+SEEN = {
+    "frame": over(floating(shape(NO_FILL), NAME)),
+    "tint": over(floating(shape(solid("FFFF00", '<a:alpha val="40000"/>')), NAME)),
+    "shape behind": over(floating(shape(solid("FFFF00")), NAME, behind=1)),
+    "shape that text wraps around": over(floating(shape(), NAME, wrap="TopAndBottom")),
+    "line": over(floating(shape(outline="line"), NAME)),
+    "rule": over(floating(shape(), (0, 10, 200, 1))),
+    "tick": over(floating(shape(), (20, 0, 10, 12))),
+    "turned bar": over(floating(shape(turn=90), (-90, 0, 200, 13))),
+    "deleted bar": p(f'<w:del w:id="1" w:author="A">{BAR}</w:del>{WORDS}'),
+    "bar beside the words": over(floating(shape(), (100, 0, 200, 13))).replace("Quigley", "Quigley."),
+    "bar in an empty line": p(floating(shape(), NAME)) + p(WORDS),
+    "bar in the next cell": table(row(f"<w:tc>{p(WORDS)}</w:tc>", f"<w:tc>{p(BAR)}</w:tc>"), grid=(3000, 3000)),
+    "bar at the top of the page": over(floating(shape(), NAME, origin="column page")),
+    "block in empty lines": p(floating(shape(), (0, 0, 300, 200)))
+    + p("", '<w:spacing w:line="300" w:lineRule="exact"/>') * 13
+    + p(WORDS),
+    "bar on a picture in its paragraph": p(floating(shape(), NEXT_NAME) + PHOTO) + p(WORDS),
+    "bar on a picture below": p(floating(shape(), (65, 26, 42, 13))) + p(PHOTO) + p(WORDS),
+    "bar on a picture in a table": p(floating(shape(), (65, 45, 42, 13))) + in_cell(p(PHOTO)) + p(WORDS),
+    "bar below the end of a page": p(floating(shape(), NEXT_NAME) + '<w:r><w:br w:type="page"/></w:r>' + WORDS),
+    "bar above the start of a page": p(WORDS)
+    + p("<w:r><w:lastRenderedPageBreak/></w:r>" + floating(shape(), (65, -13, 42, 13))),
+    "words of a box": p(floating(shape(solid("FFFFFF"), p(WORDS)), (0, 0, 200, 38))) + p() * 3,
+    "words of a box in a cell": in_cell(p(floating(shape(solid("FFFFFF"), p(WORDS)), (0, 0, 200, 38))) + p() * 3),
+    "words of a frame": p(floating(shape(), NEXT_NAME))
+    + p(WORDS, '<w:framePr w:w="3000" w:x="6000" w:hAnchor="page"/>'),
+    "tall box": p(floating(shape(solid("FFFFFF"), LABEL), (0, 0, 200, 100)))
+    + p("", '<w:spacing w:line="2000" w:lineRule="exact"/>')
+    + p(WORDS),
+    "signature on a dotted line": p(
+        floating(picture("photo.jpg"), (130, 0, 90, 20)) + WORDS + text_run(" " + "." * 60)
+    ),
+    "transparent picture": over(floating(picture("clear.png"), NAME)),
+    "faded picture": over(floating(picture("photo.jpg", '<a:alphaModFix amt="30000"/>'), NAME)),
+    "linked picture": over(floating(picture("photo.jpg").replace("r:embed", "r:link"), NAME)),
+    "damaged picture": over(floating(picture("broken.png"), NAME)),
+    "old frame": over(old_shape(NAME, 'filled="f"')),
+    "old tint": over(old_shape(NAME, 'fillcolor="yellow"', '<v:fill opacity=".3"/>')),
+    "old shape behind": over(old_shape(NAME, style="z-index:-1")),
+    "old shape that text wraps around": over(old_shape(NAME, "", '<w10:wrap type="topAndBottom"/>')),
+    "old shape at the right": over(old_shape(NAME, style="mso-position-horizontal:right")),
+    "old turned bar": over(old_shape((-90, 0, 200, 13), style="rotation:90")),
+    "old arrow": over(old_shape(NAME, 'type="#_x0000_t32"', kind="shape")),
+}
+
+
+def file_of(body: str, **parts: str) -> bytes:
+    return docx(OPENING + p() + body + p() + p("The meeting closed.") + SECTION, parts, files=PICTURES)
+
+
+@pytest.mark.parametrize("case", [*COVERED, *SEEN])
+def test_words_and_a_shape(case):
+    pack = agendaparse.parse(file_of((COVERED | SEEN)[case]))
+    assert "paid no rent" in pack.to_markdown()
+    assert "meeting closed" in pack.to_markdown()
+    assert ("Quigley" in pack.to_json()) == (case in SEEN)
+    assert any(one.code == "invisible-text-removed" for one in pack.diagnostics) == (case in COVERED)
+
+
+def test_only_the_covered_paragraph_goes():
+    data = file_of(p("Plot 7 is overgrown and untended.") + COVERED["labelled box"] + p("Notice was served on him."))
+    texts = [run.text for run in read(data).pages[0].runs]
+    assert texts[1:-1] == ["Plot 7 is overgrown and untended.", "Redacted", "Notice was served on him."]
+
+
+def test_a_footnote_goes_with_its_covered_paragraph():
+    note = f'<w:footnote w:id="2">{p("He lives in Mill Lane.")}</w:footnote>'
+    mark = '<w:r><w:footnoteReference w:id="2"/></w:r>'
+    found = [agendaparse.parse(file_of(p(bar + WORDS + mark), footnotes=note)).to_json() for bar in (BAR, "")]
+    assert ["Mill Lane" in one for one in found] == [False, True]
+
+
+@pytest.mark.parametrize(("words", "width"), [("", 40), (WORDS, 18)], ids=["bar alone", "disc beside words"])
+def test_a_floating_status_is_still_an_icon(words, width):
+    (page,) = read(file_of(p(floating(shape(solid("FF0000")), (200, 0, width, 18)) + words))).pages
+    assert [one.fill for one in page.shapes] == [0xFF0000]
