@@ -1,4 +1,4 @@
-"""No picture of a page shows the words that are marked for redaction."""
+"""No picture of a page shows the words that are covered, or marked for redaction."""
 
 from io import BytesIO
 
@@ -13,6 +13,7 @@ from agendaparse.inspection.review.pages import page_images
 from agendaparse.readers import read
 from agendaparse.readers.source import open_source
 from tests.readers.pdf.build import pdf_of, text, with_annotations
+from tests.readers.pdf.covers import field
 
 MARK = {"Subtype": Name.Redact, "Rect": [90, 680, 300, 720], "QuadPoints": [148, 712, 200, 712, 148, 694, 200, 694]}
 
@@ -37,3 +38,15 @@ def test_a_picture_shows_only_the_words_outside_a_mark(picture, tmp_path):
 
     assert drawn("The tenant Quigley") == drawn("The tenant Ash")
     assert drawn("The tenant Quigley") != drawn("One tenant Quigley")
+
+
+@pytest.mark.parametrize("picture", [evidence, inspected, reviewed])
+def test_a_picture_has_form_fields_over_the_text_and_under_later_covers(picture, tmp_path):
+    def drawn(printed, typed):
+        cover = field("", None) | {"Rect": [148, 694, 200, 712], "MK": {"/BG": [0]}}
+        filled = field(typed, typed) | {"Rect": [98, 596, 300, 610], "T": "rent"}
+        box = {"Subtype": Name.Square, "Rect": [148, 594, 200, 612], "IC": [0, 0, 0]}
+        return picture(open_source(with_annotations(pdf_of(text(printed)), cover, filled, box)), tmp_path)
+
+    assert drawn("The tenant Quigley", "The tenant Quigley") == drawn("The tenant Ash", "The tenant Ash")
+    assert drawn("The tenant Quigley", "The tenant Quigley") != drawn("The tenant Quigley", "One tenant Quigley")

@@ -11,7 +11,7 @@ from agendaparse.document import Block, Box, DocumentLayout, Item, Line, Table
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import save_output
-from agendaparse.readers.pdf.opening import opened_with_covers
+from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 

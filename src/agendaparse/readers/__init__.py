@@ -80,8 +80,12 @@ def read(
         if kind != PDF:
             return _read_other(source, kind, pages)
         from agendaparse.readers.pdf import read_pdf  # PDFium and pikepdf are slow to import
+        from agendaparse.readers.pdf.covered_gaps import close_gaps
 
-        return read_pdf(source, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress)
+        document = read_pdf(source, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress)
+        for page in document.pages:
+            close_gaps(page)
+        return document
 
 
 def _read_other(source: Source, kind: str, pages: Container[int] | None) -> Document:

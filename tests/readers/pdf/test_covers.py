@@ -5,36 +5,25 @@ from __future__ import annotations
 from io import BytesIO
 
 import pikepdf
-import pypdfium2
 import pytest
 from pikepdf import Dictionary, Name
 from PIL import Image
 
 import agendaparse
-from agendaparse.layout.stages import prepare_pages
 from agendaparse.readers import read
-from agendaparse.readers.pdf.suspects import Paint, find_suspects
+from agendaparse.readers.pdf.suspects import MAX_SCRIBBLES, Paint, find_suspects
 from tests.readers.pdf.build import page_of, pdf_of, segments_of, text, with_annotations
+from tests.readers.pdf.covers import BOX, LAYER, LINE, NAME, PAGE_PICTURE, SCAN, SENTENCE, WITHOUT_NAME, field, words_of
 
-SENTENCE = "The tenant Quigley has paid no rent"
-LINE = text(SENTENCE)
-NAME = [149.5, 696, 186, 710]
-BOX = "149.5 696 36.5 14 re "
 ROUNDED = "149.5 696 m 186 696 l 186.5 700 186.5 706 186 710 c 149.5 710 l f "
 PHOTO = Image.effect_noise((40, 40), 80)
-WITHOUT_NAME = "The tenant has paid no rent"
-SCAN = pypdfium2.PdfDocument(pdf_of(LINE))[0].render(scale=2).to_pil()
-PAGE_PICTURE = "q 600 0 0 800 0 0 cm /P Do Q "
-LAYER = "q " + text(SENTENCE, more="3 Tr") + "Q "
 PATCH = f"q 36.5 0 0 14 149.5 696 cm BI /W 32 /H 1 /BPC 8 /CS /G /F /AHx ID {'00FF' * 16}> EI Q "
 
 
-def words_of(data: bytes) -> tuple[str, bool]:
-    """The text that is laid out, and whether a removal is reported."""
-    document = read(data, ocr=False)
-    prepare_pages(document)
-    words = " ".join(run.text for run in document.pages[0].runs).split()
-    return " ".join(words), any(note.code == "invisible-text-removed" for note in document.notes)
+def zigzag(pen: float, step: float) -> str:
+    """A line that goes up and down across the name."""
+    turns = (f"{149 + turn * step:.1f} {709 if turn % 2 else 698} l" for turn in range(1, int(38 / step) + 1))
+    return f"{pen} w 1 j 149 698 m {' '.join(turns)} S "
 
 
 COVERS = {
@@ -43,6 +32,8 @@ COVERS = {
     "red marker": "1 0 0 RG 13 w 149.5 703 m 160 704 175 702 186 703 c S",
     "scaled pen": "10 0 0 10 0 0 cm 1 G 1.3 w 14.95 70.3 m 18.6 70.3 l S",
     "blue bar that leaves the tips of letters": "0 0 1 rg 149.5 699.5 36.5 6.5 re f",
+    "scribble": zigzag(1, 1.2),
+    "scribble with a thick red pen": "1 0 0 RG " + zigzag(2.8, 3),
 }
 NO_COVERS = {
     "nothing": "",
@@ -51,6 +42,7 @@ NO_COVERS = {
     "frame": f"{BOX} S",
     "thick frame": "4 w 90 690 200 28 re S",
     "ring": "3 w 90 703 m 90 740 290 740 290 703 c 290 666 90 666 90 703 c S",
+    "signature": zigzag(1, 5),
     "opaque stroke of a watermark": "0.8 G 8 w 150 650 m 185 750 l S",
 }
 PAGES = {
@@ -100,6 +92,22 @@ def test_pictures_and_backgrounds(content, picture, expected):
     assert words_of(pdf_of(content, picture=picture)) == (expected, is_reported)
 
 
+@pytest.mark.parametrize(("step", "expected"), [(1.2, WITHOUT_NAME), (5, SENTENCE)])
+def test_a_scribble_that_is_an_annotation(step, expected):
+    points = [number for turn in range(int(38 / step) + 1) for number in (149 + turn * step, 698 + 11 * (turn % 2))]
+    ink = {"Subtype": Name.Ink, "Rect": NAME, "C": [0, 0, 0], "InkList": [points]}
+    assert words_of(with_annotations(pdf_of(LINE), ink)) == (expected, expected != SENTENCE)
+
+
+def test_the_lines_of_a_map_are_no_scribbles():
+    contours = f"q 1 0 0 1 0 -300 cm {zigzag(1, 5) * MAX_SCRIBBLES} Q "
+    assert words_of(pdf_of(LINE + contours + zigzag(1, 1.2))) == (SENTENCE, False)
+
+
+def test_a_line_under_white_words_is_not_their_background():
+    assert words_of(pdf_of(f"{zigzag(1, 5)} /Clear gs {text('Quigley', 150)}")) == ("", True)
+
+
 def test_text_on_a_cover_does_not_pass_for_the_text_under_it():
     content = LINE + "q 1 g 90 696 200 14 re f Q " + text("Withdrawn by the Clerk today") + NO_COVERS["ring"]
     assert words_of(pdf_of(content)) == ("Withdrawn by the Clerk today", True)
@@ -124,6 +132,12 @@ def test_typed_blocks_hide_only_the_words_under_them(x, is_covered):
     assert ("Quigley" not in words, is_reported) == (is_covered, is_covered)
     assert "tenant" in words
     assert "paid" in words
+
+
+@pytest.mark.parametrize(("blocks", "is_seen"), [("n" + " " * 20 + "n", False), ("n" * 9, True)])
+def test_white_words_are_seen_on_typed_blocks_but_not_between_them(blocks, is_seen):
+    words, _ = words_of(with_blocks(text(blocks, more="/B 14 Tf") + "1 g " + text("Quigley", 125)))
+    assert ("Quigley" in words) == is_seen
 
 
 def test_a_block_that_is_not_painted_is_neither_a_cover_nor_a_background():
@@ -215,14 +229,6 @@ def test_a_mark_on_a_scan_without_text_is_reported():
     assert words_of(data) == ("", True)
 
 
-FIELD = {"T": "tenant", "DA": "/Helv 10 Tf 0 g"}
-
-
-def field(value: str, shown: str | None) -> dict:
-    look = {} if shown is None else {"AP": f"BT /F1 10 Tf 2 4 Td ({shown}) Tj ET"}
-    return {"Subtype": Name.Widget, "FT": Name.Tx, "Rect": [98, 696, 300, 710], "V": value, **look, **FIELD}
-
-
 @pytest.mark.parametrize(
     ("cover", "expected"),
     [
@@ -248,6 +254,21 @@ def test_a_cover_on_a_form_field_without_an_appearance(cover):
 )
 def test_a_field_is_read_as_it_is_shown(value, shown, expected):
     assert words_of(with_annotations(pdf_of(""), field(value, shown))) == (expected, False)
+
+
+@pytest.mark.parametrize(
+    ("value", "look", "expected"),
+    [
+        ("", {"AP": "0 0 37 14 re f"}, WITHOUT_NAME),
+        ("", {"MK": {"/BG": [0]}}, WITHOUT_NAME),
+        ("Ash", {"MK": {"/BG": [1, 1, 1]}}, f"{WITHOUT_NAME} Ash"),
+        ("", {"MK": {"/BC": [0]}}, SENTENCE),
+        ("", {"MK": {"/BG": [0]}, "F": 2}, SENTENCE),
+    ],
+)
+def test_a_form_field_as_a_cover(value, look, expected):
+    data = with_annotations(pdf_of(LINE), field(value, None) | {"Rect": NAME} | look)
+    assert words_of(data) == (expected, expected != SENTENCE)
 
 
 def test_a_list_gives_only_the_option_that_is_chosen():

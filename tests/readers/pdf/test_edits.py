@@ -75,7 +75,7 @@ LINES = ["Members gave 500 to Scouts", "for one new tent", "before their summer 
     ids=["one", "two", "lines and words", "a part and the whole", "three"],
 )
 def test_one_layer_of_a_scan_is_read(layers):
-    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + layers, picture=Image.new("RGB", (2, 2)))
+    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + layers, picture=Image.new("RGB", (2, 2), "white"))
     assert " ".join(run.text for run in page.runs).split() == " ".join(LINES).split()
 
 
@@ -89,5 +89,5 @@ def test_an_item_whose_number_is_struck_with_its_title_is_withdrawn():
 
 def test_close_lines_of_small_print_are_one_layer():
     lines = "".join(text(line, y=690 - 5 * number, more="3 Tr /F1 4.5 Tf") for number, line in enumerate(3 * LINES))
-    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + lines, picture=Image.new("RGB", (2, 2)))
+    page = page_of("q 600 0 0 800 0 0 cm /P Do Q " + lines, picture=Image.new("RGB", (2, 2), "white"))
     assert [run.text.strip() for run in page.runs] == 3 * LINES

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Box
 from agendaparse.inspection.picture import HIGHLIGHT, SCALE
 from agendaparse.readers import read
-from agendaparse.readers.pdf.opening import opened_with_covers
+from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
 from agendaparse.readers.source import Source
 

@@ -21,7 +21,7 @@ from agendaparse.inspection.blocks.tracing import has_boxes
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.coverage import RecordIndex
 from agendaparse.readers import FORMS
-from agendaparse.readers.pdf.opening import opened_with_covers
+from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 from agendaparse.runtime.workers import WorkerPool

@@ -22,7 +22,6 @@ from agendaparse.errors import DamagedError, MissingExtraError, UsageError
 from agendaparse.limits import MAX_PAGES
 from agendaparse.readers.invisible import count_words, invisible_words, remove_from_titles
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
-from agendaparse.readers.pdf.covered_gaps import close_gaps
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
@@ -110,8 +109,6 @@ def read_pdf(
         notes += _undecodable_text([page for page in read if page.number not in garbled], undecodable, ocr=bool(ocr))
         notes += copier_notices(read, faults)
         notes += outlined_text_notices(read)
-        for page in read:
-            close_gaps(page)
         notes += _invisible_text(read)
         notes += _attachments(structure)
 

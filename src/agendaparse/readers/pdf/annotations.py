@@ -24,6 +24,7 @@ from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.metadata import read_utf16
 from agendaparse.readers.pdf.objects import MAX_RULE_THICKNESS_PT
+from agendaparse.readers.pdf.suspects import Paint
 from agendaparse.readers.pdf.textpage import Rect
 from agendaparse.runtime.interruptions import suppress_failures
 
@@ -36,9 +37,9 @@ FIRST_BASELINE = 0.85  # ems below the top of the first line
 MARGIN_PT = 2.0  # between the edge of a field and its text
 MAX_FORMATTED_CHARS = 10  # a longer part of a field's value is what fits in it, and not a rounded number
 MAX_ANNOTATIONS = 5_000  # on one page
+HIDDEN_FLAGS = 2 | 32  # Hidden and NoView
 
 _TICK_BOXES = ("☐", "☒")
-_HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
 _SHAPES = (c.FPDF_ANNOT_LINE, c.FPDF_ANNOT_POLYLINE, c.FPDF_ANNOT_POLYGON)
 _MARKS = (c.FPDF_ANNOT_STRIKEOUT, c.FPDF_ANNOT_REDACT, c.FPDF_ANNOT_CARET, *_SHAPES)
 _NOT_COVERING = (c.FPDF_ANNOT_LINK, c.FPDF_ANNOT_POPUP, c.FPDF_ANNOT_TEXT, c.FPDF_ANNOT_CARET)  # a note's icon moves
@@ -128,9 +129,17 @@ def _as_shown(stored: str, runs: list[Run], *, is_covered: bool) -> str:
     return shown if is_covered or (is_legible and not is_as_stored and not is_same) else stored
 
 
-def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> list[Box]:
-    """The boxes of the annotations that may be painted over the text of an open page."""
-    return [box_of(to_page, _rect(annotation)) for annotation, _ in _visible(page, _COVERING)]
+def covering_paints(page: c.FPDF_PAGE, to_page: Matrix) -> list[Paint]:
+    """The annotations that may be painted over the text of an open page."""
+    return [
+        Paint("scribble" if kind == c.FPDF_ANNOT_INK else "area", box_of(to_page, _rect(annotation)))
+        for annotation, kind in _visible(page, _COVERING)
+    ]
+
+
+def has_fields(page: c.FPDF_PAGE) -> bool:
+    """Whether an open page shows a form field."""
+    return bool(list(_visible(page, (c.FPDF_ANNOT_WIDGET,))))
 
 
 def _entries(structure: pikepdf.Pdf | None, number: int, position: int) -> dict[str, Any]:
@@ -179,7 +188,8 @@ def _visible(page: c.FPDF_PAGE, kinds: Container[int]) -> Iterator[tuple[c.FPDF_
         if annotation := c.FPDFPage_GetAnnot(page, i):
             try:
                 kind = c.FPDFAnnot_GetSubtype(annotation)
-                if kind in kinds and (kind == c.FPDF_ANNOT_REDACT or not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN):
+                is_hidden = kind != c.FPDF_ANNOT_REDACT and c.FPDFAnnot_GetFlags(annotation) & HIDDEN_FLAGS
+                if kind in kinds and not is_hidden:
                     yield annotation, kind
             finally:
                 c.FPDFPage_CloseAnnot(annotation)

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.readers.invisible import WHITE
-from agendaparse.readers.pdf.suspects import MAX_COMPARISONS, middle_of
-from agendaparse.readers.pdf.visibility import along
+from agendaparse.readers.pdf.suspects import MAX_COMPARISONS, along, middle_of
 
 MAX_WORD_GAP_EMS = 0.8
 

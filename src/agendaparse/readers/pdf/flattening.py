@@ -1,4 +1,4 @@
-"""A copy of a page in which the annotations are content. PDFium gives the text of content only."""
+"""Turn annotations into content. PDFium gives the text of content only, and draws form fields over all else."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 
 import pypdfium2.raw as c
-from pypdfium2 import PdfDocument, PdfiumError
+from pypdfium2 import PdfDocument, PdfiumError, PdfPage
 
 
 @contextmanager
@@ -18,6 +18,11 @@ def flattened(document: PdfDocument, index: int) -> Iterator[PdfDocument | None]
             document[index].close()  # loading it gives an appearance to the fields that have none
             copy.import_pages(document, [index])
             with closing(copy[0]) as page:
-                page.render(scale=1 / max(page.get_size())).close()  # and this to other annotations
-                is_flat = c.FPDFPage_Flatten(page, c.FLAT_NORMALDISPLAY) == c.FLATTEN_SUCCESS
+                is_flat = flatten(page)
         yield copy if is_flat else None
+
+
+def flatten(page: PdfPage) -> bool:
+    """Turn the annotations of a page into content for the next time that it is loaded. Return whether that worked."""
+    page.render(scale=1 / max(page.get_size())).close()  # which gives an appearance to those that have none
+    return bool(c.FPDFPage_Flatten(page, c.FLAT_NORMALDISPLAY) == c.FLATTEN_SUCCESS)

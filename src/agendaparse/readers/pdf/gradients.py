@@ -36,7 +36,7 @@ def colour_gradients(handle: c.FPDF_PAGE, page: Page, shadings: Sequence[Shape],
     shapes = [shape for shape in (*paths, *shadings) if MIN_SIDE_PT <= shape.box.width <= MAX_WIDTH_PT]
     if not 0 < len(shapes) <= MAX_SHAPES:
         return
-    raster = Raster(handle, page, Box.around(shape.box for shape in shapes), annotations=False)
+    raster = Raster(handle, page, None, Box.around(shape.box for shape in shapes), annotations=False)
     for shape in shapes:
         if (colour := _typical_colour(list(raster.rows(shape.box)))) is None:
             continue

@@ -1,50 +1,96 @@
-"""The pixels in which two renderings of a region differ to the eye."""
+"""The pixels of a rendered region that tell what a reader sees: where it differs from another, or has strokes."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from PIL import Image, ImageChops
+from PIL import Image, ImageChops, ImageFilter
 
 from agendaparse.document import Box
 from agendaparse.readers.invisible import MAX_BLACK_CHANNEL, SAME_COLOUR
 from agendaparse.readers.pdf.rendering import Raster
 
+MIN_LEGIBLE_SHARE = 0.5  # of the pixels of letters, between the strokes of a pen
+LETTER_RADIUS_PX = 5
+
 _ONE_BLACK = bytes(max(value, MAX_BLACK_CHANNEL) for value in range(256))
-_NOTICED = [255 * (step > SAME_COLOUR) for step in range(256)]
 
 
 class Mask:
-    """Where a rendering differs from another of the same region."""
+    """Some of the pixels of a rendered region."""
 
-    def __init__(self, shown: Raster, other: Raster, *, only_strokes: bool) -> None:
-        """With `only_strokes`, flat colour in `shown` does not count: a picture that is blank there shows no word."""
-        self._raster = shown
+    def __init__(self, raster: Raster, pixels: Image.Image) -> None:
+        """Take those pixels of a grey picture of the region that are not 0."""
+        self._raster = raster
+        self._pixels = pixels
+
+    @classmethod
+    def of_difference(cls, shown: Raster, other: Raster) -> Mask:
+        """Where two renderings of a region differ to the eye."""
+        return cls(shown, _difference(_picture(shown), _picture(other), SAME_COLOUR))
+
+    @classmethod
+    def of_strokes(cls, shown: Raster, contrast: int) -> Mask:
+        """Where the colour changes from one pixel to the next. A picture that is flat somewhere shows no word there."""
         picture = _picture(shown)
-        self._mask = _difference(picture, _picture(other))
-        if only_strokes:
-            self._mask = ImageChops.darker(self._mask, _difference(picture, ImageChops.offset(picture, 1, 0)))
+        return cls(shown, _difference(picture, ImageChops.offset(picture, 1, 0), contrast))
+
+    @classmethod
+    def of_black(cls, shown: Raster) -> Mask:
+        """Where a rendering is black."""
+        return cls(shown, _picture(shown).convert("L").point(lambda grey: 255 * (grey <= MAX_BLACK_CHANNEL)))
+
+    def __and__(self, other: Mask) -> Mask:
+        """The pixels that are in both."""
+        return Mask(self._raster, ImageChops.darker(self._pixels, other._pixels))
+
+    def without_specks_of(self, whole: Mask) -> Mask:
+        """The mask without the places at which it has too little of some `whole` letters for them to be read."""
+        blur = ImageFilter.BoxBlur(LETTER_RADIUS_PX)
+        needed = whole._pixels.filter(blur).point(lambda amount: amount * MIN_LEGIBLE_SHARE)
+        lacking = ImageChops.subtract(needed, self._pixels.filter(blur))
+        return self & Mask(self._raster, lacking.point(lambda amount: 0 if amount else 255))
 
     def along(self, line: Box, is_sideways: bool) -> Callable[[Box], bool]:
-        """A test of whether a line has a difference along a box. What was not rendered is taken to have one."""
-        left, top, right, bottom = self._raster.nearest_pixels(line)
-        left, top = max(left, 0), max(top, 0)
-        right, bottom = min(right, self._mask.width), min(bottom, self._mask.height)
-        is_rendered = left < right and top < bottom
-        differs = self._mask.crop((left, top, right, bottom)).getprojection()[is_sideways] if is_rendered else []
+        """A test of whether a line has a pixel along a box. What was not rendered is taken to have one."""
+        left, top, piece = self._crop(line)
+        found = piece.getprojection()[is_sideways] if piece else []
 
-        def has_difference(box: Box) -> bool:
+        def has_pixel(box: Box) -> bool:
             x0, y0, x1, y1 = self._raster.nearest_pixels(box)
             start, end = (y0 - top, y1 - top) if is_sideways else (x0 - left, x1 - left)
-            stretch = differs[max(start, 0) : max(end, 0)]
+            stretch = found[max(start, 0) : max(end, 0)]
             return any(stretch) or not stretch
 
-        return has_difference
+        return has_pixel
+
+    def longest_gap(self, line: Box, is_sideways: bool) -> float:
+        """The length of the longest stretch of a line that has no pixel, in points."""
+        _, _, piece = self._crop(line)
+        gaps = bytes(piece.getprojection()[is_sideways] if piece else []).split(b"\1")
+        return max(map(len, gaps)) / self._raster.scale
+
+    def across(self, line: Box, is_sideways: bool, bands: int) -> list[float]:
+        """The pixels in a row, for each of some equal bands that run along a line."""
+        _, _, piece = self._crop(line)
+        if piece is None:
+            return [0.0] * bands
+        shares = piece.resize((bands, 1) if is_sideways else (1, bands), Image.Resampling.BOX).tobytes()
+        return [share / 255 * piece.size[is_sideways] for share in shares]
+
+    def _crop(self, box: Box) -> tuple[int, int, Image.Image | None]:
+        """The left and top, in pixels, of the part of a box that was rendered, and that part if there is one."""
+        left, top, right, bottom = self._raster.nearest_pixels(box)
+        left, top = max(left, 0), max(top, 0)
+        right, bottom = min(right, self._pixels.width), min(bottom, self._pixels.height)
+        return left, top, self._pixels.crop((left, top, right, bottom)) if left < right and top < bottom else None
 
 
 def _picture(raster: Raster) -> Image.Image:
     return Image.frombytes("RGB", (raster.width, raster.height), raster.pixels.translate(_ONE_BLACK), "raw", "BGRX")
 
 
-def _difference(picture: Image.Image, other: Image.Image) -> Image.Image:
-    return ImageChops.difference(picture, other).point(3 * _NOTICED).convert("L")
+def _difference(picture: Image.Image, other: Image.Image, contrast: int) -> Image.Image:
+    """White where any channel differs by more than the contrast, and black elsewhere."""
+    channels = ImageChops.difference(picture, other).point(lambda step: 255 * (step > contrast))
+    return channels.convert("L").point(lambda grey: 255 * (grey > 0))

@@ -114,7 +114,7 @@ class ObjectReader:
         return [Shape("drawing", bounds, fill, stroke, points if outlines else points[:1], mcid)]
 
     def paints(self, handle: int, container: Matrix, shapes: Sequence[Shape]) -> list[Paint]:
-        """Those of a path's `shapes` that can hide text: all that are filled, and the strokes of a thick pen."""
+        """Those of a path's `shapes` that can hide text: all that are filled, a thick pen's, and scribbles."""
         paints = [
             Paint(shape.kind, shape.box, shape.fill, handle)
             for shape in shapes
@@ -124,9 +124,11 @@ class ObjectReader:
             return paints
         bindings.get_stroke_width(handle, self._float_addresses[0])
         width = self._floats[0]
-        if width * hypot(*self.matrix(handle, container)[:2]) <= MAX_RULE_THICKNESS_PT:
-            return []
-        return [Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle)]
+        if width * hypot(*self.matrix(handle, container)[:2]) > MAX_RULE_THICKNESS_PT:
+            paints.append(Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle))
+        if shapes[0].kind == "drawing" and bindings.count_segments(handle) > MAX_CORNERS:
+            paints.append(Paint("scribble", shapes[0].box, shapes[0].stroke, handle))
+        return paints
 
     def _subpaths(self, handle: int, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
         """The parts of a path. Unless the `whole` is needed, it is read only until it turns out to be a drawing."""

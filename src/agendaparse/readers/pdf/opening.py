@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import ctypes
 import sys
-from collections.abc import Iterable, Iterator
-from contextlib import closing, contextmanager, nullcontext, suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from io import BytesIO
 from pathlib import Path
 
@@ -13,9 +13,8 @@ import pikepdf
 import pypdfium2
 import pypdfium2.raw as c
 
-from agendaparse.document import Notice, Page
+from agendaparse.document import Notice
 from agendaparse.errors import DamagedError, EncryptedError
-from agendaparse.readers.pdf.annotations import add_marks
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.source import Source
@@ -89,17 +88,6 @@ def opened(
     finally:
         with working_until(Deadline()), pdfium_lock():  # even after the time limit
             document.close()
-
-
-@contextmanager
-def opened_with_covers(source: Source, password: str | None, numbers: Iterable[int]) -> Iterator[pypdfium2.PdfDocument]:
-    """Open a PDF, and draw what PDFium omits on some pages, so that their pictures hide words marked for redaction."""
-    structure = open_structure(source, password, [])
-    with structure or nullcontext(), opened(source, password, structure, []) as document:
-        for number in numbers:
-            with pdfium_lock(), suppress(pypdfium2.PdfiumError), closing(document[number - 1]) as page:
-                add_marks(page.raw, (1, 0, 0, 1, 0, 0), Page(number, *page.get_size()), structure)
-        yield document
 
 
 def _bytes_or_path(source: Source) -> bytes | Path:

@@ -63,16 +63,20 @@ class Raster:
 
     Attributes:
         region: The region, in points.
+        scale: The pixels in a point.
         width: In pixels, as is `height`.
         pixels: Blue, green, red and an unused byte for each pixel; empty if PDFium cannot allocate them.
     """
 
-    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box, *, annotations: bool = True) -> None:
-        """Render the region."""
+    def __init__(
+        self, handle: c.FPDF_PAGE, page: Page, forms: c.FPDF_FORMHANDLE | None, region: Box, *, annotations: bool
+    ) -> None:
+        """Render the region. Fields are among its `annotations` only if the document has `forms`."""
         self.region = region
+        self._forms = forms if annotations else None
         self._flags = c.FPDF_ANNOT if annotations else 0
-        self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
-        self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
+        self.scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
+        self._page_size = ceil(page.width * self.scale), ceil(page.height * self.scale)
         self._left, self._top, right, bottom = self._in_pixels(region)
         self.width, self.height = right - self._left, bottom - self._top
         self.pixels = self._render(handle)
@@ -89,12 +93,12 @@ class Raster:
     def nearest_pixels(self, box: Box) -> tuple[int, int, int, int]:
         """The edges of a box in pixels of the region. It has at least one."""
         x0, top, x1, bottom = box
-        left, upper = round(x0 * self._scale) - self._left, round(top * self._scale) - self._top
-        right, lower = round(x1 * self._scale) - self._left, round(bottom * self._scale) - self._top
+        left, upper = round(x0 * self.scale) - self._left, round(top * self.scale) - self._top
+        right, lower = round(x1 * self.scale) - self._left, round(bottom * self.scale) - self._top
         return left, upper, max(right, left + 1), max(lower, upper + 1)
 
     def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
-        x0, top, x1, bottom = (edge * self._scale for edge in box)
+        x0, top, x1, bottom = (edge * self.scale for edge in box)
         width, height = self._page_size
         return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
 
@@ -104,7 +108,12 @@ class Raster:
             return b""
         try:
             c.FPDFBitmap_FillRect(bitmap, 0, 0, self.width, self.height, 0xFFFFFFFF)
-            c.FPDF_RenderPageBitmap(bitmap, handle, -self._left, -self._top, *self._page_size, 0, self._flags)
+            placement = (-self._left, -self._top, *self._page_size, 0, self._flags)
+            c.FPDF_RenderPageBitmap(bitmap, handle, *placement)
+            if self._forms:
+                c.FORM_OnAfterLoadPage(handle, self._forms)
+                c.FPDF_FFLDraw(self._forms, bitmap, handle, *placement)
+                c.FORM_OnBeforeClosePage(handle, self._forms)
             return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self.width * self.height)
         finally:
             c.FPDFBitmap_Destroy(bitmap)

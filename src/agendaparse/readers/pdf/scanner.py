@@ -23,7 +23,7 @@ from agendaparse.document import Image, Page, Run, Shape, Style
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
-from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_boxes
+from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_paints
 from agendaparse.readers.pdf.edits import apply_edits
 from agendaparse.readers.pdf.flattening import flattened
 from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
@@ -44,12 +44,12 @@ from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links, without_covered
 from agendaparse.readers.pdf.matrix import Matrix, page_matrix, rounded
 from agendaparse.readers.pdf.objects import ObjectReader, is_thin, marked_content_id
+from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.superscripts import split_superscripts
 from agendaparse.readers.pdf.suspects import Paint, find_suspects
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
-from agendaparse.readers.pdf.visibility import split_by_visibility
 
 BLOCKS = "█■ "  # which may be typed over words to hide them
 MAX_FORM_DEPTH = 8
@@ -161,7 +161,7 @@ class PageScanner:
         mark_unknown_glyphs(characters)
         texts = self._read_objects(page)
         insertions = add_marks(page.handle, to_page, page.result, self._structure)
-        texts = _without_invisible(texts, page)
+        texts = _without_invisible(texts, page, self._forms)
         edges = vertical_edges(page.result.shapes)
         parts: list[Part] = []
         widths = {font.name: widths for font, widths in page.fonts.values()}
@@ -329,16 +329,17 @@ class PageScanner:
         return page.fonts[address]
 
 
-def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:
+def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
-    paints = page.paints + [Paint("area", box) for box in covering_boxes(page.handle, page.to_page)]
+    paints = page.paints + covering_paints(page.handle, page.to_page)
     found = find_suspects([part[0] for part, _ in texts], page.paints_before, paints, page.result)
     if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
         return texts
+    from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
+
     kept = [[text] for text in texts]
-    for at, (visible, invisible) in split_by_visibility(
-        suspects, page.handle, page.result, page.characters, page.to_page
-    ):
+    render = partial(Raster, page.handle, page.result, forms)
+    for at, (visible, invisible) in split_by_visibility(suspects, render, page.characters, page.to_page):
         kept[at] = [(part, texts[at][1]) for part in visible]
         page.result.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

@@ -15,20 +15,24 @@ SIDEWAYS = (90, 270)
 MIDDLE_EMS = 0.18  # on either side of the middle of a line: the band in which its letters are told apart
 MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
+MAX_SCRIBBLES = 100  # a page with more is a map or a plan, whose lines run through its labels
 MAX_COMPARISONS = 500_000  # of paint with text on one page
+
+_COPYING = ("drawing", "picture")
 
 
 class Paint(NamedTuple):
     """Something that is drawn and is large enough to hide text.
 
     Attributes:
-        kind: An `area` fills its box, a `drawing` may not. A gradient counts as a `picture`.
+        kind: An `area` fills its box, a `drawing` may not. A gradient counts as a `picture`. A `scribble` is a
+            line with many turns, between which specks of the text under it may show.
         box: Its bounds.
         colour: Its colour, if it has only one.
         handle: Its page object; 0 for an annotation.
     """
 
-    kind: Literal["area", "drawing", "picture"]
+    kind: Literal["area", "drawing", "scribble", "picture"]
     box: Box
     colour: int | None = None
     handle: int = 0
@@ -39,16 +43,16 @@ class Suspect(NamedTuple):
 
     Attributes:
         position: Its index among the runs.
-        covers: The boxes of what is over it.
+        covers: What is over it.
         copies: The pictures and drawings that may show its words in its stead, as a scan does for its text layer.
-        is_indivisible: Whether only a picture of the whole page is over it, whose words need not line up with its own.
+        is_layer: Whether it may be the text of a scan, whose words need not line up with its own.
         is_overprinted: Whether another suspect is printed on its cover.
     """
 
     position: int
-    covers: list[Box]
+    covers: list[Paint]
     copies: frozenset[int]
-    is_indivisible: bool
+    is_layer: bool
     is_overprinted: bool = False
 
 
@@ -68,14 +72,17 @@ def find_suspects(
     if not any(is_letter(character) for run in texts for character in run.text):
         return []
     places = [paints_before[suspect.position] for suspect in suspects]
-    overprinted = {low for low, high in _crossings(texts, [run.box for run in texts]) if places[low] < places[high]}
+    boxes = list(enumerate(run.box for run in texts))
+    overprinted = {low for low, high in _crossings(texts, boxes) if places[low] < places[high]}
     return [suspect._replace(is_overprinted=at in overprinted) for at, suspect in enumerate(suspects)]
 
 
 def _suspects(
     runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
 ) -> Iterator[Suspect]:
-    crossing = group_pairs(_crossings(runs, [paint.box for paint in paints]))
+    is_map = sum([paint.kind == "scribble" for paint in paints]) > MAX_SCRIBBLES
+    boxes = [(at, paint.box) for at, paint in enumerate(paints) if not (is_map and paint.kind == "scribble")]
+    crossing = group_pairs(_crossings(runs, boxes))
     is_scan = bool(crossing) and (page.mostly_images or 2 * sum([run.hidden for run in runs]) > len(runs))
     for index in sorted({index for index, run in enumerate(runs) if run.style.colour}.union(crossing)):
         run = runs[index]
@@ -83,18 +90,21 @@ def _suspects(
         place = drawn = paints_before[index]
         if not (run.hidden or (order and order[-1] >= drawn) or _may_blend(run, map(paints.__getitem__, order[::-1]))):
             continue
-        if run.hidden:  # a text layer is seen in its scan, whichever of them is drawn first
-            place = next((at + 1 for at in order if paints[at].kind == "picture"), place)
+        pictures = [at for at in order if paints[at].kind == "picture"]
+        if run.hidden and pictures:  # a text layer is seen in its scan, whichever of them is drawn first
+            place = pictures[0] + 1
         over = [paints[at] for at in order if at >= place]
-        is_indivisible = bool(over) and all(_is_picture_of_page(paint, page) for paint in over)
-        if (is_indivisible or not (is_scan and over)) if run.hidden else not (over or any(map(is_letter, run.text))):
+        if run.hidden and not (is_scan and (over or pictures)):
             continue
-        if run.hidden and place <= drawn:  # a picture after both the scan and its layer was pasted on
-            order = [at for at in order if at < drawn]
+        if not (run.hidden or over or any(map(is_letter, run.text))):
+            continue
+        is_layer = run.hidden or any(_is_picture_of_page(paint, page) for paint in over)
+        if run.hidden and place <= drawn:  # a small picture after both the scan and its layer was pasted on
+            order = [at for at in order if at < drawn or _is_picture_of_page(paints[at], page)]
         # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
-        may_be_copied = (is_scan and over) or run.style.colour == WHITE
-        copies = frozenset(paints[at].handle for at in order if may_be_copied and paints[at].kind != "area")
-        yield Suspect(index, [paint.box for paint in over], copies, is_indivisible and bool(copies))
+        may_be_copied = is_layer or (is_scan and over) or run.style.colour == WHITE
+        copies = frozenset(paints[at].handle for at in order if may_be_copied and paints[at].kind in _COPYING)
+        yield Suspect(index, over, copies, is_layer)
 
 
 def is_letter(character: str) -> bool:
@@ -111,7 +121,19 @@ def middle_of(run: Run) -> Box:
     return Box(box.x0, box.mid_y - half, box.x1, box.mid_y + half)
 
 
-def _crossings(runs: Sequence[Run], paints: Sequence[Box]) -> Iterator[tuple[int, int]]:
+def along(run: Run, box: Box) -> Box:
+    """The part of a run's box that lies along another box."""
+    if run.rotation in SIDEWAYS:
+        return Box(run.box.x0, box.top, run.box.x1, box.bottom)
+    return Box(box.x0, run.box.top, box.x1, run.box.bottom)
+
+
+def length_along(run: Run, box: Box) -> float:
+    """The extent of a box in the direction of a run."""
+    return box.height if run.rotation in SIDEWAYS else box.width
+
+
+def _crossings(runs: Sequence[Run], paints: Sequence[tuple[int, Box]]) -> Iterator[tuple[int, int]]:
     """The index of a run and of a paint, for each paint that is on the middle of a run."""
     if not paints:
         return
@@ -122,7 +144,7 @@ def _crossings(runs: Sequence[Run], paints: Sequence[Box]) -> Iterator[tuple[int
     level.sort(key=heights.__getitem__)
     heights = [heights[index] for index in level]
     comparisons = 0
-    for at, paint in enumerate(paints):
+    for at, paint in paints:
         x0, top, x1, bottom = paint
         near = level[bisect_left(heights, top) : bisect_left(heights, bottom)] + sideways
         if (comparisons := comparisons + len(near)) > MAX_COMPARISONS:
@@ -148,10 +170,12 @@ def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
     """Whether any of a run may have the colour of what is `under` it, from the top down."""
     colour = run.style.colour
     for paint in under:
+        if paint.kind == "scribble":
+            continue
         if paint.colour is None:
             return colour == WHITE or paint.box.height <= MAX_BAR_PICTURE_PT
         if is_same_colour(colour, paint.colour):
             return not names_its_fill(run.text, paint.colour)
-        if paint.box.contains(run.box.mid_x, run.box.mid_y):
+        if paint.kind == "area" and paint.box.contains(run.box.mid_x, run.box.mid_y):
             return False
     return is_same_colour(colour, WHITE)

@@ -7,73 +7,110 @@ This one test holds for any cover and any background, whatever its shape, colour
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-import pypdfium2.raw as c
-
-from agendaparse.document import Box, Page, Run
+from agendaparse.document import Box, Run
+from agendaparse.readers.invisible import SAME_COLOUR
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
+from agendaparse.readers.pdf.masks import Mask
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
-from agendaparse.readers.pdf.suspects import SIDEWAYS, Suspect, is_letter, middle_of
+from agendaparse.readers.pdf.scan_text import MIN_BLANK, Scan, surroundings
+from agendaparse.readers.pdf.suspects import SIDEWAYS, Suspect, along, is_letter, length_along, middle_of
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.utils.grouping import group_pairs
 
-if TYPE_CHECKING:
-    from agendaparse.readers.pdf.masks import Mask
-
 MIN_COVERED_LETTERS = 4  # fewer in a long word are under the stroke of a stamp, and the word can be read
-MIN_COPIED_EMS = 1.0  # a shorter blank in a scan may be a space that its text layer does not line up with
 
 Stretches = tuple[list[Part], list[Part]]
 """The visible and the invisible stretches of a part."""
+
+Render = Callable[..., Raster]
+"""Takes a region, and whether to draw `annotations`."""
+
+_Suspected = tuple[Suspect, Part]
 
 _WORD = re.compile(r"(?:[^\W_]|\ufffd)+")
 
 
 def split_by_visibility(
-    suspects: Sequence[tuple[Suspect, Part]], handle: c.FPDF_PAGE, page: Page, characters: TextPage, to_page: Matrix
+    suspects: Sequence[_Suspected], render: Render, characters: TextPage, to_page: Matrix
 ) -> Iterator[tuple[int, Stretches]]:
     """Yield the position and the stretches of each suspect of which something is invisible.
 
     Args:
         suspects: Text that may be invisible.
-        handle: The open page.
-        page: The page as read so far.
-        characters: All its characters.
+        render: Renders a region of its page.
+        characters: All the characters of the page.
         to_page: Transformation from user space to the page as it is read.
     """
-    from agendaparse.readers.pdf.masks import Mask  # slow to import: it loads Pillow
-
-    shown = Raster(handle, page, Box.around(run.box for _, (run, _, _) in suspects))
+    layer = [run for suspect, (run, _, _) in suspects if suspect.is_layer]
+    region = Box.around([*(run.box for _, (run, _, _) in suspects), *map(surroundings, layer)])
+    shown = render(region, annotations=True)
     if not shown.pixels:
         return
+    scan = Scan(shown, layer)
+    suspects = _with_photographs_as_covers(suspects, scan)
     groups = group_pairs(((bool(one.copies), one.is_overprinted), (one, part)) for one, part in suspects)
-    for (is_copied, is_overprinted), group in groups.items():
+    for (_, is_overprinted), group in groups.items():
         removed = group if is_overprinted else suspects  # the text on a cover must not pass for that under it
-        objects = {bindings.character_owner(characters.address, start) for _, (_, _, start) in removed}
-        objects |= {copy for copy, original in characters.originals.items() if original in objects}
-        objects.update(*(suspect.copies for suspect, _ in group))
-        seen = Mask(shown, _render_without(objects - {None}, handle, page, shown.region), only_strokes=is_copied)
+        texts = {bindings.character_owner(characters.address, start) for _, (_, _, start) in removed}
+        texts |= {copy for copy, original in characters.originals.items() if original in texts}
+        seen = _seen_pixels([suspect for suspect, _ in group], texts, shown, render)
         for suspect, part in group:
+            if suspect.copies and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
+                continue
             boxes = dict(_character_boxes(part, characters, to_page))
-            if lost := _lost_characters(suspect, part, boxes, seen):
+            unseen = _unseen_characters(suspect, part, boxes, seen, scan)
+            if lost := _lost_characters(suspect, part, boxes, unseen):
                 yield suspect.position, _split(part, boxes, lost)
 
 
-def _render_without(objects: Collection[int], handle: c.FPDF_PAGE, page: Page, region: Box) -> Raster:
+def _with_photographs_as_covers(suspects: Sequence[_Suspected], scan: Scan) -> list[_Suspected]:
+    """Settle whether each picture over a text layer is a copy of its words, or a cover."""
+    layer = [(suspect, run) for suspect, (run, _, _) in suspects if suspect.is_layer]
+    under = group_pairs((paint.handle, run) for one, run in layer for paint in one.covers if paint.kind == "picture")
+    photographs = {picture for picture, runs in under.items() if not scan.shows_print(runs)}
+    settled = []
+    for suspect, part in suspects:
+        copies = suspect.copies - photographs
+        covers = [paint for paint in suspect.covers if paint.kind != "picture" or paint.handle not in copies]
+        settled.append((suspect._replace(copies=copies, covers=covers), part))
+    return settled
+
+
+def _seen_pixels(group: Sequence[Suspect], texts: set[int], shown: Raster, render: Render) -> Mask:
+    """The pixels that a reader sees of some text objects, or of their copies."""
+    scribbles = {paint.handle for suspect in group for paint in suspect.covers if paint.kind == "scribble"}
+    copies = set[int]().union(*(suspect.copies for suspect in group)) - scribbles
+    render_without = partial(_render_without, render, shown.region)
+    seen = Mask.of_difference(shown, render_without(texts | copies, annotations=True))
+    if scribbles:
+        uncovered = render_without(scribbles, annotations=False)
+        blank = render_without(scribbles | texts | copies, annotations=False)
+        seen = seen.without_specks_of(Mask.of_difference(uncovered, blank))
+    return seen & Mask.of_strokes(shown, SAME_COLOUR) if copies else seen
+
+
+def _render_without(render: Render, region: Box, objects: Collection[int], *, annotations: bool) -> Raster:
     """A region of a page as it would be without some of its objects."""
     try:
-        for address in objects:
+        for address in filter(None, objects):
             bindings.set_active(address, False)
-        return Raster(handle, page, region)
+        return render(region, annotations=annotations)
     finally:
-        for address in objects:
+        for address in filter(None, objects):
             bindings.set_active(address, True)
+
+
+def _has_blank(run: Run, seen: Mask) -> bool:
+    """Whether so much of a run is unseen in one place that a word may be lost."""
+    shortest = min(MIN_BLANK * run.style.size, length_along(run, run.box)) / 2
+    return seen.longest_gap(middle_of(run), run.rotation in SIDEWAYS) >= shortest
 
 
 def _character_boxes(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[tuple[int, Box]]:
@@ -84,17 +121,21 @@ def _character_boxes(part: Part, characters: TextPage, to_page: Matrix) -> Itera
             yield offset, run.box if run.askew else along(run, box_of(to_page, rect))
 
 
-def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen: Mask) -> set[int]:
+def _unseen_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen: Mask, scan: Scan) -> set[int]:
+    """The offsets of the characters of which nothing is seen."""
+    run, raw, _ = part
+    anywhere = seen.along(run.box, run.rotation in SIDEWAYS)
+    in_middle = anywhere if run.askew else seen.along(middle_of(run), run.rotation in SIDEWAYS)
+    unseen = {offset for offset, box in boxes.items() if not (in_middle if is_letter(raw[offset]) else anywhere)(box)}
+    if unseen and suspect.is_layer:  # elsewhere, a text layer may miss the words of its scan
+        covered = {offset for offset in unseen if any(paint.box.overlap(boxes[offset]) for paint in suspect.covers)}
+        unseen &= covered | scan.painted_out(run, boxes)
+    return unseen
+
+
+def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], unseen: set[int]) -> set[int]:
     """The offsets of the words that cannot be read, and of the unseen punctuation around them."""
     run, raw, _ = part
-    is_sideways = run.rotation in SIDEWAYS
-    anywhere = seen.along(run.box, is_sideways)
-    if run.askew or suspect.is_indivisible:
-        return set() if anywhere(run.box) else set(boxes)
-    in_middle = seen.along(middle_of(run), is_sideways)
-    unseen = {offset for offset, box in boxes.items() if not (in_middle if is_letter(raw[offset]) else anywhere)(box)}
-    if run.hidden:  # elsewhere, a text layer may miss the words of its scan
-        unseen = {offset for offset in unseen if any(cover.overlap(boxes[offset]) for cover in suspect.covers)}
     if unseen.issuperset([offset for offset in boxes if is_letter(raw[offset])] or boxes):
         return set(boxes)  # also a sign whose tip sticks out of the cover
     words = [set(range(*word.span())) for word in _WORD.finditer(raw)] if unseen else []
@@ -102,8 +143,7 @@ def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen: 
     lost: set[int] = set()
     for _, group in groupby(boxes, key=(unseen | illegible).__contains__):
         offsets = list(group)
-        box = Box.around(boxes[offset] for offset in offsets)
-        is_short = (box.height if is_sideways else box.width) < MIN_COPIED_EMS * run.style.size
+        is_short = length_along(run, Box.around(boxes[offset] for offset in offsets)) < MIN_BLANK * run.style.size
         if not illegible.isdisjoint(offsets) and not (suspect.copies and is_short):
             lost.update(offsets)
     return lost
@@ -124,10 +164,3 @@ def _split(part: Part, boxes: dict[int, Box], lost: set[int]) -> Stretches:
         stretch = replace(run, text=clean(raw[low:high]), box=Box.around(boxes[offset] for offset in offsets))
         stretches[offsets[0] in lost].append((stretch, raw[low:high], start + low))
     return stretches[False], stretches[True]
-
-
-def along(run: Run, box: Box) -> Box:
-    """The part of a run's box that lies along another box."""
-    if run.rotation in SIDEWAYS:
-        return Box(run.box.x0, box.top, run.box.x1, box.bottom)
-    return Box(box.x0, run.box.top, box.x1, run.box.bottom)

@@ -1,0 +1,47 @@
+"""Open a PDF for pictures of its pages that hide whatever a viewer hides, and whatever is marked for redaction."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import closing, contextmanager, nullcontext, suppress
+
+import pikepdf
+from pypdfium2 import PdfDocument, PdfiumError
+
+from agendaparse.document import Page
+from agendaparse.readers.pdf.annotations import add_marks, has_fields
+from agendaparse.readers.pdf.flattening import flatten
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.pdf.layers import name_hidden_layers
+from agendaparse.readers.pdf.lock import pdfium_lock
+from agendaparse.readers.pdf.opening import open_structure, opened
+from agendaparse.readers.source import Source
+from agendaparse.runtime.interruptions import suppress_failures
+
+
+@contextmanager
+def opened_with_covers(source: Source, password: str | None, numbers: Iterable[int]) -> Iterator[PdfDocument]:
+    """Open a PDF, and draw on some pages the covers that PDFium would omit, or put under a form field."""
+    structure = open_structure(source, password, [])
+    with structure or nullcontext():
+        shown, _ = name_hidden_layers(source, structure)
+        with opened(shown, password, structure, []) as document:
+            with pdfium_lock(), suppress(PdfiumError):
+                document.init_forms()
+            for number in numbers:
+                if _may_have_annotations(structure, number):
+                    _draw_covers(document, structure, number)
+            yield document
+
+
+def _may_have_annotations(structure: pikepdf.Pdf | None, number: int) -> bool:
+    with suppress_failures(*STRUCTURE_ERRORS):
+        return structure is None or "/Annots" in structure.pages[number - 1]
+    return True
+
+
+def _draw_covers(document: PdfDocument, structure: pikepdf.Pdf | None, number: int) -> None:
+    with pdfium_lock(), suppress(PdfiumError), closing(document[number - 1]) as page:
+        add_marks(page.raw, (1, 0, 0, 1, 0, 0), Page(number, *page.get_size()), structure)
+        if has_fields(page.raw):
+            flatten(page)
