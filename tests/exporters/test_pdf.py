@@ -13,7 +13,6 @@ from pikepdf import Dictionary, Name
 from agendaparse import EncryptedError, SourceError, UsageError, parse, save_pdf
 from agendaparse.exporters.pdf import file_names
 from agendaparse.exporters.pdf_pages import copy_pages
-from agendaparse.readers import read
 from tests.cli.commands import run
 from tests.extractors.drawn_lines import joined, lines
 from tests.readers.pdf.build import pdf_of, text
@@ -198,11 +197,3 @@ def test_form_fields_show_the_same_answers():
         pdf.pages[0].Annots.append(widget)
     pdf.save(original := BytesIO())
     assert picture_of(first_page_of(pdf)) == picture_of(original.getvalue()) != picture_of(pdf_of(""))
-
-
-def test_a_hidden_layer_stays_hidden():
-    pdf = pikepdf.open(BytesIO(pdf_of(f"{text('Shown')} /OC /Draft BDC {text('Unseen', y=600)} EMC")))
-    layer = pdf.make_indirect(Dictionary(Type=Name.OCG, Name="Draft"))
-    pdf.pages[0].Resources.Properties = Dictionary(Draft=layer)
-    pdf.Root.OCProperties = Dictionary(OCGs=[layer], D=Dictionary(OFF=[layer]))
-    assert [run.text for run in read(first_page_of(pdf), ocr=False).pages[0].runs] == ["Shown"]

@@ -36,3 +36,5 @@ def _report(saved: SavedPdf) -> None:
     print_message(f"Saved {saved.path}")
     for page in saved.shared_pages:
         print_message(f"Page {page} is shared with another paper, so {saved.path.name} shows a part of that too.")
+    for page in saved.picture_pages:
+        print_message(f"Page {page} may have hidden or covered words, so it was saved as a picture.")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from io import BytesIO
 from itertools import groupby
@@ -18,6 +18,7 @@ from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import is_stream, writing_output
 from agendaparse.exporters.pdf_pages import copy_pages
+from agendaparse.exporters.pdf_pictures import replace_by_pictures
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, ItemPapers, Section
 from agendaparse.models.displayed import Displayed
@@ -28,6 +29,7 @@ from agendaparse.readers.pdf.opening import open_structure, reason_of
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.paths import expand_home
 
 MAX_NAME_CHARS: Final = 60  # at four bytes each, they still fit in a file name
@@ -45,11 +47,13 @@ class SavedPdf(Displayed):
         path: The new file.
         pages: The PDF pages of the original that it has, from 1.
         shared_pages: Those of them that also show a part of another paper.
+        picture_pages: Those of them that were saved as pictures, because they hold more than they show.
     """
 
     path: Path
     pages: tuple[int, ...]
     shared_pages: tuple[int, ...]
+    picture_pages: tuple[int, ...] = ()
 
 
 @checks_types("source")
@@ -62,7 +66,7 @@ def save_pdf(
     password: str | None = None,
     overwrite: bool = False,
 ) -> SavedPdf:
-    """Save the pages of a section, or of an item's papers, as one PDF that holds nothing of the other pages.
+    """Save the pages of a section, or of an item's papers, as one PDF that holds nothing hidden and no other page.
 
     Args:
         source: The PDF or e-mail that was parsed, or the files of a merged pack.
@@ -119,9 +123,16 @@ def save_each(
     for path in targets:
         _check_target(path, sources, overwrite=overwrite)
     by_hash = {paper.sha256: paper for source in sources for paper in papers_in(source)}
-    needed = {file_of(section) for sections in targets.values() for section in sections}
+    needed = group_pairs((file_of(section), section) for sections in targets.values() for section in sections)
     with ExitStack() as stack:
-        originals = {name: stack.enter_context(_open(_source_of(name, pack, by_hash), password)) for name in needed}
+        originals: dict[str | None, pikepdf.Pdf] = {}
+        pictures: dict[str | None, set[int]] = {}
+        for name, papers in needed.items():
+            numbers = {number for _, number in _pages_of(papers)}
+            source = _source_of(name, pack, by_hash)
+            originals[name] = stack.enter_context(_open(source, password))
+            with _reporting_damage():
+                pictures[name] = replace_by_pictures(originals[name], source, password, numbers)
         for path, sections in targets.items():
             pages = _pages_of(sections)
             content = _pdf_of(pages, originals)
@@ -129,7 +140,8 @@ def save_each(
                 draft.write_bytes(content)
             others = set(_pages_of(section for section in pack.sections if section not in sections))
             shared = tuple(number for file, number in pages if (file, number) in others)
-            yield SavedPdf(path, tuple(number for _, number in pages), shared)
+            pictured = tuple(number for file, number in pages if number in pictures[file])
+            yield SavedPdf(path, tuple(number for _, number in pages), shared, pictured)
 
 
 def _check_target(path: Path, sources: Sequence[Source], *, overwrite: bool) -> None:
@@ -174,12 +186,17 @@ def _pages_of(sections: Iterable[Section]) -> list[_Page]:
 
 def _pdf_of(pages: Sequence[_Page], originals: Mapping[str | None, pikepdf.Pdf]) -> bytes:
     content = BytesIO()
+    with _reporting_damage(), pikepdf.new() as pdf:
+        for file, run in groupby(pages, lambda page: page[0]):
+            copy_pages(originals[file], [number for _, number in run], pdf)
+        pdf.save(content, min_version=max(original.pdf_version for original in originals.values()))
+    return content.getvalue()
+
+
+@contextmanager
+def _reporting_damage() -> Iterator[None]:
     try:
-        with pikepdf.new() as pdf:
-            for file, run in groupby(pages, lambda page: page[0]):
-                copy_pages(originals[file], [number for _, number in run], pdf)
-            pdf.save(content, min_version=max(original.pdf_version for original in originals.values()))
+        yield
     except STRUCTURE_ERRORS as error:
         reraise_interruption(error)
         raise DamagedError(f"The PDF is too damaged for its pages to be copied: {reason_of(error)}") from error
-    return content.getvalue()

@@ -7,6 +7,8 @@ from typing import Final
 
 from pikepdf import Array, Dictionary, Name, Object, Pdf
 
+from agendaparse.readers.pdf.annotations import HIDDEN_FLAGS
+
 MAX_FIELD_DEPTH: Final = 32  # the parents of a damaged field may form a loop
 
 _ANNOTATION_KEYS: Final = frozenset(
@@ -30,9 +32,12 @@ def child(parent: Object, key: str) -> Object:
 
 
 def annotations_of(page: Object, source: Pdf) -> Iterator[Dictionary]:
-    """Yield standalone copies of a page's annotations. A link is kept only if it leads to a URL."""
+    """Yield standalone copies of a page's visible annotations. A link is kept only if it leads to a URL."""
     for annotation in page.get("/Annots", Array()):
         if not isinstance(annotation, Dictionary) or annotation.get("/Subtype") == Name.Popup:
+            continue
+        flags: object = annotation.get("/F")
+        if isinstance(flags, int) and flags & HIDDEN_FLAGS:
             continue
         copy = only(annotation, _ANNOTATION_KEYS)
         if copy.get("/Subtype") == Name.Widget:

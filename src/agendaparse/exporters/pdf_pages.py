@@ -14,7 +14,6 @@ import pikepdf
 from pikepdf import Array, Dictionary, Name, Object, Pdf, Stream
 
 from agendaparse.exporters.pdf_annotations import annotations_of, child, list_fields, only
-from agendaparse.readers.pdf.layers import layers_off
 
 _PAGE_KEYS: Final = frozenset(
     """/Contents /Resources /Annots /Group /Rotate /UserUnit
@@ -39,7 +38,6 @@ def copy_pages(source: Pdf, numbers: Sequence[int], target: Pdf) -> None:
             page[key] = value
         _prune_resources(page, pruned)
     list_fields(source, target)
-    _hide_layers(source, target)
 
 
 def _prune_resources(page: Object, pruned: set[tuple[int, int]]) -> None:
@@ -98,16 +96,3 @@ def _names_used_by(user: Object) -> Iterator[tuple[str, Name]]:
         for instruction in pikepdf.parse_content_stream(content, " ".join(_RESOURCE_OF_OPERATOR)):
             kind = _RESOURCE_OF_OPERATOR[str(instruction.operator)]
             yield from ((kind, operand) for operand in instruction.operands if isinstance(operand, Name))
-
-
-def _hide_layers(source: Pdf, target: Pdf) -> None:
-    """Keep the layers that are switched off hidden. They lose their names, which may be from other pages."""
-    layers = [target.copy_foreign(layer) for layer in layers_off(source)]
-    if not layers:
-        return
-    if "/OCProperties" not in target.Root:
-        target.Root.OCProperties = Dictionary(OCGs=Array(), D=Dictionary(OFF=Array()))
-    for layer in layers:
-        layer.Name = "Hidden"
-        target.Root.OCProperties.OCGs.append(layer)
-        target.Root.OCProperties.D.OFF.append(layer)

@@ -1,0 +1,149 @@
+"""A saved PDF holds nothing that its pages hide."""
+
+from io import BytesIO
+
+import pikepdf
+import pypdfium2
+import pytest
+from pikepdf import Dictionary, Name
+from PIL import Image, ImageChops, ImageStat
+
+from agendaparse import parse, save_pdf
+from agendaparse.readers import read
+from tests.cli.commands import run
+from tests.readers.pdf.build import pdf_of, text, with_annotations
+from tests.readers.pdf.covers import BOX, LAYER, LINE, NAME, PAGE_PICTURE, SCAN, SENTENCE, WITHOUT_NAME, field
+
+pytestmark = pytest.mark.extended
+
+TITLE = text("Report on the allotments", y=750)
+SCREENSHOT = "q 300 0 0 400 50 250 cm /P Do Q "
+BLACK_BOX = {"Subtype": Name.Square, "Rect": NAME, "IC": [0, 0, 0]}
+
+
+@pytest.fixture
+def save(tmp_path):
+    """Save all of a file, and return the pages that became pictures and the new file."""
+
+    def saved(data, **options):
+        pack = parse(data, ocr=False, **options)
+        result = save_pdf(data, pack.sections, tmp_path / "saved.pdf", pack=pack, **options)
+        return result.picture_pages, result.path.read_bytes()
+
+    return saved
+
+
+def stored_words(data):
+    """All the text that can be copied from a file, whether it is shown or not."""
+    page = pypdfium2.PdfDocument(data)[0]
+    with pikepdf.open(BytesIO(data)) as pdf:
+        values = [str(one.get("/V", "")) for one in pdf.objects if isinstance(one, Dictionary)]
+    return " ".join(" ".join([page.get_textpage().get_text_range(), *values]).split())
+
+
+def picture_of(data):
+    return pypdfium2.PdfDocument(data)[0].render().to_pil().convert("L")
+
+
+def on_hidden_layer(content, **options):
+    with pikepdf.open(BytesIO(pdf_of(f"{TITLE} /OC /Draft BDC {content} EMC", **options))) as pdf:
+        layer = pdf.make_indirect(Dictionary(Type=Name.OCG, Name="Draft"))
+        pdf.pages[0].Resources.Properties = Dictionary(Draft=layer)
+        pdf.Root.OCProperties = Dictionary(OCGs=[layer], D=Dictionary(OFF=[layer]))
+        pdf.save(file := BytesIO())
+    return file.getvalue()
+
+
+HIDING_THE_NAME = {
+    "box": pdf_of(f"{LINE} {BOX} f"),
+    "box on a scan": pdf_of(f"{PAGE_PICTURE} {LAYER} {BOX} f", picture=SCAN),
+    "annotation": with_annotations(pdf_of(LINE), BLACK_BOX),
+    "mark for redaction": with_annotations(pdf_of(LINE), {"Subtype": Name.Redact, "Rect": NAME}),
+    "field as a cover": with_annotations(pdf_of(LINE), field("", None) | {"Rect": NAME, "MK": {"/BG": [0]}}),
+    "cover on a field": with_annotations(pdf_of(""), field(SENTENCE, SENTENCE), BLACK_BOX),
+    "invisible": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", 150, more="3 Tr")),
+    "off the page": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", y=900)),
+}
+
+
+@pytest.mark.parametrize("case", HIDING_THE_NAME)
+def test_hidden_words_are_in_neither_the_text_nor_the_picture(case, save):
+    pictured, saved = save(HIDING_THE_NAME[case])
+    assert (pictured, stored_words(saved)) == ((1,), WITHOUT_NAME)
+    assert ImageStat.Stat(picture_of(saved).crop((152, 93, 183, 101))).stddev[0] < 2
+
+
+@pytest.mark.parametrize("rotate", [0, 90, 180, 270])
+def test_the_picture_looks_like_the_page_and_is_read_like_it(rotate, save):
+    original = pdf_of(f"{TITLE} {LINE} {BOX} f", rotate=rotate)
+    _, saved = save(original)
+    difference = ImageChops.difference(picture_of(original), picture_of(saved))
+    assert ImageStat.Stat(difference).mean[0] < 0.15
+    (page,) = read(saved, ocr=False).pages
+    assert " ".join(run.text.strip() for run in page.runs) == f"Report on the allotments {WITHOUT_NAME}"
+    assert page.runs[0].box == pytest.approx(read(original).pages[0].runs[0].box, abs=1)
+
+
+HIDING_A_PICTURE = {
+    "box on a scan without text": pdf_of(f"{TITLE} {PAGE_PICTURE} {BOX} f", picture=SCAN),
+    "thick line": pdf_of(f"{TITLE} {SCREENSHOT} 12 w 100 400 m 200 400 l S", picture=SCAN),
+    "box with a label": pdf_of(f"{TITLE} {SCREENSHOT} 99 395 80 20 re f 1 g {text('Redacted', y=400)}", picture=SCAN),
+    "picture on it": pdf_of(f"{TITLE} {SCREENSHOT} q 60 0 0 12 99 400 cm /P Do Q", picture=SCAN),
+    "annotation": with_annotations(pdf_of(TITLE + SCREENSHOT, picture=SCAN), BLACK_BOX | {"Rect": [99, 400, 160, 412]}),
+    "cropped by the page": pdf_of(f"{TITLE} q 300 0 0 400 50 -200 cm /P Do Q", picture=SCAN),
+    "hidden layer": on_hidden_layer(SCREENSHOT, picture=SCAN),
+}
+
+
+@pytest.mark.parametrize("case", HIDING_A_PICTURE)
+def test_a_picture_that_is_partly_hidden_is_not_copied(case, save):
+    pictured, saved = save(HIDING_A_PICTURE[case])
+    with pikepdf.open(BytesIO(saved)) as pdf:
+        sizes = [(one.Width, one.Height) for one in pdf.objects if isinstance(one, pikepdf.Stream) and "/Width" in one]
+    assert (pictured, len(sizes)) == ((1,), 1)
+    assert SCAN.size not in sizes
+
+
+def test_a_hidden_layer_stays_hidden(save):
+    _, saved = save(on_hidden_layer(LINE))
+    assert stored_words(saved) == "Report on the allotments"
+
+
+WHITE = Image.new("RGB", (2, 2), "white")
+PROSE = "".join(text(SENTENCE, y=600 - 14 * row) for row in range(6))
+LINK = {"Subtype": Name.Link, "Rect": NAME, "A": Dictionary(S=Name.URI, URI="https://example.org")}
+HIDING_NOTHING = {
+    "typed": pdf_of(LINE),
+    "hidden copy of a stamp": pdf_of(LINE + text("Page 7", y=30) + text("Page 7", y=60, more="3 Tr")),
+    "scan": pdf_of(PAGE_PICTURE + LAYER, picture=SCAN),
+    "framed screenshot": pdf_of(
+        f"{TITLE} q 0.9 g 50 250 300 400 re f Q {SCREENSHOT} 50 250 300 400 re S", picture=SCAN
+    ),
+    "screenshot and a link": with_annotations(pdf_of(LINE + SCREENSHOT, picture=SCAN), LINK),
+    "letterhead": pdf_of(f"{PAGE_PICTURE} q 0.9 g {BOX} f Q {PROSE}", picture=WHITE),
+    "watermark": pdf_of(f"q 90 0 0 90 140 650 cm /P Do Q q 0.9 g {BOX} f Q {LINE}", picture=WHITE),
+    "icon on a shaded cell": pdf_of(f"{LINE} q 20 0 0 20 300 600 cm /P Do Q 305 605 8 8 re f", picture=WHITE),
+}
+
+
+@pytest.mark.parametrize("case", HIDING_NOTHING)
+def test_other_pages_are_copied(case, save):
+    pictured, saved = save(HIDING_NOTHING[case])
+    assert (pictured, picture_of(saved)) == ((), picture_of(HIDING_NOTHING[case]))
+
+
+@pytest.mark.parametrize("flag", [2, 32])
+def test_a_hidden_field_is_not_copied(flag, save):
+    pictured, saved = save(with_annotations(pdf_of(TITLE), field("Quigley", None) | {"F": flag}))
+    assert (pictured, stored_words(saved)) == ((), "Report on the allotments")
+
+
+def test_an_encrypted_file(save):
+    with pikepdf.open(BytesIO(HIDING_THE_NAME["box"])) as pdf:
+        pdf.save(locked := BytesIO(), encryption=pikepdf.Encryption(user="oar", owner="clerk"))
+    assert stored_words(save(locked.getvalue(), password="oar")[1]) == WITHOUT_NAME
+
+
+def test_the_command_names_the_page(tmp_path):
+    (tmp_path / "pack.pdf").write_bytes(HIDING_THE_NAME["box"])
+    assert "saved as a picture" in run("sections", tmp_path / "pack.pdf", "--split", tmp_path / "papers").output
