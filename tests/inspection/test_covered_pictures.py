@@ -44,8 +44,8 @@ def test_a_picture_shows_only_the_words_outside_a_mark(picture, tmp_path):
 def test_a_picture_has_form_fields_over_the_text_and_under_later_covers(picture, tmp_path):
     def drawn(printed, typed):
         cover = field("", None) | {"Rect": [148, 694, 200, 712], "MK": {"/BG": [0]}}
-        filled = field(typed, typed) | {"Rect": [98, 596, 300, 610], "T": "rent"}
-        box = {"Subtype": Name.Square, "Rect": [148, 594, 200, 612], "IC": [0, 0, 0]}
+        filled = field(typed, typed) | {"Rect": [98, 678, 300, 692], "T": "rent"}
+        box = {"Subtype": Name.Square, "Rect": [148, 676, 200, 693], "IC": [0, 0, 0]}
         return picture(open_source(with_annotations(pdf_of(text(printed)), cover, filled, box)), tmp_path)
 
     assert drawn("The tenant Quigley", "The tenant Quigley") == drawn("The tenant Ash", "The tenant Ash")
