@@ -51,9 +51,10 @@ def field_frame(kind: type | None, records: Sequence[Any], *, brief: bool) -> pd
     if kind is None:
         return frame_of_rows([], {})
     columns, rows = (_OF_CHUNK, list(map(_chunk_row, records))) if kind is TextChunk else field_rows(kind, records)
-    for row in rows if kind in (Meeting, TextChunk) else ():  # the models have these names as printed
-        meeting = context_of_heading(row.get("council"), row.get("committee"), None)
-        row.update(council=meeting.council, committee=meeting.committee)
+    if kind in (Meeting, TextChunk):  # the models have these names as printed
+        for row in rows:
+            meeting = context_of_heading(row.get("council"), row.get("committee"), None)
+            row.update(council=meeting.council, committee=meeting.committee)
     return frame_of_rows(rows, frame_columns(kind, columns, brief=brief))
 
 

@@ -38,7 +38,8 @@ def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
     if not len(rows) or not (names := cited_names(catalogue)):
         return rows["file"]
     files = _other_table(catalogue, "files")
-    cited = pa.array(map(names.get, zip(*files.select(["pack", "source"]).to_pydict().values(), strict=True)), "string")
+    keys = zip(files["pack"].to_pylist(), files["source"].to_pylist(), strict=True)
+    cited = pa.array([names.get(key) for key in keys], "string")
     positions = pc.index_in(rows["pack"], value_set=files["pack"].combine_chunks())
     is_whole_file = pc.equal(rows["file"], files["name"].take(positions))  # and not an attachment
     return pc.coalesce(pc.if_else(is_whole_file, cited.take(positions), None), rows["file"])
