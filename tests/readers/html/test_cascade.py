@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 
 import agendaparse
+from agendaparse.readers.html import cascade
 
 MANY = ", ".join(f"p:not(.other{number})" for number in range(100))
 
@@ -87,6 +90,13 @@ def test_rules_that_do_not_hide(rules):
 @pytest.mark.parametrize("importance", ["", "!important"])
 def test_the_style_of_an_element_beats_a_layer(importance):
     assert is_read(page(f"@layer a {{ span {{ display: none {importance} }} }}", f"display: inline {importance}"))
+
+
+def test_a_long_list_is_not_compiled_for_each_nested_block(monkeypatch):
+    compiled = Mock(wraps=cascade.compile_selector_list)
+    monkeypatch.setattr(cascade, "compile_selector_list", compiled)
+    assert is_read(page(f"{'p,' * 99}p {{ {'@media screen { color: red }' * 100} }}"))
+    assert compiled.call_count <= 200
 
 
 def test_a_layer_beats_an_attribute():

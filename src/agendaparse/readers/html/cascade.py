@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 HIDING = ("none", "hidden", "collapse")
 MAX_NESTED_CHARS = 1000  # of the copies of its parents' selectors in a nested rule, which can double at each level
+MAX_PARENTS = 30  # selectors, each of which is compiled again for each nested block
 MAX_LAYER_DEPTH = 8  # of a name such as "theme.dark"
 
 _SCREENS = frozenset({"", "all", "screen", "only screen"})
@@ -50,7 +51,7 @@ class _Scope(NamedTuple):
 
     def affordable(self, copies: int) -> _Scope:
         """This scope, or that of any element if its selectors are too long to be copied so often."""
-        is_short = copies * sum(map(len, self.selectors)) <= MAX_NESTED_CHARS
+        is_short = len(self.selectors) <= MAX_PARENTS and copies * sum(map(len, self.selectors)) <= MAX_NESTED_CHARS
         return self if is_short else _Scope(("*",), self.layer, is_certain=False)
 
     def within(self, selectors: list[str]) -> _Scope:
