@@ -8,6 +8,7 @@ import zipfile
 import pytest
 
 import agendaparse
+from agendaparse.readers import read
 from tests.readers.word.build import STYLES, docx, p, packed, row, table
 from tests.readers.word.fragments import text_run
 from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
@@ -73,6 +74,9 @@ HIDDEN = {
     "navy on the fill of a box's style": file_of(box("", NAVY, STYLED.format(1))),
     "clear box on a blank page": file_of(box(NO_FILL)),
     "box whose style has no fill": file_of(box("", style=STYLED.format(0))),
+    "box in the system's white": file_of(box('<a:solidFill><a:sysClr val="window" lastClr="FFFFFF"/></a:solidFill>')),
+    "line behind": file_of(p(floating(shape(outline="line"), PLACE, behind=1)) + name()),
+    "no page colour to display": on_page("", "FFFFFF"),
     "old box": file_of(old_box("")),
     "navy on an old navy box": file_of(old_box(f'fillcolor="#{NAVY} [1604]"', NAVY)),
     "old clear box": file_of(old_box('filled="f" fillcolor="black"')),
@@ -109,6 +113,9 @@ SEEN = {
     "shape behind": file_of(p(floating(shape(), (0, 0, 200, 80), behind=1)) + name()),
     "old shape behind": file_of(p(old_shape((0, 0, 200, 80), 'fillcolor="black"', style="z-index:-1")) + name()),
     "banner in front of a header": file_of(name(), header=p(floating(shape(), (0, 0, 400, 200)))),
+    "old banner in front of a header": file_of(name(), header=p(old_shape((0, 0, 400, 200), 'fillcolor="black"'))),
+    "header on a shape of the body": file_of(p(floating(shape(), (0, -90, 400, 90), behind=1)), header=name()),
+    "box whose fill names no colour": file_of(box("<a:solidFill/>")),
     "header row": styled_table((0, 1), "firstRow", HEADED),
     "header row by name": styled_table((0, 1), "firstRow", 'w:firstRow="1"'),
     "header row by default": styled_table((0, 1), "firstRow", ""),
@@ -135,3 +142,8 @@ def test_text_on_its_background(case):
     assert "paid no rent" in pack.to_markdown()
     assert ("Quigley" in pack.to_json()) == (case in SEEN)
     assert any(one.code == "invisible-text-removed" for one in pack.diagnostics) == (case in HIDDEN)
+
+
+def test_an_icon_has_no_size_of_type():
+    icon = inline(shape(), 10, 10).replace("<w:r>", '<w:r><w:rPr><w:sz w:val="2"/></w:rPr>')
+    assert len(read(file_of(p(icon))).pages[0].shapes) == 1

@@ -14,9 +14,9 @@ from tests.readers.word.fragments import text_run
 from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
 
 
-def bitmap(mode: str, colour: tuple[int, ...], kind: str = "PNG") -> bytes:
+def bitmap(mode: str, colour: tuple[int, ...], kind: str = "PNG", **options: object) -> bytes:
     out = io.BytesIO()
-    Image.new(mode, (40, 10), colour).save(out, kind)
+    Image.new(mode, (40, 10), colour).save(out, kind, **options)
     return out.getvalue()
 
 
@@ -24,6 +24,7 @@ PICTURES = {
     "photo.jpg": bitmap("RGB", (90, 90, 200), "JPEG"),
     "capture.png": bitmap("RGBA", (0, 0, 0, 255)),
     "clear.png": bitmap("RGBA", (0, 0, 0, 0)),
+    "keyed.png": bitmap("RGB", (0, 0, 0), transparency=(0, 0, 0)),
     "broken.png": b"\x89PNG",
 }
 SECTION = '<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:left="1440" w:right="1440" w:top="1440"/></w:sectPr>'
@@ -34,6 +35,7 @@ NEXT_NAME = (65, 13, 42, 13)
 BAR = floating(shape(), NAME)
 PHOTO = inline(picture("photo.jpg"), 200, 100)
 PROSE = "The committee heard that the roof of the hall has leaked since the storm in March, and asked for quotes. "
+FADED_FILL = '<a:blipFill><a:blip r:embed="photo.jpg"><a:alphaModFix amt="30000"/></a:blip></a:blipFill>'
 LABEL = p("Redacted")
 
 
@@ -65,6 +67,7 @@ COVERED = {
     "photograph": over(floating(picture("photo.jpg"), NAME)),
     "screenshot": over(floating(picture("capture.png"), NAME)),
     "old bar": over(old_shape(NAME, 'fillcolor="black [3213]"')),
+    "old text box": over(old_shape(NAME, 'type="#_x0000_t202"', kind="shape")),
     "old picture": over(old_shape(NAME, 'type="#_x0000_t75"', '<v:imagedata r:id="photo.jpg"/>', kind="shape")),
 }
 SEEN = {
@@ -104,6 +107,13 @@ SEEN = {
     "faded picture": over(floating(picture("photo.jpg", '<a:alphaModFix amt="30000"/>'), NAME)),
     "linked picture": over(floating(picture("photo.jpg").replace("r:embed", "r:link"), NAME)),
     "damaged picture": over(floating(picture("broken.png"), NAME)),
+    "picture with a transparent colour": over(floating(picture("keyed.png"), NAME)),
+    "shape filled with a picture": over(floating(shape(FADED_FILL), NAME)),
+    "logo at the end of the words": p(floating(picture("photo.jpg"), (100, 0, 90, 13)) + WORDS),
+    "bar in the right margin": over(floating(shape(), (137, 0, 42, 13), origin="rightMargin paragraph")),
+    "hidden bar": over(BAR.replace("<w:r>", "<w:r><w:rPr><w:vanish/></w:rPr>")),
+    "old bar in the line": over(old_shape(NAME, style="position:static")),
+    "old keyed picture": over(old_shape(NAME, "", '<v:imagedata r:id="photo.jpg" chromakey="#5a5ac8"/>', kind="shape")),
     "old frame": over(old_shape(NAME, 'filled="f"')),
     "old tint": over(old_shape(NAME, 'fillcolor="yellow"', '<v:fill opacity=".3"/>')),
     "old shape behind": over(old_shape(NAME, style="z-index:-1")),

@@ -53,8 +53,7 @@ class Backgrounds:
             return UNKNOWN if fill is None and not self._is_blank else fill  # a clear box may lie on anything
         own = holder.iterchildren(f"{W}tcPr", f"{W}tblPrEx", f"{W}tblPr")
         shading = next((shading for properties in own for shading in properties.iterfind(f"{W}shd")), None)
-        table = next(holder.iterancestors(f"{W}tbl"), None)
-        if shading is None and holder.tag == f"{W}tc" and table is not None:
+        if shading is None and (table := next(holder.iterancestors(f"{W}tbl"), None)) is not None:
             if table not in self._tables:
                 styles = self._styles.chain(child_value(table.find(f"{W}tblPr"), "tblStyle"))
                 self._tables[table] = dict(style_shadings(table, styles))
