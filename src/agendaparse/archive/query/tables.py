@@ -29,6 +29,7 @@ from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files
 from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
+from agendaparse.archive.query.withdrawn_words import TABLES_THAT_QUOTE, without_withdrawn_words
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
@@ -337,6 +338,9 @@ class Tables(ArchiveResult):
         readers["agenda_applications"] = replace(with_copies["agenda_applications"], compute=listed)
         persons = TableReader("persons", self.catalogue)
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
+        for name in TABLES_THAT_QUOTE if self.withdrawn else ():
+            cleaned = cache(partial(without_withdrawn_words, readers[name], self.withdrawn))
+            readers[name] = replace(readers[name], compute=cleaned)
         whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
         readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS) if self._known}
@@ -345,7 +349,7 @@ class Tables(ArchiveResult):
 
     @cached_property
     def withdrawn(self) -> set[str]:
-        """The packs that a later edition was saved over. Only the `all_` tables have their records."""
+        """The packs that were saved over or redacted. Only the `all_` tables have their records."""
         return withdrawn_packs(lambda name: TableReader(name, self.catalogue))
 
     @cached_property
