@@ -77,7 +77,7 @@ class StoredPapers:
 
     @cached_property
     def _rows(self) -> dict[str, Row]:
-        return {row["pack"]: row for row in rows_in(self._catalogue, "files", "json", *COMPARED_COLUMNS) if row["json"]}
+        return {row["pack"]: row for row in rows_in(self._catalogue, "files", *COMPARED_COLUMNS) if row["json"]}
 
     def _row(self, pack: AgendaPack) -> Row:
         """The row of a paper in `files`, or the one that it would have if its run had not been killed."""

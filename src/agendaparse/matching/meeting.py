@@ -70,9 +70,14 @@ def _match_minutes(editions: Sequence[Edition], items: ItemList, found: _Matches
 
 
 def _published_in_order(files: Sequence[MeetingFile], agendas: Sequence[Edition]) -> list[MeetingFile]:
-    """The files that were published for the meeting: the agendas, then the others by name."""
+    """The files that were published for the meeting: the agendas, then the others by name.
+
+    One that another has replaced comes last, so that it gives no item its title.
+    """
     others = [file for file in files if file.published and not file.pack.agenda]
-    others.sort(key=lambda file: (file.name, file.pack.source.sha256))
+    later = [Edition(file) for file in others if file.replaces or file.redaction_level]
+    replaced = {file for file in others for edition in later if edition.replaces(Edition(file))}
+    others.sort(key=lambda file: (file in replaced, file.name, file.pack.source.sha256))
     return [agenda.file for agenda in agendas] + others
 
 

@@ -121,6 +121,19 @@ def test_a_correction_is_kept_or_warned_of(tmp_path):
     assert (files_in_conflict(catalogue), count_replaced(catalogue)) == (((), ("a.md", "a.md")), 2)
 
 
+@pytest.mark.parametrize(("reports", "kept"), [(["Pier"], "sold"), (["Pier", "Quay", "Dock"], "lent")])
+def test_a_correction_does_not_keep_a_pack_from_which_a_report_was_taken_out(tmp_path, reports, kept):
+    def pack(*titles):
+        return "\n---\n\n".join([agenda("Pier", "Quay"), *(report(title, f"{title} be sold") for title in titles)])
+
+    path, read = "reports[0].recommendations[0].text", "That Pier be sold."
+    change = Change(action="correct", path=path, read=read, value="That Pier be lent.", record={"text": read})
+    add(tmp_path, {"/m/pack.md": correct(parsed(pack("Pier", "Quay")), [change])})
+    add(tmp_path, {"/m/pack.md": pack(*reports)})
+    assert rows_of(tmp_path, "select title from reports") == sorted(reports)
+    assert f"That Pier be {kept}." in rows_of(tmp_path, "select text from recommendations")
+
+
 def test_a_report_beside_its_agenda_needs_no_council(tmp_path):
     add(tmp_path, {"/m/pier.md": paper("Pier Lease")})
     add(tmp_path, {"/m/agenda.md": unnamed(agenda("Pier Lease"))})

@@ -41,12 +41,24 @@ GATES = report(3, "Gates", "The gates are rusty. The warden has sciatica.")
 COUNCIL = "# Ambry Town Council\n"
 LETTER = "Dear Clerk,\n\nThe Gates of 12 Mill Lane are rusty.\n\nThe warden has sciatica.\n\nYours, A. Reed\n"
 UNDATED = MINUTES.replace(" held on 6 May 2031", "") + STAFFING
+FULL = MINUTES + STAFFING
+MARKED = FULL.replace("sciatica", "[redacted]")
+DECIDED = GATES.replace("plan be approved", "plan be approved and leave given for sciatica")
+NEXT = "\nThe next meeting will be held on 3 June 2031.\n"
+
+
+def headed(word, text):
+    """A paper with a word such as "APPROVED" above its second line."""
+    return text.lstrip().replace("\n\n", f"\n\n{word}\n\n", 1)
 
 
 def archive_of(folder, *editions):
+    """Run a batch after each edition is saved. It is the text of "paper.md", or a name and a text."""
     (folder / "papers").mkdir()
     for edition in editions:
-        (folder / "papers" / "paper.md").write_text(edition, "utf8")
+        name, text = ("paper.md", edition) if isinstance(edition, str) else edition
+        (folder / "papers" / name).parent.mkdir(exist_ok=True)
+        (folder / "papers" / name).write_text(text, "utf8")
         agendaparse.run_batch(folder / "papers", folder / "archive", engine=shared_engine(), progress=Progress())
     return agendaparse.open_archive(folder / "archive")
 
@@ -93,6 +105,7 @@ def test_what_was_taken_out_is_served_only_on_request(tmp_path, editions):
         (MINUTES + STAFFING, MINUTES, MINUTES + STAFFING),
         (LETTER, LETTER.replace("12", "14").replace("The warden has sciatica.", "")),
         (LETTER, ""),
+        (MARKED, FULL),
         (f"{MINUTES}The next meeting is on 3 June.\n\n{STAFFING}", MINUTES.replace("6 May", "3 June")),
     ],
     ids=[
@@ -102,6 +115,7 @@ def test_what_was_taken_out_is_served_only_on_request(tmp_path, editions):
         "put back",
         "another house",
         "empty",
+        "over its redacted edition",
         "no new word",
     ],
 )
@@ -109,6 +123,118 @@ def test_a_paper_that_no_edition_replaced_is_still_served(tmp_path, editions):
     with archive_of(tmp_path, *editions) as archive:
         assert archive.search("sciatica")
         assert len(exports_with(b"sciatica", archive, tmp_path)) == 4
+
+
+WITHDRAWN = {
+    "unmarked over approved": (headed("APPROVED", FULL), MINUTES),
+    "draft over approved": (headed("APPROVED", FULL), headed("DRAFT", MARKED)),
+    "reworded over approved": (headed("APPROVED", FULL), FULL.replace("has sciatica", "saw Dr Reed")),
+    "over a revised report": (headed("REVISED", GATES), GATES.replace("sciatica", "[redacted]")),
+    "over a revised pack": (headed("REVISED AGENDA", PACK + GATES), PACK),
+    "beside a third edition": (headed("APPROVED", FULL), ("b.md", headed("REVISED", MINUTES)), MINUTES),
+    "over a later issue": (headed("Published 2 May 2031", FULL), headed("Published 1 May 2031", MARKED)),
+    "without its date": (FULL, MARKED.replace("6 May 2031", "[redacted]")),
+    "with only another date": (FULL + NEXT, MARKED.replace("6 May 2031", "[redacted]") + NEXT),
+    "without its title": (GATES.replace("Gates", "Gates and sciatica"), GATES.replace(" has sciatica", "")),
+    "without its decision": (COUNCIL + DECIDED, COUNCIL + GATES.replace(" has sciatica", "")),
+    "a reworded letter": (LETTER, LETTER.replace("has sciatica", "is unwell")),
+    "a letter with a status": (LETTER, headed("Final", LETTER.replace("sciatica", ""))),
+    "named redacted": (FULL, ("paper-redacted.md", MINUTES)),
+    "named redacted, and first": (("Paper (Redacted).md", MINUTES), headed("APPROVED", FULL)),
+    "named unredacted": (("paper unredacted.md", FULL), MINUTES),
+    "headed redacted": (FULL, ("web.md", headed("REDACTED PUBLIC VERSION", MINUTES))),
+    "marks under another name": (("approved.md", FULL), ("web.md", MARKED)),
+    "marks in another folder": (("web/a.md", MARKED), FULL),
+    "bars": (FULL, ("web.md", FULL.replace("sciatica", "█████"))),
+    "a letter under another name": (LETTER, ("web.md", LETTER.replace("sciatica", "[name removed]"))),
+    "a copy without its date": (FULL, ("web.md", MARKED.replace("6 May 2031", "[redacted]"))),
+    "a copy of a report": (COUNCIL + DECIDED, ("web.md", COUNCIL + DECIDED.replace("sciatica", "[redacted]"))),
+    "a copy of an agenda": (f"{AGENDA}4. The warden's sciatica\n", ("paper redacted.md", AGENDA)),
+    "a copy of a pack": (PACK + GATES, ("web redacted.md", PACK)),
+    "a copy without most of it": (FULL + STAFFING * 9, ("paper redacted.md", MINUTES)),
+    "headed unredacted": (headed("UNREDACTED", FULL), ("web.md", MARKED)),
+    "a copy with a note": (FULL, ("paper redacted.md", MINUTES + "Cut under Schedule 12A.")),
+    "a second download": (FULL, ("copy.md", FULL + "\n"), ("paper redacted.md", MINUTES)),
+    "a draft": (("a.md", headed("DRAFT", FULL.replace("mended", "rebuilt"))), MARKED.replace("deputy", "locum")),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("case", WITHDRAWN)
+def test_only_the_redacted_or_last_saved_edition_is_served(tmp_path, case):
+    with archive_of(tmp_path, *WITHDRAWN[case]) as archive:
+        assert not archive.search("sciatica")
+        assert archive.search("gates")
+        assert exports_with(b"sciatica", archive, tmp_path) == []
+        assert len(exports_with(b"Gates", archive, tmp_path)) == 4
+        served = [name for name in archive.tables if not name.startswith("all_")]
+        assert [name for name in served if "sciatica" in str(archive.tables[name].rows())] == []
+        for (day,) in archive.sql(
+            "select distinct meeting_date from meetings where meeting_key is not null"
+        ).fetchall():
+            assert "sciatica" not in str(archive.meeting(date=day))
+        assert archive.search("sciatica", all_editions=True)
+
+
+KEPT = {
+    "no sign": (LETTER, ("web.md", LETTER.replace("sciatica", ""))),
+    "named not redacted": (LETTER, ("paper not redacted.md", LETTER.replace("sciatica", "")), ("paper.md", LETTER)),
+    "redacted in prose": (LETTER + "It was redacted.", ("web.md", LETTER.replace("sciatica", "redacted"))),
+    "the next meeting, with marks": (FULL, MARKED.replace("6 May", "3 June")),
+    "the next meeting, beside it": (FULL + NEXT, ("web.md", MARKED.replace("6 May", "3 June"))),
+    "another house, with marks": (LETTER, ("web.md", LETTER.replace("12", "14").replace("sciatica", "[redacted]"))),
+    "another recipient": (LETTER, LETTER.replace("Reed", "Teal").replace("sciatica", "")),
+    "rewritten": (LETTER, LETTER.replace("has sciatica", "will paint them soon if it is dry")),
+    "another paper, named redacted": (FULL, ("paper redacted.md", LETTER.replace("sciatica", ""))),
+    "a copy without text": (LETTER, ("paper redacted.md", "[redacted]")),
+    "a second form, with marks": (LETTER, ("web.md", LETTER.replace("has sciatica", "is [redacted]"))),
+    "a redacted draft": (FULL, ("paper draft redacted.md", MINUTES)),
+    "another decision": (FULL, ("web.md", headed("DRAFT", MARKED.replace("hired", "sought")))),
+    "the front sheet of a pack": (PACK + GATES, ("agenda redacted.md", AGENDA)),
+    "a report of a pack": (AGENDA + "4. Sciatica\n" + GATES, ("gates redacted.md", GATES.replace("rusty", "█"))),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("case", KEPT)
+def test_a_redaction_withdraws_no_other_paper(tmp_path, case):
+    with archive_of(tmp_path, *KEPT[case]) as archive:
+        assert archive.search("sciatica")
+        assert not archive.tables.withdrawn
+
+
+NAMED = {
+    "minutes": FULL.replace("Staffing", "Pay of Jo Quoxford")
+    .replace("Elm", "Quoxford")
+    .replace("a deputy", "Quoxford"),
+    "agenda": f"{AGENDA}4. Pay of Jo Quoxford\n",
+    "pack": AGENDA + report(3, "Gates of Jo Quoxford", "They are rusty."),
+    "report": report(3, "Gates of Jo Quoxford", "They are rusty.").replace("Agenda Item 3", "Ambry Town Council"),
+    "numbered report": COUNCIL + report(3, "Gates of Jo Quoxford", "They are rusty."),
+    "undated report": GATES.replace("6 May 2031", "").replace("plan be approved", "of Jo Quoxford be approved"),
+    "appendix": "# Appendix A - Gates of Jo Quoxford\n\n" + LETTER,
+}
+
+
+@pytest.mark.parametrize("name", ["paper.md", "web.md"])
+@pytest.mark.parametrize("case", NAMED)
+def test_no_table_quotes_a_redacted_name(tmp_path, case, name):
+    with archive_of(tmp_path, NAMED[case], (name, NAMED[case].replace("Quoxford", "[redacted]"))) as archive:
+        served = {name: archive.tables[name].rows() for name in archive.tables if not name.startswith("all_")}
+    cells = ((name, *cell) for name, rows in served.items() for row in rows for cell in row.items())
+    assert [cell for cell in cells if "quoxford" in str(cell).lower()] == []
+
+
+def test_the_original_is_served_again_without_its_redacted_copy(tmp_path):
+    archive_of(tmp_path, FULL, ("web.md", MARKED)).close()
+    agendaparse.remove_papers(tmp_path / "archive", "web.md")
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        assert archive.search("sciatica")
+
+
+def test_a_list_of_files_gives_the_redacted_edition(tmp_path):
+    for name, text in {"a.md": headed("APPROVED", FULL), "b.md": MARKED}.items():
+        (tmp_path / name).write_text(text, "utf8")
+    [minutes] = agendaparse.parse([tmp_path / "a.md", tmp_path / "b.md"]).minutes
+    assert "sciatica" not in minutes.model_dump_json()
 
 
 def test_a_removal_takes_the_edition_before_a_redaction_too(tmp_path):

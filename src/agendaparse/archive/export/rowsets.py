@@ -49,7 +49,7 @@ class ArchiveRows:
         return self.archive.tables[table]
 
     def packs(self) -> Iterator[AgendaPack]:
-        """The full results, one pack at a time, without the editions that were saved over."""
+        """The full results, one pack at a time, without the editions that were saved over or redacted."""
         return (pack for pack in self.archive.packs() if pack.source.sha256 not in self.archive.tables.withdrawn)
 
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:

@@ -1,13 +1,14 @@
 """Find the files that repeat another whole file, whether or not their meeting is known.
 
-`matching/copies/files.py` decides for two files. Only those with the same text, name or dated title are loaded.
+`matching/copies/files.py` decides for two files. Only those with the same text, name or dated title are loaded, and
+those that may be the original of a redacted file.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import combinations, pairwise, product
+from itertools import combinations, pairwise, permutations, product
 from typing import Final, NamedTuple
 
 from agendaparse.archive.linking.files import StoredFile
@@ -20,10 +21,12 @@ from agendaparse.matching.copies.files import (
     identity_of,
     is_conversion,
     is_dated,
+    is_original_of,
     main_edition,
     text_hash,
 )
 from agendaparse.matching.copies.records import name_of
+from agendaparse.matching.copies.redactions import REDACTED, redaction_level
 from agendaparse.matching.copies.subjects import name_other_periods
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
@@ -31,8 +34,19 @@ from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_EDITIONS: Final = 12  # that are all compared with each other; of more, each is compared with the next
+MAX_NEIGHBOURS: Final = 100  # files of a meeting or a folder, among which the original of a redacted one is sought
 
-COMPARED_COLUMNS: Final = ("pack", "text_hash", "meeting", "council", "committee", "meeting_date")
+COMPARED_COLUMNS: Final = (
+    "pack",
+    "text_hash",
+    "meeting",
+    "council",
+    "committee",
+    "meeting_date",
+    "name",
+    "redactions",
+    "json",
+)
 
 
 class Repeat(NamedTuple):
@@ -71,13 +85,18 @@ def find_repeated_files(
     load: Callable[[StoredFile], AgendaPack | None],
 ) -> RepeatedFiles:
     """Compare the packs that have changed with all that may repeat them. `linked` has the rows of `files`."""
-    rows = {row["pack"]: row for row in linked if row["text_hash"]}
+    rows = {row["pack"]: row for row in linked if row["json"]}
     locations = group_by((file for file in files if file.row["pack"] in rows), lambda file: file.row["pack"])
     traits = {pack: set(_traits(rows[pack], same)) for pack, same in locations.items()}
+    redactions = list(_possible_redactions(rows, locations))
+    for pair in redactions:
+        for pack in pair:
+            traits[pack].add(pair)
+    originals = group_pairs(redactions)
     found = RepeatedFiles(rows, set(changed))
     for packs in _connected(traits, changed):
         found.compared.update(packs)
-        _Family(found, {pack: locations[pack] for pack in packs}, load).compare()
+        _Family(found, {pack: locations[pack] for pack in packs}, load).compare(originals)
     return found
 
 
@@ -115,9 +134,10 @@ def replacements(files: Mapping[str, StoredFile], kept: Mapping[str, str]) -> di
 
 
 def _traits(row: Row, locations: Sequence[StoredFile]) -> Iterator[Hashable]:
-    """What a file may share with its copies."""
-    yield row["text_hash"]
-    yield from _edition_traits(locations)
+    """What a file may share with its copies, if its text identifies it."""
+    if row["text_hash"]:
+        yield row["text_hash"]
+        yield from _edition_traits(locations)
 
 
 def _edition_traits(locations: Sequence[StoredFile]) -> Iterator[Hashable]:
@@ -127,6 +147,25 @@ def _edition_traits(locations: Sequence[StoredFile]) -> Iterator[Hashable]:
     reports = locations[0].reports
     if len(reports) == 1 and reports[0]["report_date"] and reports[0]["title"]:
         yield name_of(reports[0]["title"]), reports[0]["report_date"]
+
+
+def _possible_redactions(
+    rows: Mapping[str, Row], locations: Mapping[str, Sequence[StoredFile]]
+) -> Iterator[tuple[str, str]]:
+    """Each pack that says that it is redacted, with each of its name, folder or meeting that may be its original."""
+    levels = {pack: redaction_level(rows[pack]["name"], rows[pack]["redactions"]) for pack in locations}
+    if not any(levels.values()):
+        return
+    neighbours = group_pairs(
+        (place, pack)
+        for pack, files in locations.items()
+        for place in {rows[pack]["meeting"], *(file.folder for file in files), *_edition_traits(files)} - {None}
+    )
+    for packs in neighbours.values():
+        is_mixed = len({levels[pack] for pack in packs}) > 1
+        for copy, original in permutations(packs, 2) if is_mixed and len(packs) <= MAX_NEIGHBOURS else ():
+            if levels[copy] > levels[original] and _may_be_for(rows[copy], rows[original]):
+                yield copy, original
 
 
 def _connected(traits: Mapping[str, set[Hashable]], starts: Iterable[str]) -> Iterator[list[str]]:
@@ -161,8 +200,8 @@ class _Family:
         self._files: dict[str, MeetingFile] = {}
         self._repeats: dict[str, Repeat] = {}
 
-    def compare(self) -> None:
-        """Add the copies and the doubtful editions to the result."""
+    def compare(self, originals: Mapping[str, Sequence[str]]) -> None:
+        """Add the copies and the doubtful editions to the result. `originals` has those that a pack may redact."""
         for packs in self._sharing(lambda pack: [self._rows[pack]["text_hash"]]):
             self._hide_same_print(packs)
         for packs in self._sharing(lambda pack: [(file.folder, file.stem) for file in self._locations[pack]]):
@@ -171,6 +210,8 @@ class _Family:
             replaced = replacements(self._parsed, {pack: repeat.kept for pack, repeat in self._repeats.items()})
             for pack in self._loaded(list(replaced)):
                 self._files[pack] = replace(self._files[pack], replaces=replaced[pack])
+        for pack in self._parsed:
+            self._hide_originals(pack, originals.get(pack, ()))
         doubtful: dict[tuple[str, str], Revision] = {}
         for packs in self._sharing(lambda pack: _edition_traits(self._locations[pack])):
             doubtful |= self._hide_old_editions(packs)
@@ -182,7 +223,7 @@ class _Family:
 
     def _sharing(self, traits: Callable[[str], Iterable[Hashable]]) -> list[list[str]]:
         """The groups of several packs that have a trait, and are not yet known to be copies."""
-        kept = filter(self._are_kept, self._parsed)
+        kept = (pack for pack in self._parsed if self._are_kept(pack) and self._rows[pack]["text_hash"])
         groups = group_pairs((trait, pack) for pack in kept for trait in dict.fromkeys(traits(pack)))
         return [packs for packs in groups.values() if len(packs) > 1]
 
@@ -251,6 +292,12 @@ class _Family:
     def _may_be_converted(self, pack: str) -> bool:
         """A saved page or Word file of a known meeting is compared record by record, since it may have more."""
         return self._parsed[pack].row["form"] in ("text", "markdown") or key_of(self._rows[pack]) is None
+
+    def _hide_originals(self, copy: str, packs: Sequence[str]) -> None:
+        for pack in packs:
+            are_loaded = self._are_kept(copy, pack) and self._loaded([copy, pack]) == [copy, pack]
+            if are_loaded and is_original_of(self._files[pack], self._files[copy]):
+                self._repeats[pack] = Repeat(copy, (REDACTED,))
 
     def _hide_old_editions(self, packs: Sequence[str]) -> dict[tuple[str, str], Revision]:
         """Hide the files that a later edition replaces, and return the pairs for which that is uncertain."""

@@ -1,8 +1,9 @@
-"""Choose between the editions of a paper: by what they print, then by which file replaced the other, then by name."""
+"""Choose between the editions of a paper: by which file replaced the other, then by what they print, then by name."""
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -17,6 +18,14 @@ from agendaparse.grammar.meetings.editions import (
     marks_in_name,
 )
 from agendaparse.grammar.text import welsh_words
+from agendaparse.matching.copies.redactions import (
+    count_marks,
+    is_cut_from,
+    is_reissue,
+    names_edition,
+    redaction_level,
+    words_in,
+)
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.navigation import SectionIndex
@@ -27,6 +36,7 @@ OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it 
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MIN_PDF_SHARE = 0.8  # of the text of the fullest edition; a PDF with less may lack an appendix
 LANGUAGE_CHARS = 3000  # of a record, which show its language
+BY_REPLACEMENT = "its file replaced the other"
 BY_FILE_NAME = "the names of the files say so"  # the weakest reason to prefer an edition
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
@@ -59,6 +69,16 @@ class MeetingFile:
     def sections(self) -> SectionIndex:
         """The index that finds the section of each record."""
         return SectionIndex(self.pack)
+
+    @cached_property
+    def redaction_level(self) -> int:
+        """How strongly its name and its text say that it is redacted."""
+        return redaction_level(self.name, count_marks(self.pack))
+
+    @cached_property
+    def words(self) -> Counter[str]:
+        """Its words, without those that a redaction adds."""
+        return words_in("\n".join(section.text for section in self.pack.sections))
 
     @property
     def is_pdf(self) -> bool:
@@ -104,8 +124,21 @@ class Edition:
         return record
 
     def replaces(self, other: Edition) -> bool:
-        """Whether its file was saved over that of another."""
-        return other.file.pack.source.sha256 in self.file.replaces
+        """Whether its file was saved over that of another, or is its redacted copy."""
+        return other.file.pack.source.sha256 in self.file.replaces or self.is_redaction_of(other)
+
+    def is_redaction_of(self, other: Edition) -> bool:
+        """Whether its file is redacted, and has only words of another file, which was not published in its place."""
+        if (
+            self.file.redaction_level <= other.file.redaction_level
+            or self.file.pack.source.sha256 in other.file.replaces
+        ):
+            return False
+        is_draft, of_draft = (min(edition.marks.status, edition.name_marks.status) < 0 for edition in (self, other))
+        new, old = self.file, other.file
+        return (of_draft or not is_draft) and is_cut_from(
+            new.words, old.words, is_named=names_edition(new.name, old.name)
+        )
 
     def is_corrected(self, path: str | None = None) -> bool:
         """Whether a saved correction changed the record, or its part at a path such as "minutes/0/items/3"."""
@@ -177,26 +210,34 @@ def why_preferred(edition: Edition, other: Edition) -> str | None:
 def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
     is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
-    if is_clear:
+    replaced = a.replaces(b), b.replaces(a)
+    if is_clear and not any(replaced):
         yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
-    if a.is_corrected() != b.is_corrected() and a.section and b.section and a.section.text == b.section.text:
+    if a.is_corrected() != b.is_corrected() and _can_keep_correction(a, b):
         yield "it was corrected, and the other prints the same", a.is_corrected(), b.is_corrected()
+    yield BY_REPLACEMENT, *replaced
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
     if is_clear:
         yield "it says that it is revised", a.marks.version, b.marks.version
     if a.file.pack.meeting and b.file.pack.meeting:
         yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
-    yield "its file replaced the other", a.replaces(b), b.replaces(a)
     if not _are_at_odds(a.name_marks, b.name_marks):
         yield BY_FILE_NAME, a.name_marks.status, b.name_marks.status
         yield BY_FILE_NAME, a.name_marks.version, b.name_marks.version
 
 
+def _can_keep_correction(a: Edition, b: Edition) -> bool:
+    """Whether two records print the same, and neither file withdraws words of the other."""
+    if not (a.section and b.section and a.section.text == b.section.text):
+        return False
+    return not any(new.replaces(old) and is_reissue(new.file.words, old.file.words) for new, old in ((a, b), (b, a)))
+
+
 def _standing(edition: Edition, replaced: Container[str]) -> Hashable:
     """All that `_comparisons` reads of an edition, so that many copies are compared once."""
     file = edition.file
-    if file.replaces or file.pack.source.sha256 in replaced or edition.is_corrected():
+    if file.replaces or file.redaction_level or file.pack.source.sha256 in replaced or edition.is_corrected():
         return edition
     front_sheet = file.pack.meeting and file.is_supplement
     return file.for_old_date, front_sheet, edition.marks, edition.name_marks, edition.section and edition.section.text
@@ -213,9 +254,10 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
         return list(editions)
     replaced = {sha256 for edition in editions for sha256 in edition.file.replaces}
     alike = group_by(editions, lambda edition: _standing(edition, replaced)).values()
-    newer: dict[Edition, int] = {}
+    newer: dict[Edition, tuple[bool, int]] = {}
     for same in alike:
-        newer |= dict.fromkeys(same, sum(len(others) for others in alike if why_preferred(others[0], same[0])))
+        reasons = [reason for others in alike if (reason := why_preferred(others[0], same[0])) for _ in others]
+        newer |= dict.fromkeys(same, (BY_REPLACEMENT in reasons, len(reasons)))
     longest = max(len(edition.text) for edition in editions)
     pdfs = {spaced_stem(edition.file.name) for edition in editions if edition.file.is_pdf}
 

@@ -19,7 +19,15 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, opening_lines
-from agendaparse.matching.copies.records import MIN_SAME_TEXT, Copy, changes_between, find_copies, name_of
+from agendaparse.matching.copies.records import (
+    MIN_OVERLAP,
+    MIN_SAME_TEXT,
+    Copy,
+    changes_between,
+    find_copies,
+    name_of,
+)
+from agendaparse.matching.copies.redactions import names_edition
 from agendaparse.matching.copies.subjects import Subject, person_not_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack
@@ -169,6 +177,14 @@ def find_revision(first: MeetingFile, second: MeetingFile, *, in_one_meeting: bo
     is_certain = is_replaced and copy.reason is not None and not other_names
     differences = chain(copy.conflicts, _changes(old, new, ["rag_tables"]), other_names, copy.differs)
     return Revision(old, new, next(differences, "different wording"), is_certain)
+
+
+def is_original_of(file: MeetingFile, copy: MeetingFile) -> bool:
+    """Whether a file is the whole of what a redacted copy was made from, and not a pack that has it as one paper."""
+    if not (file.words and copy.words and main_edition(copy).is_redaction_of(main_edition(file))):
+        return False
+    is_most_of_it = copy.words.total() >= MIN_OVERLAP * file.words.total()
+    return names_edition(copy.name, file.name) or (is_most_of_it and bool(file.pack.agenda) == bool(copy.pack.agenda))
 
 
 def has_records_of(new: MeetingFile, old: MeetingFile) -> bool:

@@ -85,6 +85,7 @@ FILES = define_table(
         ("item_id", TEXT, "The item that it was published under; null for a whole pack, or if uncertain.", "items.id"),
         ITEM_EVIDENCE,
         ("text_hash", TEXT, "SHA-256 of its text without spaces; null for a duplicate, or if it has almost no text."),
+        ("redactions", INTEGER, "Number of marks such as `[redacted]`."),
     ),
     brief="name status reason pages needs_review",
     label="name",

@@ -1,0 +1,65 @@
+"""Recognise a redacted edition: it says that it is one, and has only words of its original."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import Final
+
+from agendaparse.grammar.meetings.editions import name_without_marks
+from agendaparse.matching.titles import spaced_stem
+from agendaparse.models import AgendaPack
+
+REDACTED: Final = "redacted"
+"""The value of `copies.differs` for the original of a redacted edition."""
+MAX_REWORDED: Final = 0.15  # share of an edition's words, if its name or location shows which paper it is
+
+_MARKS: Final = (  # one pattern for all three would be many times slower
+    re.compile(r"\[[^][]{0,40}(?i:redacted|removed|withheld)[^][]{0,40}\]"),
+    re.compile(r"REDACTED(?<!UNREDACTED)"),
+    re.compile("██*"),
+)
+_IN_PLACE_OF_WORDS: Final = re.compile(  # "[name removed]", or the heading "Redacted public version"
+    r"\[[^][\d]*\]|\b(?:redacted|withheld|confidential|exempt|public|version|copy|x{3,})\b", re.IGNORECASE
+)
+_IN_NAME: Final = re.compile(r"(un|no[nt])?[\W_]?redacted", re.IGNORECASE)
+_WORD: Final = re.compile(r"[^\W_]+")
+
+
+def count_marks(pack: AgendaPack) -> int:
+    """Count the marks of a redaction in a file's text. The word in a sentence is no mark."""
+    text = "\n".join(section.text for section in pack.sections)
+    return sum(len(mark.findall(text)) for mark in _MARKS)
+
+
+def redaction_level(name: str | None, marks: int | None) -> int:
+    """Return a number that is higher for a redacted edition than for its original. It is 0 if a file has no sign."""
+    named = _IN_NAME.search(name or "")
+    if named is None:
+        return marks or 0
+    return (marks or 0) + (-1 if named[1] else 1)
+
+
+def names_edition(name: str, original: str) -> bool:
+    """Whether a file's name says that it is the redacted edition of another: "minutes-redacted" and "Minutes"."""
+    is_redacted = redaction_level(name, 0) > redaction_level(original, 0)
+    return is_redacted and name_without_marks(spaced_stem(name)) == name_without_marks(spaced_stem(original))
+
+
+def words_in(text: str) -> Counter[str]:
+    """Count the words of a text, without those that a redaction adds."""
+    return Counter(_WORD.findall(_IN_PLACE_OF_WORDS.sub(" ", text)))
+
+
+def is_cut_from(new: Counter[str], old: Counter[str], *, is_named: bool) -> bool:
+    """Whether a text has only some of another's words. One that `is_named` as its edition may add a note."""
+    if is_named:
+        return bool(new and old - new) and (new - old).total() <= MAX_REWORDED * new.total()
+    return bool(new) and new < old
+
+
+def is_reissue(new: Counter[str], old: Counter[str]) -> bool:
+    """Whether a text lacks words of another, and adds only a status or a few words that are no names or numbers."""
+    added = [word for word in (new - old).elements() if name_without_marks(word)]
+    is_same_subject = all(word.isalpha() and word.islower() for word in added)
+    return bool(new and old - new) and is_same_subject and len(added) <= MAX_REWORDED * new.total()
