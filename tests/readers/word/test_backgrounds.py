@@ -62,6 +62,8 @@ def on_page(background: str, colour: str, settings: str = "<w:displayBackgroundS
     return packed({part: xml.replace("<w:body>", f"{background}<w:body>") for part, xml in parts.items()})
 
 
+OLD_SHAPE = old_shape(PLACE, style="z-index:0").removeprefix("<w:r>").removesuffix("</w:r>")
+OLD_COPY = f'<mc:AlternateContent><mc:Choice Requires=""/><mc:Fallback>{OLD_SHAPE}</mc:Fallback></mc:AlternateContent>'
 COLUMN_BANDS = '<w:tblStyleColBandSize w:val="1"/>'
 HEADED, PLAIN, ALL = 'w:val="0420"', 'w:val="0600"', 'w:val="01E0"'
 PAGE = f'<w:background w:color="{NAVY}"/>'
@@ -79,6 +81,8 @@ HIDDEN = {
     "no page colour to display": on_page("", "FFFFFF"),
     "old box": file_of(old_box("")),
     "navy on an old navy box": file_of(old_box(f'fillcolor="#{NAVY} [1604]"', NAVY)),
+    "old box of LibreOffice": file_of(old_box("", fill='<v:fill type="solid"/>')),
+    "copy of a shape for old readers": file_of(p(f"<w:r>{OLD_COPY}</w:r>") + name()),
     "old clear box": file_of(old_box('filled="f" fillcolor="black"')),
     "old shape in front": file_of(p(old_shape(PLACE, 'fillcolor="black"')) + p() * 6 + name()),
     "frame behind": file_of(p(floating(shape(NO_FILL), PLACE, behind=1)) + name()),
@@ -109,6 +113,7 @@ SEEN = {
     "clear box on a shaded style": file_of(box(NO_FILL) + p("", '<w:pStyle w:val="Banner"/>') * 6),
     "clear box on a header": file_of(box(NO_FILL), header=p("", SHADING)),
     "old navy box": file_of(old_box('fillcolor="navy"')),
+    "old tint": file_of(old_box(f'fillcolor="#{NAVY}"', NAVY, '<v:fill opacity=".2"/>')),
     "old gradient": file_of(old_box("", fill='<v:fill type="gradient" color2="black"/>')),
     "shape behind": file_of(p(floating(shape(), (0, 0, 200, 80), behind=1)) + name()),
     "old shape behind": file_of(p(old_shape((0, 0, 200, 80), 'fillcolor="black"', style="z-index:-1")) + name()),

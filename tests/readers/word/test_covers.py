@@ -115,6 +115,7 @@ SEEN = {
     "old bar in the line": over(old_shape(NAME, style="position:static")),
     "old keyed picture": over(old_shape(NAME, "", '<v:imagedata r:id="photo.jpg" chromakey="#5a5ac8"/>', kind="shape")),
     "old frame": over(old_shape(NAME, 'filled="f"')),
+    "old frame of LibreOffice": over(old_shape(NAME, "", '<v:fill on="false"/>')),
     "old tint": over(old_shape(NAME, 'fillcolor="yellow"', '<v:fill opacity=".3"/>')),
     "old shape behind": over(old_shape(NAME, style="z-index:-1")),
     "old shape that text wraps around": over(old_shape(NAME, "", '<w10:wrap type="topAndBottom"/>')),

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.readers.invisible import UNKNOWN, WHITE
 from agendaparse.readers.word.fills import fill_of
-from agendaparse.readers.word.markup import ON, W, attribute_of, child_value, is_on, parse_number, vml_style
+from agendaparse.readers.word.markup import MC, ON, W, attribute_of, child_value, is_on, parse_number, vml_style
 from agendaparse.readers.word.package import Package
 from agendaparse.readers.word.styles import Styles, backdrop_of, colour
 from agendaparse.readers.word.table_styles import style_shadings
@@ -99,7 +99,8 @@ class Backgrounds:
             is_behind = is_header or anchor.get("behindDoc") in ON
             if is_behind and max(sides, default=0) >= min_size and not self._is_outline(anchor):
                 return True
-        shapes = (shape for picture in root.iter(f"{W}pict") for shape in picture.iterchildren(*_VML_SHAPES))
+        pictures = (one for one in root.iter(f"{W}pict") if one.getparent().tag != f"{MC}Fallback")  # a copy
+        shapes = (shape for picture in pictures for shape in picture.iterchildren(*_VML_SHAPES))
         styles = (vml_style(shape) for shape in shapes if shape.get("type") not in _VML_STROKES)
         depths = (parse_number(style.get("z-index")) or 0 for style in styles if style.get("position") == "absolute")
         return any(is_header or depth <= 0 for depth in depths)

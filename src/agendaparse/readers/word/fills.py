@@ -12,7 +12,6 @@ from agendaparse.readers.word.styles import colour
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-_VML_OFF = ("f", "false")
 _VML_COLOURS = {"white": WHITE, "window": WHITE, "black": 0}
 
 
@@ -33,7 +32,7 @@ def fill_of(shape: Element, theme: Mapping[str, int]) -> int | None:
 def has_opaque_fill(shape: Element) -> bool:
     """Whether a shape is filled with colours through which nothing shows."""
     if shape.tag.startswith(VML):
-        return shape.get("filled") not in _VML_OFF and shape.find(f"{VML}fill[@opacity]") is None
+        return _is_filled(shape) and shape.find(f"{VML}fill[@opacity]") is None
     fill = _fill_element(shape)
     if fill is None or fill.tag == f"{DRAWING}blipFill":
         return False
@@ -48,12 +47,19 @@ def _fill_element(shape: Element) -> Element | None:
 
 
 def _vml_fill(shape: Element) -> int | None:
-    if any(shape.find(VML + path) is not None for path in ("imagedata", "fill[@type]", "fill[@opacity]")):
+    if shape.find(f"{VML}imagedata") is not None:
         return UNKNOWN
-    if shape.get("filled") in _VML_OFF:
+    if not _is_filled(shape):
         return None
+    if not has_opaque_fill(shape) or any(fill.get("type", "solid") != "solid" for fill in shape.iterfind(f"{VML}fill")):
+        return UNKNOWN
     name = shape.get("fillcolor", "white").partition(" ")[0]  # "black [3213]"
     return _known(_VML_COLOURS.get(name, colour(name.removeprefix("#"))))
+
+
+def _is_filled(shape: Element) -> bool:
+    switches = [shape.get("filled"), *(fill.get("on") for fill in shape.iterfind(f"{VML}fill"))]
+    return not any(switch in ("f", "false") for switch in switches)
 
 
 def _known(value: int | None) -> int:
