@@ -8,7 +8,7 @@ from dataclasses import replace
 import pyarrow as pa
 
 from agendaparse import models
-from agendaparse.matching.copies.redactions import count_marks
+from agendaparse.grammar.meetings.redactions import count_marks
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.notices import notice_in
 from agendaparse.matching.papers import appendix_heading
@@ -96,7 +96,7 @@ def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | N
         "meeting_from": context.meeting_from,
         "appendix": appendix_heading(pack),
         "notice": notice_in(pack, name),
-        "redactions": count_marks(pack),
+        "redactions": count_marks(section.text for section in pack.sections),
     }
 
 

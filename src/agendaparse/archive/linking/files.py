@@ -177,7 +177,8 @@ class StoredFile:
 
     def with_result(self, pack: AgendaPack) -> MeetingFile:
         """Return it as `matching/` compares it."""
-        return MeetingFile(pack, self.name, replaces=self.replaces, for_old_date=self.for_old_date)
+        marks = self.row["redactions"]
+        return MeetingFile(pack, self.name, replaces=self.replaces, for_old_date=self.for_old_date, redactions=marks)
 
     @property
     def is_duplicate(self) -> bool:

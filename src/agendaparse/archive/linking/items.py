@@ -162,8 +162,9 @@ def _identity(placed: PlacedFile) -> _Identity:
 def _meeting_file(placed: PlacedFile, pack: AgendaPack) -> MeetingFile:
     file = placed.filed_as or placed.file
     return MeetingFile(
-        pack, file.name, placed.subfolder, placed.published, placed.minutes, file.replaces, file.for_old_date
-    )
+        pack, file.name, placed.subfolder, placed.published, placed.minutes, file.replaces, file.for_old_date,
+        file.row["redactions"],
+    )  # fmt: skip
 
 
 def _link(meeting: Meeting, match: Match) -> ItemLink:

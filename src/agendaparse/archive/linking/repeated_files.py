@@ -12,6 +12,7 @@ from itertools import combinations, pairwise, permutations, product
 from typing import Final, NamedTuple
 
 from agendaparse.archive.linking.files import StoredFile
+from agendaparse.grammar.meetings.redactions import redaction_level
 from agendaparse.matching.copies.editions import MeetingFile, in_order
 from agendaparse.matching.copies.files import (
     Revision,
@@ -26,7 +27,6 @@ from agendaparse.matching.copies.files import (
     text_hash,
 )
 from agendaparse.matching.copies.records import name_of
-from agendaparse.matching.copies.redactions import REDACTED, redaction_level
 from agendaparse.matching.copies.subjects import name_other_periods
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
@@ -297,7 +297,7 @@ class _Family:
         for pack in packs:
             are_loaded = self._are_kept(copy, pack) and self._loaded([copy, pack]) == [copy, pack]
             if are_loaded and is_original_of(self._files[pack], self._files[copy]):
-                self._repeats[pack] = Repeat(copy, (REDACTED,))
+                self._repeats[pack] = Repeat(copy, ("redacted",))
 
     def _hide_old_editions(self, packs: Sequence[str]) -> dict[tuple[str, str], Revision]:
         """Hide the files that a later edition replaces, and return the pairs for which that is uncertain."""

@@ -17,7 +17,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
-from agendaparse.matching.copies.redactions import is_reissue, redaction_level, words_in
+from agendaparse.grammar.meetings.redactions import is_reissue, redaction_level, words_in
 from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by
 

@@ -17,8 +17,7 @@ from agendaparse.grammar.meetings.editions import (
     is_decision_notice,
     marks_in_name,
 )
-from agendaparse.grammar.text import welsh_words
-from agendaparse.matching.copies.redactions import (
+from agendaparse.grammar.meetings.redactions import (
     count_marks,
     is_cut_from,
     is_reissue,
@@ -26,6 +25,7 @@ from agendaparse.matching.copies.redactions import (
     redaction_level,
     words_in,
 )
+from agendaparse.grammar.text import welsh_words
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.navigation import SectionIndex
@@ -55,6 +55,7 @@ class MeetingFile:
         minutes: The indexes in `pack.minutes` of the minutes of this meeting.
         replaces: The hashes of the files that it was saved over.
         for_old_date: Whether it was written for the date that the meeting was moved from.
+        redactions: The number of marks of a redaction in its text, if they were counted before.
     """
 
     pack: AgendaPack
@@ -64,6 +65,7 @@ class MeetingFile:
     minutes: tuple[int, ...] = ()
     replaces: frozenset[str] = frozenset()
     for_old_date: bool = False
+    redactions: int | None = None
 
     @cached_property
     def sections(self) -> SectionIndex:
@@ -73,12 +75,17 @@ class MeetingFile:
     @cached_property
     def redaction_level(self) -> int:
         """How strongly its name and its text say that it is redacted."""
-        return redaction_level(self.name, count_marks(self.pack))
+        texts = (section.text for section in self.pack.sections)
+        return redaction_level(self.name, count_marks(texts) if self.redactions is None else self.redactions)
 
     @cached_property
     def words(self) -> Counter[str]:
         """Its words, without those that a redaction adds."""
         return words_in("\n".join(section.text for section in self.pack.sections))
+
+    def is_named_after(self, original: MeetingFile) -> bool:
+        """Whether its name says that it is the redacted edition of another file."""
+        return names_edition(spaced_stem(self.name), spaced_stem(original.name))
 
     @property
     def is_pdf(self) -> bool:
@@ -136,9 +143,7 @@ class Edition:
             return False
         is_draft, of_draft = (min(edition.marks.status, edition.name_marks.status) < 0 for edition in (self, other))
         new, old = self.file, other.file
-        return (of_draft or not is_draft) and is_cut_from(
-            new.words, old.words, is_named=names_edition(new.name, old.name)
-        )
+        return (of_draft or not is_draft) and is_cut_from(new.words, old.words, is_named=new.is_named_after(old))
 
     def is_corrected(self, path: str | None = None) -> bool:
         """Whether a saved correction changed the record, or its part at a path such as "minutes/0/items/3"."""

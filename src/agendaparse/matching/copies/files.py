@@ -27,7 +27,6 @@ from agendaparse.matching.copies.records import (
     find_copies,
     name_of,
 )
-from agendaparse.matching.copies.redactions import names_edition
 from agendaparse.matching.copies.subjects import Subject, person_not_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack
@@ -184,7 +183,7 @@ def is_original_of(file: MeetingFile, copy: MeetingFile) -> bool:
     if not (file.words and copy.words and main_edition(copy).is_redaction_of(main_edition(file))):
         return False
     is_most_of_it = copy.words.total() >= MIN_OVERLAP * file.words.total()
-    return names_edition(copy.name, file.name) or (is_most_of_it and bool(file.pack.agenda) == bool(copy.pack.agenda))
+    return copy.is_named_after(file) or (is_most_of_it and bool(file.pack.agenda) == bool(copy.pack.agenda))
 
 
 def has_records_of(new: MeetingFile, old: MeetingFile) -> bool:

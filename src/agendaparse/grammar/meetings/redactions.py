@@ -2,33 +2,30 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
+from collections.abc import Iterable
 from typing import Final
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.editions import name_without_marks
-from agendaparse.matching.titles import spaced_stem
-from agendaparse.models import AgendaPack
 
-REDACTED: Final = "redacted"
-"""The value of `copies.differs` for the original of a redacted edition."""
 MAX_REWORDED: Final = 0.15  # share of an edition's words, if its name or location shows which paper it is
 
 _MARKS: Final = (  # one pattern for all three would be many times slower
-    re.compile(r"\[[^][]{0,40}(?i:redacted|removed|withheld)[^][]{0,40}\]"),
-    re.compile(r"REDACTED(?<!UNREDACTED)"),
-    re.compile("██*"),
+    regex.compile(r"\[[^\[\]]{0,40}(?i:redacted|removed|withheld)[^\[\]]{0,40}\]"),
+    regex.compile(r"REDACTED(?<!UNREDACTED)"),
+    regex.compile("██*"),
 )
-_IN_PLACE_OF_WORDS: Final = re.compile(  # "[name removed]", or the heading "Redacted public version"
-    r"\[[^][\d]*\]|\b(?:redacted|withheld|confidential|exempt|public|version|copy|x{3,})\b", re.IGNORECASE
+_IN_PLACE_OF_WORDS: Final = regex.compile(  # "[name removed]", or the heading "Redacted public version"
+    r"\[[^\[\]\d]*\]|\b(?:redacted|withheld|confidential|exempt|public|version|copy|x{3,})\b", regex.IGNORECASE
 )
-_IN_NAME: Final = re.compile(r"(un|no[nt])?[\W_]?redacted", re.IGNORECASE)
-_WORD: Final = re.compile(r"[^\W_]+")
+_IN_NAME: Final = regex.compile(r"(un|no[nt])?[\W_]?redacted", regex.IGNORECASE)
+_WORD: Final = regex.compile(r"[^\W_]+")
 
 
-def count_marks(pack: AgendaPack) -> int:
+def count_marks(texts: Iterable[str]) -> int:
     """Count the marks of a redaction in a file's text. The word in a sentence is no mark."""
-    text = "\n".join(section.text for section in pack.sections)
+    text = "\n".join(texts)
     return sum(len(mark.findall(text)) for mark in _MARKS)
 
 
@@ -41,9 +38,9 @@ def redaction_level(name: str | None, marks: int | None) -> int:
 
 
 def names_edition(name: str, original: str) -> bool:
-    """Whether a file's name says that it is the redacted edition of another: "minutes-redacted" and "Minutes"."""
+    """Whether a file's stem says that it is the redacted edition of another: "minutes redacted" and "Minutes"."""
     is_redacted = redaction_level(name, 0) > redaction_level(original, 0)
-    return is_redacted and name_without_marks(spaced_stem(name)) == name_without_marks(spaced_stem(original))
+    return is_redacted and name_without_marks(name) == name_without_marks(original)
 
 
 def words_in(text: str) -> Counter[str]:
