@@ -27,10 +27,10 @@ def shape(fill: str = BLACK, text: str = "", outline: str = "rect", style: str =
     {style}{box}<wps:bodyPr tIns="0" bIns="0"/></wps:wsp></a:graphicData>"""
 
 
-def picture(name: str, effects: str = "") -> str:
+def picture(name: str) -> str:
     """The content of a drawing."""
     return f"""<a:graphicData uri="{_DRAWING}/picture"><pic:pic xmlns:pic="{_DRAWING}/picture"><pic:blipFill>
-    <a:blip r:embed="{name}">{effects}</a:blip><a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm>
+    <a:blip r:embed="{name}"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm>
     <a:off x="0" y="0"/><a:ext SIZE/></a:xfrm><a:prstGeom prst="rect"/></pic:spPr></pic:pic></a:graphicData>"""
 
 

@@ -1,4 +1,4 @@
-"""A paragraph with words under an opaque shape is left out. Shapes that hide nothing take nothing."""
+"""A paragraph with words under a bar of redaction is left out. No other shape or picture takes any words."""
 
 from __future__ import annotations
 
@@ -8,25 +8,13 @@ import pytest
 from PIL import Image
 
 import agendaparse
+from agendaparse.errors import TooLargeError
 from agendaparse.readers import read
+from agendaparse.readers.word import covers
 from tests.readers.word.build import docx, p, row, table
 from tests.readers.word.fragments import text_run
 from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
 
-
-def bitmap(mode: str, colour: tuple[int, ...], kind: str = "PNG", **options: object) -> bytes:
-    out = io.BytesIO()
-    Image.new(mode, (40, 10), colour).save(out, kind, **options)
-    return out.getvalue()
-
-
-PICTURES = {
-    "photo.jpg": bitmap("RGB", (90, 90, 200), "JPEG"),
-    "capture.png": bitmap("RGBA", (0, 0, 0, 255)),
-    "clear.png": bitmap("RGBA", (0, 0, 0, 0)),
-    "keyed.png": bitmap("RGB", (0, 0, 0), transparency=(0, 0, 0)),
-    "broken.png": b"\x89PNG",
-}
 SECTION = '<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:left="1440" w:right="1440" w:top="1440"/></w:sectPr>'
 OPENING = p("One tenant has paid no rent.")
 WORDS = text_run("The tenant is Quigley")
@@ -35,12 +23,20 @@ NEXT_NAME = (65, 13, 42, 13)
 BAR = floating(shape(), NAME)
 PHOTO = inline(picture("photo.jpg"), 200, 100)
 PROSE = "The committee heard that the roof of the hall has leaked since the storm in March, and asked for quotes. "
-FADED_FILL = '<a:blipFill><a:blip r:embed="photo.jpg"><a:alphaModFix amt="30000"/></a:blip></a:blipFill>'
 LABEL = p("Redacted")
+OLD_LABEL = f"<v:textbox><w:txbxContent>{LABEL}</w:txbxContent></v:textbox>"
+BOX = floating(shape(solid("FFFFFF"), p(WORDS)), (200, 0, 200, 38))
+SYSTEM_BLACK = '<a:solidFill><a:sysClr val="windowText" lastClr="000000"/></a:solidFill>'
+OLD_BLACK = 'fillcolor="black"'
+ROOM = p("", '<w:spacing w:line="1200" w:lineRule="exact"/>')  # 60 points in Word, but one line in our layout
 
 
 def over(drawing: str, properties: str = "") -> str:
     return p(drawing + WORDS, properties)
+
+
+def above(drawing: str) -> str:
+    return p(drawing) + ROOM + p(WORDS)
 
 
 def in_cell(content: str) -> str:
@@ -49,9 +45,10 @@ def in_cell(content: str) -> str:
 
 COVERED = {
     "black bar": over(BAR),
-    "white bar": over(floating(shape(solid("FFFFFF")), NAME)),
+    "bar with an empty text": over(floating(shape(text=p(" ")), NAME)),
+    "bar in the system's black": over(floating(shape(SYSTEM_BLACK), NAME)),
+    "bar in a named black": over(floating(shape('<a:solidFill><a:prstClr val="black"/></a:solidFill>'), NAME)),
     "rounded bar": over(floating(shape(outline="roundRect"), NAME)),
-    "bar that is fully opaque": over(floating(shape(solid("000000", '<a:alpha val="100000"/>')), NAME)),
     "bar from the paragraph above": p(floating(shape(), NEXT_NAME)) + p(WORDS),
     "bar from the paragraph below": p(WORDS) + p(floating(shape(), (65, -13, 42, 13))),
     "bar from the edge of the page": over(floating(shape(), (137, 0, 42, 13), origin="page paragraph")),
@@ -64,20 +61,24 @@ COVERED = {
     "labelled box": p(floating(shape(solid("FFFFFF"), LABEL), (60, 13, 70, 14))) + p(WORDS),
     "labelled box in a cell": in_cell(over(floating(shape(solid("FFFFFF"), LABEL), (60, 0, 70, 14)))),
     "bar beside an icon": p(BAR + WORDS + inline(shape(), 8, 8)),
-    "photograph": over(floating(picture("photo.jpg"), NAME)),
-    "screenshot": over(floating(picture("capture.png"), NAME)),
+    "label in brackets": over(floating(shape(text=p(text_run("[RED") + text_run("ACTED]"))), NAME)),
     "old bar": over(old_shape(NAME, 'fillcolor="black [3213]"')),
-    "old text box": over(old_shape(NAME, 'type="#_x0000_t202"', kind="shape")),
-    "old picture": over(old_shape(NAME, 'type="#_x0000_t75"', '<v:imagedata r:id="photo.jpg"/>', kind="shape")),
+    "old text box": over(old_shape(NAME, 'type="#_x0000_t202"', OLD_LABEL, kind="shape")),
 }
 SEEN = {
     "frame": over(floating(shape(NO_FILL), NAME)),
-    "tint": over(floating(shape(solid("FFFF00", '<a:alpha val="40000"/>')), NAME)),
-    "shape behind": over(floating(shape(solid("FFFF00")), NAME, behind=1)),
+    "tint": over(floating(shape(solid("000000", '<a:alpha val="40000"/>')), NAME)),
+    "shape behind": over(floating(shape(), NAME, behind=1)),
     "shape that text wraps around": over(floating(shape(), NAME, wrap="TopAndBottom")),
     "line": over(floating(shape(outline="line"), NAME)),
     "rule": over(floating(shape(), (0, 10, 200, 1))),
     "tick": over(floating(shape(), (20, 0, 10, 12))),
+    "thick rule": above(floating(shape(), (0, 28, 450, 8))),
+    "shape that is higher than a page": over(floating(shape(), (0, 0, 200, 2000))),
+    "bar that touches the last word": p(floating(shape(), (100, 0, 90, 13)) + WORDS),
+    "bar that is aligned": over(BAR.replace("<wp:posOffset>825500</wp:posOffset>", "<wp:align>right</wp:align>")),
+    "black disc": over(floating(shape(outline="ellipse"), NAME)),
+    "black square": over(floating(shape(), (20, 0, 18, 18))),
     "turned bar": over(floating(shape(turn=90), (-90, 0, 200, 13))),
     "deleted bar": p(f'<w:del w:id="1" w:author="A">{BAR}</w:del>{WORDS}'),
     "bar beside the words": over(floating(shape(), (100, 0, 200, 13))).replace("Quigley", "Quigley."),
@@ -93,40 +94,42 @@ SEEN = {
     "bar below the end of a page": p(floating(shape(), NEXT_NAME) + '<w:r><w:br w:type="page"/></w:r>' + WORDS),
     "bar above the start of a page": p(WORDS)
     + p("<w:r><w:lastRenderedPageBreak/></w:r>" + floating(shape(), (65, -13, 42, 13))),
-    "words of a box": p(floating(shape(solid("FFFFFF"), p(WORDS)), (0, 0, 200, 38))) + p() * 3,
-    "words of a box in a cell": in_cell(p(floating(shape(solid("FFFFFF"), p(WORDS)), (0, 0, 200, 38))) + p() * 3),
+    "words of a box": p(floating(shape(), NEXT_NAME) + BOX) + p() * 3,
+    "words of a box in a cell": in_cell(p(floating(shape(), NEXT_NAME) + BOX) + p() * 3),
     "words of a frame": p(floating(shape(), NEXT_NAME))
     + p(WORDS, '<w:framePr w:w="3000" w:x="6000" w:hAnchor="page"/>'),
-    "tall box": p(floating(shape(solid("FFFFFF"), LABEL), (0, 0, 200, 100)))
-    + p("", '<w:spacing w:line="2000" w:lineRule="exact"/>')
-    + p(WORDS),
-    "signature on a dotted line": p(
-        floating(picture("photo.jpg"), (130, 0, 90, 20)) + WORDS + text_run(" " + "." * 60)
-    ),
-    "transparent picture": over(floating(picture("clear.png"), NAME)),
-    "faded picture": over(floating(picture("photo.jpg", '<a:alphaModFix amt="30000"/>'), NAME)),
-    "linked picture": over(floating(picture("photo.jpg").replace("r:embed", "r:link"), NAME)),
-    "damaged picture": over(floating(picture("broken.png"), NAME)),
-    "picture with a transparent colour": over(floating(picture("keyed.png"), NAME)),
-    "shape filled with a picture": over(floating(shape(FADED_FILL), NAME)),
-    "logo at the end of the words": p(floating(picture("photo.jpg"), (100, 0, 90, 13)) + WORDS),
+    "bar on a dotted line": p(floating(shape(), (130, 0, 90, 13)) + WORDS + text_run(" " + "." * 60)),
+    "label without a fill": over(floating(shape(NO_FILL, LABEL), NAME)),
+    "label on a tint": over(floating(shape(solid("FFFFFF", '<a:alpha val="40000"/>'), LABEL), NAME)),
+    "crest beside a table": p(floating(picture("photo.jpg"), (0, 0, 90, 80)))
+    + table(row(f"<w:tc>{p(WORDS)}</w:tc>"), properties='<w:jc w:val="right"/>', grid=(4000,)),
+    "signature above a name": above(floating(picture("photo.jpg"), (0, 0, 110, 55))),
+    "number of the item": above(floating(shape(solid("FFFFFF"), p("Agenda Item 5")), (0, 20, 100, 24))),
+    "number of the item on black": above(floating(shape(text=p("Agenda Item 5")), (0, 20, 100, 24))),
+    "mark of an edition": above(floating(shape(solid("FFFFFF"), p("Redacted copy")), (0, 20, 100, 24))),
+    "box to fill in": above(floating(shape(solid("FFFFFF")), (0, 20, 100, 24))),
+    "band of colour": above(floating(shape(solid("00B050")), (0, 20, 100, 24))),
+    "old signature": above(old_shape((0, 0, 110, 55), OLD_BLACK, '<v:imagedata r:id="photo.jpg"/>')),
     "bar in the right margin": over(floating(shape(), (137, 0, 42, 13), origin="rightMargin paragraph")),
     "hidden bar": over(BAR.replace("<w:r>", "<w:r><w:rPr><w:vanish/></w:rPr>")),
-    "old bar in the line": over(old_shape(NAME, style="position:static")),
-    "old keyed picture": over(old_shape(NAME, "", '<v:imagedata r:id="photo.jpg" chromakey="#5a5ac8"/>', kind="shape")),
-    "old frame": over(old_shape(NAME, 'filled="f"')),
-    "old frame of LibreOffice": over(old_shape(NAME, "", '<v:fill on="false"/>')),
-    "old tint": over(old_shape(NAME, 'fillcolor="yellow"', '<v:fill opacity=".3"/>')),
-    "old shape behind": over(old_shape(NAME, style="z-index:-1")),
-    "old shape that text wraps around": over(old_shape(NAME, "", '<w10:wrap type="topAndBottom"/>')),
-    "old shape at the right": over(old_shape(NAME, style="mso-position-horizontal:right")),
-    "old turned bar": over(old_shape((-90, 0, 200, 13), style="rotation:90")),
-    "old arrow": over(old_shape(NAME, 'type="#_x0000_t32"', kind="shape")),
+    "old bar in the line": over(old_shape(NAME, OLD_BLACK, style="position:static")),
+    "old frame": over(old_shape(NAME, f'{OLD_BLACK} filled="f"')),
+    "old frame of LibreOffice": over(old_shape(NAME, OLD_BLACK, '<v:fill on="false"/>')),
+    "old tint": over(old_shape(NAME, OLD_BLACK, '<v:fill opacity=".3"/>')),
+    "old shape behind": over(old_shape(NAME, OLD_BLACK, style="z-index:-1")),
+    "old shape that text wraps around": over(old_shape(NAME, OLD_BLACK, '<w10:wrap type="topAndBottom"/>')),
+    "old shape at the right": over(old_shape(NAME, OLD_BLACK, style="mso-position-horizontal:right")),
+    "old turned bar": over(old_shape((-90, 0, 200, 13), OLD_BLACK, style="rotation:90")),
+    "old bar of an absurd size": over(old_shape(NAME, OLD_BLACK, style=f"width:{'9' * 308}in")),
+    "old arrow": over(old_shape(NAME, f'{OLD_BLACK} type="#_x0000_t32"', kind="shape")),
 }
 
 
 def file_of(body: str, **parts: str) -> bytes:
-    return docx(OPENING + p() + body + p() + p("The meeting closed.") + SECTION, parts, files=PICTURES)
+    Image.new("RGB", (40, 10)).save(photo := io.BytesIO(), "JPEG")
+    return docx(
+        OPENING + p() + body + p() + p("The meeting closed.") + SECTION, parts, files={"photo.jpg": photo.getvalue()}
+    )
 
 
 @pytest.mark.parametrize("case", [*COVERED, *SEEN])
@@ -144,6 +147,13 @@ def test_only_the_covered_paragraph_goes():
     assert texts[1:-1] == ["Plot 7 is overgrown and untended.", "Redacted", "Notice was served on him."]
 
 
+def test_a_heap_of_bars_on_the_same_words_is_refused(monkeypatch):
+    monkeypatch.setattr(covers, "MAX_COMPARISONS", 100)
+    read(file_of(over(BAR) * 20))
+    with pytest.raises(TooLargeError, match="beside shapes"):
+        read(file_of(over(BAR * 101)))
+
+
 def test_a_footnote_goes_with_its_covered_paragraph():
     note = f'<w:footnote w:id="2">{p("He lives in Mill Lane.")}</w:footnote>'
     mark = '<w:r><w:footnoteReference w:id="2"/></w:r>'
@@ -151,7 +161,12 @@ def test_a_footnote_goes_with_its_covered_paragraph():
     assert ["Mill Lane" in one for one in found] == [False, True]
 
 
-@pytest.mark.parametrize(("words", "width"), [("", 40), (WORDS, 18)], ids=["bar alone", "disc beside words"])
-def test_a_floating_status_is_still_an_icon(words, width):
-    (page,) = read(file_of(p(floating(shape(solid("FF0000")), (200, 0, width, 18)) + words))).pages
-    assert [one.fill for one in page.shapes] == [0xFF0000]
+@pytest.mark.parametrize(
+    ("words", "fill", "width"),
+    [("", 0, 40), (WORDS, 0, 18), (WORDS, 0xFF0000, 40)],
+    ids=["bar alone", "square beside words", "red bar beside words"],
+)
+def test_a_floating_status_is_still_an_icon(words, fill, width):
+    status = floating(shape(solid(f"{fill:06X}")), (200, 0, width, 18))
+    (page,) = read(file_of(p(status + words))).pages
+    assert [one.fill for one in page.shapes] == [fill]

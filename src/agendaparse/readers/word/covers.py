@@ -1,4 +1,4 @@
-"""Find the paragraphs that lie under an opaque shape.
+"""Find the paragraphs that lie under a bar of redaction.
 
 A shape is placed from the top of its paragraph. Our lines break only roughly where Word's do, so it is not known which
 words it hides, and the whole paragraph counts as covered.
@@ -7,15 +7,15 @@ words it hides, and the whole paragraph counts as covered.
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from agendaparse.document import Box, Tag
-from agendaparse.readers.word.drawings import Cover
 from agendaparse.readers.word.lines import PageStrip, moved_down
+from agendaparse.readers.word.package import ResourceBudget
 from agendaparse.runtime.deadline import checkpoint
 
-MAX_REACH = 850.0  # points; no shape covers more than a page
+MAX_COMPARISONS = 1_000_000  # of a shape with a run, in one file. A bar on a line needs about ten
 MAX_HALF_LINE = 20.0  # points from the middle of a line to a shape that is still on it
 SLACK = 0.15  # of a shape's height, at its top and bottom: the error in where our lines are
 
@@ -27,23 +27,24 @@ class _Words(NamedTuple):
     tag: Tag
 
 
-def covered_tags(strips: Iterable[PageStrip], is_opaque: Callable[[str], bool]) -> Iterator[Tag]:
-    """The structure elements that have words under a cover. `is_opaque` examines a picture."""
+def covered_tags(strips: Iterable[PageStrip], budget: ResourceBudget) -> Iterator[Tag]:
+    """The structure elements that have words under a cover."""
     for covers, words in _stretches(strips):
         words.sort(key=lambda one: one.middle)
-        for box, picture in covers:
+        for box in covers:
             checkpoint()
-            limits = max(box.top, box.bottom - MAX_REACH) - MAX_HALF_LINE, box.bottom + MAX_HALF_LINE
+            limits = box.top - MAX_HALF_LINE, box.bottom + MAX_HALF_LINE
             first, end = (bisect_left(words, limit, key=lambda one: one.middle) for limit in limits)
+            budget.spend(end - first, MAX_COMPARISONS, "runs of text beside shapes")
             under = [one for one in words[first:end] if _hides(box, one)]
             core = box._replace(top=box.top + SLACK * box.height, bottom=box.bottom - SLACK * box.height)
-            if any(_hides(core, one) for one in under) and (picture is None or is_opaque(picture)):
+            if any(_hides(core, one) for one in under):
                 yield from (one.tag for one in under)
 
 
-def _stretches(strips: Iterable[PageStrip]) -> Iterator[tuple[list[Cover], list[_Words]]]:
+def _stretches(strips: Iterable[PageStrip]) -> Iterator[tuple[list[Box], list[_Words]]]:
     """The covers and words of each series of strips whose distances from each other are known."""
-    covers: list[Cover] = []
+    covers: list[Box] = []
     words: list[_Words] = []
     y = 0.0
     has_ended = False
@@ -54,7 +55,7 @@ def _stretches(strips: Iterable[PageStrip]) -> Iterator[tuple[list[Cover], list[
             yield covers, words
             covers, words = [], []
         y += strip.space
-        covers += (cover._replace(box=moved_down(cover.box, y)) for cover in strip.covers)
+        covers += (moved_down(cover, y) for cover in strip.covers)
         for run, tag in zip(strip.runs, strip.tags, strict=True):
             box = moved_down(run.box, y)
             words.append(_Words((box.top + box.bottom) / 2, box, run.text, tag))

@@ -12,7 +12,7 @@ from agendaparse.readers.word.styles import colour
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-_VML_COLOURS = {"white": WHITE, "window": WHITE, "black": 0}
+_NAMES = {"white": WHITE, "window": WHITE, "black": 0}
 
 
 def fill_of(shape: Element, theme: Mapping[str, int]) -> int | None:
@@ -26,17 +26,7 @@ def fill_of(shape: Element, theme: Mapping[str, int]) -> int | None:
     if not is_solid or len(fill) != 1 or len(fill[0]):  # the children of a colour lighten, darken or thin it
         return UNKNOWN
     name = fill[0].get("lastClr") or fill[0].get("val", "")
-    return _known(theme.get(name, colour(name)))
-
-
-def has_opaque_fill(shape: Element) -> bool:
-    """Whether a shape is filled with colours through which nothing shows."""
-    if shape.tag.startswith(VML):
-        return _is_filled(shape) and shape.find(f"{VML}fill[@opacity]") is None
-    fill = _fill_element(shape)
-    if fill is None or fill.tag == f"{DRAWING}blipFill":
-        return False
-    return all(alpha.get("val") in ("100000", "100%") for alpha in fill.iter(f"{DRAWING}alpha"))
+    return theme.get(name, _named(name))
 
 
 def _fill_element(shape: Element) -> Element | None:
@@ -49,18 +39,15 @@ def _fill_element(shape: Element) -> Element | None:
 def _vml_fill(shape: Element) -> int | None:
     if shape.find(f"{VML}imagedata") is not None:
         return UNKNOWN
-    if not _is_filled(shape):
+    details = {name: value.lower() for fill in shape.iterfind(f"{VML}fill") for name, value in fill.items()}
+    if details.get("on", shape.get("filled", "t").lower()) in ("f", "false"):
         return None
-    if not has_opaque_fill(shape) or any(fill.get("type", "solid") != "solid" for fill in shape.iterfind(f"{VML}fill")):
+    if "opacity" in details or details.get("type", "solid") != "solid":
         return UNKNOWN
-    name = shape.get("fillcolor", "white").partition(" ")[0]  # "black [3213]"
-    return _known(_VML_COLOURS.get(name, colour(name.removeprefix("#"))))
+    name = details.get("color", shape.get("fillcolor", "white"))
+    return _named(name.partition(" ")[0].removeprefix("#"))  # "black [3213]"
 
 
-def _is_filled(shape: Element) -> bool:
-    switches = [shape.get("filled"), *(fill.get("on") for fill in shape.iterfind(f"{VML}fill"))]
-    return not any(switch in ("f", "false") for switch in switches)
-
-
-def _known(value: int | None) -> int:
+def _named(name: str) -> int:
+    value = _NAMES.get(name, colour(name))
     return UNKNOWN if value is None else value

@@ -15,7 +15,6 @@ from agendaparse.document import Box, Run, Shape, Tag
 from agendaparse.document.content import ASCENT, DESCENT
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.invisible import WHITE
-from agendaparse.readers.word.drawings import Cover
 from agendaparse.readers.word.runs import LINE, PAGE, TAB, FormattedText
 from agendaparse.readers.word.styles import Formatting, RunFormat
 
@@ -39,7 +38,7 @@ class PageStrip:
     Attributes:
         space: The space above it, which is dropped at the top of a page.
         ends_page: Whether a manual page break follows it.
-        covers: The opaque shapes that are anchored in it.
+        covers: The bars of redaction that are anchored in it.
         floats: Whether it belongs to a text box or frame, which Word prints elsewhere.
         starts_anew: Whether its distance from the strips above is unknown, because of a picture or a new page.
     """
@@ -50,7 +49,7 @@ class PageStrip:
     shapes: list[Shape] = field(default_factory=list)
     space: float = 0.0
     ends_page: bool = False
-    covers: list[Cover] = field(default_factory=list)
+    covers: list[Box] = field(default_factory=list)
     floats: bool = False
     starts_anew: bool = False
 
@@ -60,7 +59,7 @@ class PageStrip:
         self.runs += other.runs
         self.tags += other.tags
         self.shapes += other.shapes
-        self.covers += [cover._replace(box=moved_down(cover.box, y)) for cover in other.covers]
+        self.covers += [moved_down(cover, y) for cover in other.covers]
         self.starts_anew |= other.starts_anew
 
     def remove(self, tags: Container[int]) -> Iterator[str]:

@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.readers.icon_pixels import Outline
-from agendaparse.readers.word.drawings import is_opaque, takes_room
+from agendaparse.readers.word.drawings import takes_room
 from agendaparse.readers.word.embedded import DIAGRAM, from_diagram
 from agendaparse.readers.word.icons import Icon, icon_of, read_picture
 from agendaparse.readers.word.markup import MC, R, W, attribute_of, child_value, children_of, is_on, parse_number
@@ -88,7 +88,6 @@ class RunReader:
     deleted: bool = False
     _fields: list[_Field] = field(default_factory=list)
     _pictures: dict[str, tuple[int | None, Outline]] = field(default_factory=dict)
-    _opaque: dict[str, bool] = field(default_factory=dict)
 
     def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[FormattedText]:
         """Return the spans of a paragraph, including hidden text."""
@@ -173,12 +172,6 @@ class RunReader:
             self.drawings.append(drawing)
         if icon is not None:
             yield FormattedText(ICON, run_format, icon=icon)
-
-    def is_opaque(self, relation: str) -> bool:
-        """Whether a picture hides what is behind it."""
-        if (name := self._target(relation)) not in self._opaque:
-            self._opaque[name] = is_opaque(self.package.content(name) or b"")
-        return self._opaque[name]
 
     def _picture(self, relation: str | None) -> tuple[int | None, Outline]:
         if (name := self._target(relation)) not in self._pictures:

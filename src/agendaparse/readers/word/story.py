@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse import limits
-from agendaparse.document import Tag
+from agendaparse.document import Box, Tag
 from agendaparse.errors import TooLargeError
 from agendaparse.readers.invisible import UNKNOWN, blends_in
 from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.covers import covered_tags
-from agendaparse.readers.word.drawings import Cover, cover_of, takes_room
+from agendaparse.readers.word.drawings import cover_of, takes_room
 from agendaparse.readers.word.lines import PageStrip, moved_down, set_paragraph, top_of
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
@@ -28,7 +28,6 @@ ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
 MAX_SPECK_PT = 1.0  # type of this size prints as a faint line
-MIN_BAR_RATIO = 1.3  # of width to height. A disc or a square shows a status
 TABLE_GAP_PT = 12.0  # between different tables that touch, so that their borders do not make one grid
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
@@ -59,7 +58,7 @@ class Story:
             raise TooLargeError.beyond(self._budget.name, limits.MAX_PARAGRAPHS, "paragraphs")
 
     def strips(self, elements: Iterable[Element], left: float, right: float, tag: Tag) -> Iterator[PageStrip]:
-        """Lay out some elements, line by line and row by row, without the paragraphs that a shape covers.
+        """Lay out some elements, line by line and row by row, without the paragraphs that a bar covers.
 
         Args:
             elements: Paragraphs, tables and other block-level elements.
@@ -72,7 +71,7 @@ class Story:
         """
         strips = list(self._strips(elements, left, right, tag))
         if any(strip.covers for strip in strips):
-            covered = set(map(id, covered_tags(strips, self.runs.is_opaque))) - self._floating
+            covered = set(map(id, covered_tags(strips, self._budget))) - self._floating
             self._budget.invisible += [text for strip in strips for text in strip.remove(covered)]
             self.runs.unseen_notes.update(note for one in covered for note in self._notes.get(one, ()))
         yield from strips
@@ -186,8 +185,8 @@ class Story:
         drawings, self.runs.drawings = self.runs.drawings, []
         if any(map(takes_room, drawings)):
             return PageStrip(starts_anew=True)
-        found = (cover for drawing in drawings if (cover := cover_of(drawing, left)) is not None)
-        covers = [cover._replace(box=moved_down(cover.box, top)) for cover in found]
+        found = (cover_of(drawing, left, self._styles.theme_colours) for drawing in drawings)
+        covers = [moved_down(cover, top) for cover in found if cover is not None]
         return PageStrip(covers=covers, starts_anew=_has(paragraph, f"{W}lastRenderedPageBreak"))
 
     def _spans(self, paragraph: Element, style: str | None, bold: bool) -> list[FormattedText]:
@@ -281,11 +280,11 @@ def _has(element: Element, *tags: str) -> bool:
     return next(element.iterdescendants(*tags), None) is not None
 
 
-def _without_bars(spans: list[FormattedText], covers: Sequence[Cover]) -> list[FormattedText]:
+def _without_bars(spans: list[FormattedText], covers: Sequence[Box]) -> list[FormattedText]:
     """Drop the icons that are bars over a paragraph with words. In the line they would push those words aside."""
     if not any(span.text.strip() for span in spans if not span.icon):
         return spans
-    bars = {(round(box.width), round(box.height)) for box, _ in covers if box.width > MIN_BAR_RATIO * box.height}
+    bars = {(round(box.width), round(box.height)) for box in covers}
     return [span for span in spans if not span.icon or (round(span.icon.width), round(span.icon.height)) not in bars]
 
 
