@@ -36,6 +36,9 @@ HIDING = [
     "@supports (display: grid) { span { display: none } }",
     "@supports (display: grid) and (gap: 1em) { @layer a { p { span { opacity: 0 } } } }",
     "@supports selector(p:not(.a)) { span { display: none } }",
+    "span:is(:not(.a), :not(.b)) { display: none }",
+    "span:not(:open) { display: none }",
+    "span { opacity: 0; @media (prefers-reduced-motion) { transition: none } }",
     f"{MANY} {{ color: black; b {{ color: red }} }} span {{ display: none }}",
 ]
 SHOWING = [
@@ -59,6 +62,12 @@ SHOWING = [
     "@supports (display: grid) and (not (gap: 1em)) { span { display: none } }",
     "@supports (-ms-ime-align: auto) { span { display: none } }",
     "span { display: none } @supports not (-ms-ime-align: auto) { span { display: inline } }",
+    "span { clip-path: inset(50%); @media (width >= 20em) { clip-path: none } }",
+    "span { transform: scale(0); @media (width >= 20em) { transform: none } }",
+    "span { overflow: hidden; max-height: 0; @media (width >= 20em) { max-height: none } }",
+    "span { display: none } span:is(:not(.a), :not(.b)) { display: inline }",
+    "span { display: none; &:is(.private, :popover-open, :open) { display: inline } }",
+    "span:is(::after) { display: none }",
     f"span {{ color: white }} {MANY} {{ span {{ background: navy }} }}",
     f"{MANY.replace('p:', 'td:')} {{ span {{ display: none }} }}",
 ]
@@ -97,6 +106,10 @@ def test_a_long_list_is_not_compiled_for_each_nested_block(monkeypatch):
     monkeypatch.setattr(cascade, "compile_selector_list", compiled)
     assert is_read(page(f"{'p,' * 99}p {{ {'@media screen { color: red }' * 100} }}"))
     assert compiled.call_count <= 200
+
+
+def test_an_open_element_matches_its_state():
+    assert is_read(page("p:not(:open) span { display: none }").replace("<p>", "<p open>"))
 
 
 def test_a_layer_beats_an_attribute():

@@ -1,4 +1,4 @@
-"""Positioned text is left out if it is hidden, unless it may lie on something or is the text layer of a picture."""
+"""Positioned text is left out if it is hidden, unless it may lie on something or be the text layer of a page."""
 
 from __future__ import annotations
 
@@ -31,17 +31,20 @@ def prose(style: str, behind: str = "") -> str:
 POPPLER = (
     lines("color:white").replace(";background:white", "").replace("</head><body", '<br></head><body bgcolor="#A0A0A0"')
 )
+# The script of pdf2htmlEX hides a page until it is scrolled to, and a browser saves it so.
+OUT_OF_VIEW = (
+    lines("} .pc { position:absolute;width:100%;height:100% } @media screen { .pc { display:none } ")
+    .replace('<p style="top:60px', '<div class="pc"><p style="top:60px')
+    .replace("</div>", "</div></div>")
+)
 CASES = [
     (lines("display:none"), False),
     (lines("visibility:hidden"), False),
-    (lines("opacity:0"), False),
     (lines("font-size:0"), False),
-    (lines("color:transparent"), False),
     (lines("color:white"), False),
     (lines("color:black;background:black", PICTURE), False),
     (lines("visibility:hidden", PICTURE), False),
     (lines("font-size:0", PICTURE), False),
-    (lines("color:transparent", NAVY), False),
     (lines(""), True),
     (lines("color:white", NAVY), True),
     (POPPLER, True),
@@ -60,9 +63,11 @@ CASES = [
 ]
 ON_WHAT_THE_FILE_LACKS = [
     lines("color:transparent", PICTURE),
-    lines("opacity:0", PICTURE),
-    lines("color:transparent", "<canvas></canvas>"),
-    lines("color:transparent", BOX.format("height:900px;background:url(page.png)")),
+    lines("color:transparent"),  # a viewer's text layer, without its canvas
+    lines("color:#000000;opacity:0.000000"),  # as `pdftohtml` writes the plain black type of many a pack
+    lines("color:white", "<canvas></canvas>"),
+    lines("color:white", BOX.format("height:900px;background:url(page.png)")),
+    OUT_OF_VIEW,
     lines("color:white", PICTURE),
     lines("color:white").replace("position", "-x").replace(";background:white", ""),  # MuPDF's, without its style sheet
     prose("color:white", PICTURE),
@@ -82,12 +87,31 @@ def test_positioned_text(markup, is_kept):
 
 def test_a_page_keeps_its_positions_and_its_bookmarks_lose_the_words():
     outline = '<ul><li><a href="#1">Rent of Quigley</a></li></ul>'
-    document = read(lines("opacity:0").replace("<body>", f"<body>{outline}").encode())
+    document = read(lines("visibility:hidden").replace("<body>", f"<body>{outline}").encode())
     assert [run.text for run in document.pages[0].runs] == ["One tenant has paid no rent."]
     assert [entry.title for entry in document.outline] == ["Rent of"]
+
+
+def test_a_hidden_part_of_an_ordinary_page_may_be_as_high_as_it():
+    assert "Quigley" not in agendaparse.parse(prose("height:100%;display:none").encode()).to_json()
 
 
 def test_a_page_whose_lines_are_all_hidden():
     pack = agendaparse.parse(lines("} p { visibility:hidden").replace("<body>", "<body>Rent").encode())
     assert "Quigley" not in pack.to_json()
     assert any(one.code == "invisible-text-removed" for one in pack.diagnostics)
+
+
+@pytest.mark.parametrize(
+    ("opening", "colour", "is_kept"),
+    [
+        ('<br></head><body bgcolor="black" text="white">', "", True),
+        ('<br></head><body bgcolor="navy">', "white", True),
+        ("<script>popup.write('<body bgcolor=#000000>')</script></head><body>", "", True),
+        ('<br></head><body bgcolor="#FFFFFF">', "white", False),
+        ('</head><body bgcolor="navy">', "navy", False),
+    ],
+)
+def test_a_colour_of_the_body_that_the_parser_drops_hides_nothing(opening, colour, is_kept):
+    markup = f'<html><head>{opening}<p>The tenant is <font color="{colour}">Mrs Quigley</font></p></body></html>'
+    assert ("Quigley" in agendaparse.parse(markup.encode()).to_json()) == is_kept

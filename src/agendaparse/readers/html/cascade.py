@@ -27,7 +27,9 @@ MAX_LAYER_DEPTH = 8  # of a name such as "theme.dark"
 _SCREENS = frozenset({"", "all", "screen", "only screen"})
 _ATTRIBUTES = {"bgcolor": "background", "background": "background-image", "color": "color", "text": "color"}
 _SHORTHANDS = {"background-color": "background", "font": "font-size"}  # one name for both, so that the later wins
-_SELECTOR = regex.compile(r"(?:[^,(]|\([^)]*+\))++")
+_SHOWN_BY_NONE = ("clip-path", "transform", "max-height")
+_STATES = {":open": "[open]", ":popover-open": ":hover"}  # which cssselect2 lacks. Nothing matches the last
+_STATE = regex.compile(r"(?<![\\:]):(?:popover-)?open(?![\w-])")
 _FIRST_NAME = regex.compile(r"^[^.#(\[]*+[.#]([\w-]++)")
 _NAME = regex.compile(r"[\w-]++")
 _VARIABLE = regex.compile(r"var\(\s*+(--[\w-]++)[^()]*+\)")
@@ -124,7 +126,7 @@ class Cascade:
     def _scope_of(self, rule: Node, scope: _Scope) -> _Scope | None:
         """The scope of a rule's block; None if it has no effect on a screen."""
         if rule.type == "qualified-rule":
-            selectors = self._in_use(tinycss2.serialize(rule.prelude))
+            selectors = self._in_use(rule.prelude)
             return scope.within(selectors) if selectors else None
         if rule.type != "at-rule":
             return None
@@ -148,9 +150,12 @@ class Cascade:
         found = self._declarations(tinycss2.parse_blocks_contents(style), _Scope())
         return [((rank[0], math.inf), name, value) for rank, name, value in found]
 
-    def _in_use(self, selectors: str) -> list[str]:
+    def _in_use(self, tokens: list[Node]) -> list[str]:
         """The selectors of a list, except those of a class or id that the page lacks. Compiling them is slow."""
-        return [one for one in _SELECTOR.findall(selectors) if self._names.issuperset(_FIRST_NAME.findall(one)[:1])]
+        groups = groupby(tokens, key=lambda token: token == ",")
+        selectors = (tinycss2.serialize(group) for is_comma, group in groups if not is_comma)
+        used = (one for one in selectors if self._names.issuperset(_FIRST_NAME.findall(one)[:1]))
+        return [_STATE.sub(lambda state: _STATES[state[0]], one) for one in used]
 
     def _declarations(self, block: Iterable[Node], scope: _Scope) -> Iterator[tuple[_Rank, str, str]]:
         """The rank, name and value of each declaration. Variables are noted."""
@@ -158,7 +163,7 @@ class Cascade:
         for node in block:
             if node.type == "declaration":
                 value = tinycss2.serialize(part for part in node.value if part.type != "comment").strip().lower()
-                if is_certain or value not in HIDING:
+                if is_certain or value not in HIDING or node.lower_name in _SHOWN_BY_NONE:
                     name, value = _SHORTHANDS.get(node.lower_name, node.lower_name), value if is_certain else "unknown"
                     if name.startswith("--") and self._variables.setdefault(name, value) != value:
                         self._variables[name] = "unknown"

@@ -58,24 +58,15 @@ class _WebPage:
         return _Look(0, WHITE if self.rules.is_complete else UNKNOWN)
 
     @cached_property
-    def fills(self) -> set[int]:
-        """The colours of all that positioned text may lie on. That of a picture is unknown."""
-        fills = set()
-        for node in self.root.iter_subtree():
-            declared = self.rules.of(node)
-            look = _look(node.etree_element, declared, self.paper, self.rules.is_complete)
-            has_edge = any(name.startswith(_EDGES) and _THICK.search(value) for name, value in declared.items())
-            fills.add(UNKNOWN if has_edge or node.local_name in _PICTURES else look.fill)
-        return fills - {_ANYWHERE}
-
-    @cached_property
     def is_all_white(self) -> bool:
-        return all(is_same_colour(fill, WHITE) for fill in self.fills)
+        """Whether there is no picture or colour that positioned text may lie on."""
+        return all(map(self._paints_nothing, self.root.iter_subtree()))
 
-    @property
-    def has_text_layer(self) -> bool:
-        """Whether transparent text is taken to repeat the words of a picture of the page."""
-        return self.has_lines and UNKNOWN in self.fills
+    def _paints_nothing(self, node: ElementWrapper) -> bool:
+        declared = self.rules.of(node)
+        fill = _look(node.etree_element, declared, self.paper, self.rules.is_complete).fill
+        has_edge = any(name.startswith(_EDGES) and _THICK.search(value) for name, value in declared.items())
+        return not has_edge and node.local_name not in _PICTURES and (fill == _ANYWHERE or is_same_colour(fill, WHITE))
 
 
 def remove_invisible(root: HtmlElement, rules: Cascade, *, has_lines: bool) -> list[str]:
@@ -92,8 +83,10 @@ def _remove(node: ElementWrapper, page: _WebPage, around: _Look) -> Iterator[str
     """Blank the invisible text in an element, and yield it."""
     element, rules = node.etree_element, page.rules
     declared = rules.of(node)
-    if "opacity" in declared and page.has_text_layer:
-        del declared["opacity"]
+    if page.has_lines:
+        declared.pop("opacity", None)  # `pdftohtml` gives 0 to words that the PDF shows
+        if declared.get("height") == "100%":
+            declared.pop("display", None)  # a viewer hides the pages that are out of view
     if _is_not_shown(element, declared) and element.get("id") not in rules.panels:
         yield from element.xpath(".//text()[not(ancestor::script or ancestor::style)]")
         element.set("hidden", "")
@@ -160,7 +153,7 @@ def _is_invisible(text: str, look: _Look, page: _WebPage) -> bool:
     if look.is_hidden or look.is_sizeless:
         return True
     if look.colour == _TRANSPARENT:
-        return not page.has_text_layer
+        return not page.has_lines  # there it is the text layer of a picture, which may not have been saved
     if look.fill == _ANYWHERE:
         return blends_in(text, look.colour, WHITE) and page.is_all_white
     return blends_in(text, look.colour, look.fill)

@@ -27,7 +27,7 @@ from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
-_BODY_COLOUR = regex.compile(r"""<body\s[^<>]*?\bbgcolor=["']?(#?\w++)""", regex.IGNORECASE)
+_BODY_COLOUR = regex.compile(r"""<body\s[^<>]*?\bbgcolor=["']?+(?!white|#?fff)""", regex.IGNORECASE)
 _TOO_DEEP = f"boolean({'/*' * MAX_DEPTH})"
 _TITLE_SEPARATOR = regex.compile(r"\s+[-–|:>»›]\s+")
 MIN_CONTENT_WORDS = 20
@@ -118,8 +118,8 @@ def tree_of(text: str) -> lxml_html.HtmlElement | None:
     root = _parsed(text)
     root = _parsed(flatten(text)) if root is not None and root.xpath(_TOO_DEEP) else root
     body = None if root is None else root.find("body")
-    if body is not None and not body.attrib and (colour := _BODY_COLOUR.search(text)) is not None:
-        body.set("bgcolor", colour[1])  # which the parser drops if a stray element in the head has begun the body
+    if body is not None and not body.attrib and _BODY_COLOUR.search(text) is not None:
+        body.set("bgcolor", "unknown")  # the parser drops the colours if a stray element in the head has begun the body
     return root
 
 

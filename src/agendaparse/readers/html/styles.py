@@ -34,6 +34,7 @@ STYLE_PROPERTIES = (
 """The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
 
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
+_PLAIN = regex.compile(r"[A-Za-z0-9 :;.,#%-]*+")  # without brackets, quotes, escapes, comments or "!important"
 _LENGTH = regex.compile(r"(-?\d*\.?\d+)\s*(px|pt|)(?![\w%.])", regex.IGNORECASE)
 _MATRIX = regex.compile(r"(?:^|\s)matrix\(([^)]*)\)")
 _DEGREES = regex.compile(r"(?:^|\s)rotate\(\s*(-?\d+(?:\.\d+)?)deg")
@@ -166,6 +167,9 @@ def inline_class_styles(root: HtmlElement, sheets: Iterable[list[Node]]) -> None
 @lru_cache(maxsize=1024)
 def parse_declarations(text: str) -> Declarations:
     """Parse "name: value; name: value". The result is shared, so it must not be changed."""
+    if _PLAIN.fullmatch(text):  # as on each positioned line, where the tokenizer would take a third of the time
+        pairs = (part.partition(":") for part in text.split(";"))
+        return {name.strip().lower(): value.strip() for name, colon, value in pairs if colon}
     with suppress(*UNREADABLE):
         return _declarations_in(text)
     return {}
