@@ -2,6 +2,7 @@
 
 from io import BytesIO
 
+import pikepdf
 import pytest
 from pikepdf import Name
 from PIL import Image
@@ -50,3 +51,34 @@ def test_a_picture_has_form_fields_over_the_text_and_under_later_covers(picture,
 
     assert drawn("The tenant Quigley", "The tenant Quigley") == drawn("The tenant Ash", "The tenant Ash")
     assert drawn("The tenant Quigley", "The tenant Quigley") != drawn("The tenant Quigley", "One tenant Quigley")
+
+
+FIELD = field("Ash", "Ash") | {"Rect": [98, 678, 300, 692]}
+
+
+@pytest.mark.parametrize(("flags", "is_drawn"), [(1, True), (32, False)], ids=["Invisible", "NoView"])
+def test_a_page_with_a_field_has_the_annotations_that_a_viewer_shows(flags, is_drawn):
+    box = {"Subtype": Name.Square, "Rect": [148, 694, 200, 712], "AP": "0 0 52 18 re f", "F": flags}
+    plain, marked = (with_annotations(pdf_of(text("The tenant")), FIELD, *more) for more in ([], [box]))
+    assert (reviewed(open_source(plain), None) != reviewed(open_source(marked), None)) == is_drawn
+
+
+def test_a_page_with_a_field_keeps_the_size_that_it_inherits():
+    own = with_annotations(pdf_of(text("The tenant", y=830), size=(595, 842)), FIELD)
+    with pikepdf.open(BytesIO(own)) as pdf:
+        page = pdf.pages[0].obj
+        pdf.Root.Pages.MediaBox = page.MediaBox
+        del page.MediaBox
+        pdf.save(inherited := BytesIO())
+    assert reviewed(open_source(inherited.getvalue()), None) == reviewed(open_source(own), None)
+
+
+def test_a_field_on_a_hidden_layer_is_not_drawn():
+    with pikepdf.open(
+        BytesIO(with_annotations(pdf_of(text("The tenant")), FIELD, FIELD | {"Rect": [9, 9, 99, 25]}))
+    ) as pdf:
+        layer = pdf.pages[0].Annots[1].OC = pdf.make_indirect(pikepdf.Dictionary(Type=Name.OCG, Name="Draft"))
+        pdf.Root.OCProperties = pikepdf.Dictionary(OCGs=[layer], D=pikepdf.Dictionary(OFF=[layer]))
+        pdf.save(layered := BytesIO())
+    plain = with_annotations(pdf_of(text("The tenant")), FIELD)
+    assert reviewed(open_source(layered.getvalue()), None) == reviewed(open_source(plain), None)

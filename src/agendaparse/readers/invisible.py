@@ -14,6 +14,7 @@ WHITE = 0xFFFFFF
 UNKNOWN = -1  # the colour of a pattern or a picture, or one that the file does not settle
 MAX_BLACK_CHANNEL = 0x40  # of 255. Web pages print in #333333, and the black ink of CMYK is #231F20
 SAME_COLOUR = 8  # of 255: the largest difference in a channel that a reader does not notice
+MAX_SPECK_PT = 1.0  # type of this size prints as a faint line
 MAX_GRADE_CHARS = 2  # of a score or code in a coloured cell
 
 _DESCRIPTIONS = ("Title", "Subject", "Keywords", "Author")

@@ -32,7 +32,9 @@ COVERS = {
     "red marker": "1 0 0 RG 13 w 149.5 703 m 160 704 175 702 186 703 c S",
     "scaled pen": "10 0 0 10 0 0 cm 1 G 1.3 w 14.95 70.3 m 18.6 70.3 l S",
     "blue bar that leaves the tips of letters": "0 0 1 rg 149.5 699.5 36.5 6.5 re f",
+    "marker with a slight slant": "14 w 149.5 703 m 186 703.4 l S",
     "scribble": zigzag(1, 1.2),
+    "scribble of a few long strokes": "2.4 w 149 698.5 m 186 700 l 149 702 l 186 704 l 149 706 l 186 708 l S",
     "scribble with a thick red pen": "1 0 0 RG " + zigzag(2.8, 3),
 }
 NO_COVERS = {
@@ -106,6 +108,11 @@ def test_the_lines_of_a_map_are_no_scribbles():
 
 def test_a_line_under_white_words_is_not_their_background():
     assert words_of(pdf_of(f"{zigzag(1, 5)} /Clear gs {text('Quigley', 150)}")) == ("", True)
+
+
+def test_short_white_words_under_a_clear_picture_of_the_page_are_left_out():
+    content = LINE + f"q 1 g {text('Li', y=600)} Q /Clear gs {PAGE_PICTURE}"
+    assert words_of(pdf_of(content, picture=PHOTO)) == (SENTENCE, True)
 
 
 def test_text_on_a_cover_does_not_pass_for_the_text_under_it():
@@ -269,6 +276,28 @@ def test_a_field_is_read_as_it_is_shown(value, shown, expected):
 def test_a_form_field_as_a_cover(value, look, expected):
     data = with_annotations(pdf_of(LINE), field(value, None) | {"Rect": NAME} | look)
     assert words_of(data) == (expected, expected != SENTENCE)
+
+
+@pytest.mark.parametrize("look", [{"Ff": 1 << 13}, {"Rect": [98, 900, 300, 914]}, {"Rect": [0, 0, 0, 0]}])
+def test_a_field_that_never_shows_its_value(look):
+    assert words_of(with_annotations(pdf_of(LINE), field("Secret", None) | look))[0] == SENTENCE
+
+
+@pytest.mark.parametrize(("size", "is_seen"), [(0.5, False), (3, True)])
+def test_type_that_is_too_small_to_read(size, is_seen):
+    words, is_reported = words_of(pdf_of(LINE + text("Moorings", y=600, more=f"/F1 {size} Tf")))
+    assert ("Moorings" in words, is_reported) == (is_seen, not is_seen)
+
+
+def test_a_type_3_font_with_a_tiny_nominal_size_is_read():
+    with pikepdf.open(BytesIO(pdf_of(LINE + text("aaaa", y=600, more="/B 0.1 Tf")))) as pdf:
+        glyph = pdf.make_stream(b"60 0 0 0 50 70 d1 0 0 50 70 re f")
+        pdf.pages[0].Resources.Font.B = Dictionary(
+            Type=Name.Font, Subtype=Name.Type3, FontBBox=[0, 0, 50, 70], FontMatrix=[1, 0, 0, 1, 0, 0], FirstChar=97,
+            LastChar=97, Widths=[60], CharProcs=Dictionary(a=glyph), Encoding=Dictionary(Differences=[97, Name.a]),
+        )  # fmt: skip
+        pdf.save(file := BytesIO())
+    assert words_of(file.getvalue()) == (f"{SENTENCE} aaaa", False)
 
 
 def test_a_list_gives_only_the_option_that_is_chosen():

@@ -10,6 +10,7 @@ import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 from agendaparse.grammar.text_widths import length_of
+from agendaparse.readers import read
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.pdf.covers import PAGE_PICTURE, words_of
 
@@ -73,9 +74,12 @@ def test_a_whole_line_that_was_painted_out(page):
     assert words_of(pdf_of(PAGES[page], picture=picture)) == (" ".join(LINES[1:]), True)
 
 
+SCREEN = Image.new("L", SCAN.size, 190).convert("1").convert("L")
 POOR_SCANS = {
     "clean": SCAN,
     "faint": SCAN.point(lambda value: 170 + value // 3),
+    "very faint": SCAN.point(lambda value: 228 + value // 10),
+    "on a halftone screen": ImageChops.multiply(SCAN.convert("L"), SCREEN),
     "blurred": SCAN.filter(ImageFilter.GaussianBlur(1)),
     "on paper that became dots": SCAN.convert("L").point(lambda value: 0.92 * value).convert("1"),
     "shifted": ImageChops.offset(SCAN, 50, 12),
@@ -97,6 +101,35 @@ def test_black_hides_words_even_if_the_layer_does_not_line_up():
 def test_a_short_word_that_misses_its_print_stays():
     data = pdf_of(PAGES["layer of words"] + text("a", 400, 600, "3 Tr"), picture=SCAN)
     assert words_of(data) == (f"{WHOLE} a", False)
+
+
+def test_a_short_word_that_misses_its_print_on_black_stays():
+    data = pdf_of(PAGES["layer of words"] + text("1", 400, 600, "3 Tr"), picture=painted("black", (350, 180, 450, 220)))
+    assert words_of(data) == (f"{WHOLE} 1", False)
+
+
+def test_the_words_of_a_scan_that_were_cropped_off_are_left_out():
+    assert words_of(pdf_of(PAGES["layer of words"] + text("Secret", y=-30, more="3 Tr"), picture=SCAN)) == (WHOLE, True)
+
+
+@pytest.mark.parametrize("rotate", [90, 270])
+@pytest.mark.parametrize("page", ["layer of lines", "ordinary text under the picture"])
+def test_a_sideways_scan(page, rotate):
+    (read_page,) = read(pdf_of(PAGES[page], picture=painted("white"), rotate=rotate), ocr=False).pages
+    assert [run.text.strip() for run in read_page.invisible] == ["Quigley"]
+
+
+def test_a_sideways_word_on_an_upright_scan_stays():
+    def label(more):
+        return f"q BT /F1 10 Tf {more} 0 1 -1 0 400 600 Tm (llllllll) Tj ET Q "
+
+    data = pdf_of(PAGES["layer of words"] + label("3 Tr"), picture=scan_of(by_line() + label("")))
+    assert read(data, ocr=False).pages[0].invisible == []
+
+
+def test_a_typed_page_number_under_a_scan_that_does_not_line_up_is_left_out():
+    data = pdf_of(text("7", y=30) + PAGES["ordinary text under the picture"], picture=POOR_SCANS["shifted"])
+    assert words_of(data) == (WHOLE, True)
 
 
 def test_a_word_that_is_a_little_below_its_print_stays():

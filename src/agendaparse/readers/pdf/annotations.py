@@ -86,10 +86,10 @@ def add_typed_text(
     left = limits.MAX_ANNOTATION_CHARACTERS
     own: set[tuple[str, Box]] | None = None
     for annotation, kind in _visible(page, (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT)):
-        if left >= 0:
+        box = box_of(to_page, _rect(annotation))
+        if left >= 0 and box.overlap(Box(0, 0, result.width, result.height)):
             is_field = kind == c.FPDF_ANNOT_WIDGET
             text = _field_value(annotation, forms) if is_field else _string_value(annotation, b"Contents").strip()
-            box = box_of(to_page, _rect(annotation))
             if text and text not in _TICK_BOXES and (flat := read_flattened()):
                 own = own or {(run.text, run.box) for run in result.runs + result.invisible}
                 shown, covered = (_drawn_in(box, runs, own) for runs in (flat.runs, flat.invisible))
@@ -140,6 +140,15 @@ def covering_paints(page: c.FPDF_PAGE, to_page: Matrix) -> list[Paint]:
 def has_fields(page: c.FPDF_PAGE) -> bool:
     """Whether an open page shows a form field."""
     return bool(list(_visible(page, (c.FPDF_ANNOT_WIDGET,))))
+
+
+def simplify_flags(page: c.FPDF_PAGE) -> None:
+    """Flag each annotation of an open page as only hidden or not. Flattening reads other flags unlike a viewer."""
+    for index in range(c.FPDFPage_GetAnnotCount(page)):
+        if annotation := c.FPDFPage_GetAnnot(page, index):
+            is_hidden = c.FPDFAnnot_GetFlags(annotation) & HIDDEN_FLAGS
+            c.FPDFAnnot_SetFlags(annotation, c.FPDF_ANNOT_FLAG_HIDDEN if is_hidden else c.FPDF_ANNOT_FLAG_NONE)
+            c.FPDFPage_CloseAnnot(annotation)
 
 
 def _entries(structure: pikepdf.Pdf | None, number: int, position: int) -> dict[str, Any]:
@@ -221,7 +230,8 @@ def _field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE | None) -> s
     state = _string_value(field, b"AS")  # check boxes have a state, push buttons do not
     if state:
         return _TICK_BOXES[state != "Off"]
-    if _string_value(field, b"FT") in ("Btn", "Sig"):
+    is_password = forms and c.FPDFAnnot_GetFormFieldFlags(forms, field) & c.FPDF_FORMFLAG_TEXT_PASSWORD
+    if is_password or _string_value(field, b"FT") in ("Btn", "Sig"):
         return ""
     shared = partial(c.FPDFAnnot_GetFormFieldValue, forms, field)  # by several widgets, and stored in their parent
     return (_string_value(field, b"V") or (read_utf16(shared).partition("\0")[0] if forms else "")).strip()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.readers.invisible import WHITE
+from agendaparse.readers.pdf.objects import MAX_SLANT_PT
 from agendaparse.readers.pdf.suspects import MAX_COMPARISONS, along, middle_of
 
 MAX_WORD_GAP_EMS = 0.8
@@ -31,4 +32,4 @@ def _is_thick_line_over(shape: Shape, covered: Run) -> bool:
     """Whether a shape is the line that covers some words. Layout would take it to strike out the extended text."""
     middle = middle_of(covered)
     crosses = shape.box.overlap_y(middle) >= 0 and shape.box.overlap_x(middle) > 0
-    return crosses and not shape.box.height and shape.box.width < 2 * covered.box.width
+    return crosses and shape.box.height < MAX_SLANT_PT and shape.box.width < 2 * covered.box.width

@@ -8,6 +8,8 @@ from contextlib import closing, contextmanager, suppress
 import pypdfium2.raw as c
 from pypdfium2 import PdfDocument, PdfiumError, PdfPage
 
+from agendaparse.readers.pdf.annotations import simplify_flags
+
 
 @contextmanager
 def flattened(document: PdfDocument, index: int) -> Iterator[PdfDocument | None]:
@@ -24,5 +26,9 @@ def flattened(document: PdfDocument, index: int) -> Iterator[PdfDocument | None]
 
 def flatten(page: PdfPage) -> bool:
     """Turn the annotations of a page into content for the next time that it is loaded. Return whether that worked."""
+    shown = page.get_bbox()  # PDFium would take a page that inherits its size for US Letter
+    page.set_mediabox(*shown)
+    page.set_cropbox(*shown)
+    simplify_flags(page.raw)
     page.render(scale=1 / max(page.get_size())).close()  # which gives an appearance to those that have none
     return bool(c.FPDFPage_Flatten(page, c.FLAT_NORMALDISPLAY) == c.FLATTEN_SUCCESS)

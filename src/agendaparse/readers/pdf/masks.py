@@ -30,10 +30,11 @@ class Mask:
         return cls(shown, _difference(_picture(shown), _picture(other), SAME_COLOUR))
 
     @classmethod
-    def of_strokes(cls, shown: Raster, contrast: int) -> Mask:
-        """Where the colour changes from one pixel to the next. A picture that is flat somewhere shows no word there."""
-        picture = _picture(shown)
-        return cls(shown, _difference(picture, ImageChops.offset(picture, 1, 0), contrast))
+    def of_strokes(cls, shown: Raster, is_sideways: bool, contrast: int, blur: float = 0.0) -> Mask:
+        """Where the colour changes between two pixels along a line. A picture shows no word where it is flat."""
+        picture = _picture(shown).filter(ImageFilter.GaussianBlur(blur))
+        shifted = ImageChops.offset(picture, 0, 1) if is_sideways else ImageChops.offset(picture, 1, 0)
+        return cls(shown, _difference(picture, shifted, contrast))
 
     @classmethod
     def of_black(cls, shown: Raster) -> Mask:
@@ -71,7 +72,7 @@ class Mask:
         return max(map(len, gaps)) / self._raster.scale
 
     def across(self, line: Box, is_sideways: bool, bands: int) -> list[float]:
-        """The pixels in a row, for each of some equal bands that run along a line."""
+        """The mean number of pixels in a row, for each of some equal bands that run along a line."""
         _, _, piece = self._crop(line)
         if piece is None:
             return [0.0] * bands

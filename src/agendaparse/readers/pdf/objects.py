@@ -79,7 +79,7 @@ class ObjectReader:
         return red << 16 | green << 8 | blue if alpha else None
 
     def is_clipped_away(self, handle: int, box: Box, container: Matrix, page: Page) -> bool:
-        """Whether text is off the page or entirely outside its clipping path."""
+        """Whether a box of an object is off the page or entirely outside its clipping path."""
         if _is_outside(box, (0.0, 0.0, page.width, page.height)):
             return True
         clip = bindings.clip_of(handle)
@@ -126,7 +126,7 @@ class ObjectReader:
         width = self._floats[0]
         if width * hypot(*self.matrix(handle, container)[:2]) > MAX_RULE_THICKNESS_PT:
             paints.append(Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle))
-        if shapes[0].kind == "drawing" and bindings.count_segments(handle) > MAX_CORNERS:
+        if shapes[0].kind == "drawing":
             paints.append(Paint("scribble", shapes[0].box, shapes[0].stroke, handle))
         return paints
 
@@ -154,9 +154,9 @@ class ObjectReader:
 
 
 def is_thin(shape: Shape) -> bool:
-    """Whether a shape is a thin rule. The box of a thick line is its centre line, which has no area."""
+    """Whether a shape is a thin rule. The box of a thick line is its centre line, which has hardly any area."""
     x0, top, x1, bottom = shape.box
-    return shape.kind == "rule" and (shape.stroke is None or (x0 < x1 and top < bottom))
+    return shape.kind == "rule" and (shape.stroke is None or min(x1 - x0, bottom - top) >= MAX_SLANT_PT)
 
 
 def _is_outside(run: Box, area: tuple[float, float, float, float]) -> bool:

@@ -16,7 +16,8 @@ from agendaparse.readers.pdf.suspects import SIDEWAYS, length_along, middle_of
 
 SAMPLE_RUNS = 80
 MIN_CONTRAST = 24  # of 255, between neighbouring pixels at a stroke. The grain of paper has less
-MIN_CONTRAST_ON_DOTS = 96  # the same where a copier has turned tinted paper into dots
+MIN_FAINT_CONTRAST = 10
+DOT_BLUR_PX = 1.0  # which smooths the dots that a copier makes of tinted paper
 
 SURROUNDINGS = (8.0, 2.0)  # along and across a run: enough for a few printed words and the gap beside their line
 BANDS = 10  # into which they are divided
@@ -30,28 +31,48 @@ MIN_BLANK = 1.0  # a shorter blank may be a space that the text does not line up
 
 
 class Scan:
-    """A rendered page, and the text layer that its pictures may show."""
+    """A rendered page, and the text layer that its pictures may show.
+
+    Attributes:
+        is_sideways: Whether most of that text runs up or down.
+    """
 
     def __init__(self, shown: Raster, layer: Sequence[Run]) -> None:
         """The rendering must include the `surroundings` of each run."""
         self._shown = shown
         self._layer = layer
+        self.is_sideways = 2 * sum(run.rotation in SIDEWAYS for run in layer) > len(layer)
 
     def shows_print(self, runs: Sequence[Run]) -> bool:
         """Whether there are lines of print at about the place of some runs. A photograph has none."""
-        return _is_printed(runs, self._strokes) or _is_printed(runs, Mask.of_strokes(self._shown, MIN_CONTRAST_ON_DOTS))
+        return (
+            _is_printed(runs, self._strokes)
+            or _is_printed(runs, self._faint_strokes)
+            or _is_printed(runs, self._strokes_without_dots)
+        )
 
     def painted_out(self, run: Run, boxes: Mapping[int, Box]) -> set[int]:
         """The offsets of the characters that are on black, or on a blank although the text lines up with its print."""
         is_sideways = run.rotation in SIDEWAYS
+        is_short = length_along(run, run.box) < MIN_BLANK * run.style.size
+        if is_sideways != self.is_sideways or (run.hidden and is_short):  # its strokes are easily missed
+            return set()
         is_black = self._black.along(middle_of(run), is_sideways)
         has_print = self._strokes.along(run.box, is_sideways)
-        is_exact = length_along(run, run.box) >= MIN_BLANK * run.style.size and self._lines_up(run, boxes)
+        is_exact = is_short or self._lines_up(run, boxes)
         return {offset for offset, box in boxes.items() if is_black(box) or (is_exact and not has_print(box))}
 
     @cached_property
     def _strokes(self) -> Mask:
-        return Mask.of_strokes(self._shown, MIN_CONTRAST)
+        return Mask.of_strokes(self._shown, self.is_sideways, MIN_CONTRAST)
+
+    @cached_property
+    def _faint_strokes(self) -> Mask:
+        return Mask.of_strokes(self._shown, self.is_sideways, MIN_FAINT_CONTRAST)
+
+    @cached_property
+    def _strokes_without_dots(self) -> Mask:
+        return Mask.of_strokes(self._shown, self.is_sideways, MIN_CONTRAST, DOT_BLUR_PX)
 
     @cached_property
     def _black(self) -> Mask:

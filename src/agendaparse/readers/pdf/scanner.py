@@ -20,7 +20,7 @@ from pypdfium2 import PdfDocument
 
 from agendaparse import limits
 from agendaparse.document import Image, Page, Run, Shape, Style
-from agendaparse.readers.invisible import WHITE
+from agendaparse.readers.invisible import MAX_SPECK_PT, WHITE, count_words
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
 from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_paints
@@ -37,6 +37,7 @@ from agendaparse.readers.pdf.gaps import (
 )
 from agendaparse.readers.pdf.geometry import is_askew, is_slanted, merge, rotation_of, text_box, vertical_edges
 from agendaparse.readers.pdf.gradients import colour_gradients
+from agendaparse.readers.pdf.hidden_pictures import is_cropped, painted_over
 from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
 from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
@@ -161,6 +162,8 @@ class PageScanner:
         mark_unknown_glyphs(characters)
         texts = self._read_objects(page)
         insertions = add_marks(page.handle, to_page, page.result, self._structure)
+        page.paints += covering_paints(page.handle, to_page)
+        page.result.partly_hidden += painted_over(page.paints)
         texts = _without_invisible(texts, page, self._forms)
         edges = vertical_edges(page.result.shapes)
         parts: list[Part] = []
@@ -250,6 +253,10 @@ class PageScanner:
             image = Image(self._objects.bounds(handle, container), mcid=mcid)
             if is_icon_sized(image.box):
                 image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
+            if is_cropped(
+                image.box, lambda strip: self._objects.is_clipped_away(handle, strip, container, page.result)
+            ):
+                page.result.partly_hidden.append(image.box)
             page.result.images.append(image)
             page.paints.append(Paint("picture", image.box, handle=handle))
 
@@ -266,7 +273,11 @@ class PageScanner:
             raw, run.text = joined, clean(joined)
         if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
             run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
-        run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
+        if self._objects.is_clipped_away(handle, run.box, container, page.result):
+            if run.hidden:  # a word of a scan that was cropped off
+                page.result.invisible.append(run)
+                return []
+            run.hidden = True
         if not run.text.strip(BLOCKS) and not run.hidden:
             page.paints.append(Paint("drawing", run.box, run.style.colour, handle))
         stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
@@ -287,6 +298,8 @@ class PageScanner:
         baseline = rounded(y if rotation in (0, 180) else x)
         run = Run(text, box, baseline, style, rotation, marked_content_id(handle, form), form is not None)
         run.askew, run.hidden = askew, mode == c.FPDF_TEXTRENDERMODE_INVISIBLE  # keywords would double the cost
+        if style.size <= MAX_SPECK_PT and min(bounds.width, bounds.height) <= MAX_SPECK_PT and count_words(text):
+            run.hidden = True  # its bounds are tested too, because a Type 3 font can have any nominal size
         return run
 
     def _add_appearance(self, state: _TextState) -> tuple[Style, int, bool]:
@@ -331,8 +344,7 @@ class PageScanner:
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
-    paints = page.paints + covering_paints(page.handle, page.to_page)
-    found = find_suspects([part[0] for part, _ in texts], page.paints_before, paints, page.result)
+    found = find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result)
     if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
         return texts
     from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow

@@ -15,7 +15,7 @@ SIDEWAYS = (90, 270)
 MIDDLE_EMS = 0.18  # on either side of the middle of a line: the band in which its letters are told apart
 MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
-MAX_SCRIBBLES = 100  # a page with more is a map or a plan, whose lines run through its labels
+MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
 MAX_COMPARISONS = 500_000  # of paint with text on one page
 
 _COPYING = ("drawing", "picture")
@@ -26,7 +26,7 @@ class Paint(NamedTuple):
 
     Attributes:
         kind: An `area` fills its box, a `drawing` may not. A gradient counts as a `picture`. A `scribble` is a
-            line with many turns, between which specks of the text under it may show.
+            slanted or curved line, beside which specks of the text under it may show.
         box: Its bounds.
         colour: Its colour, if it has only one.
         handle: Its page object; 0 for an annotation.

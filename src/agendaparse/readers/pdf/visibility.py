@@ -56,13 +56,15 @@ def split_by_visibility(
     scan = Scan(shown, layer)
     suspects = _with_photographs_as_covers(suspects, scan)
     groups = group_pairs(((bool(one.copies), one.is_overprinted), (one, part)) for one, part in suspects)
-    for (_, is_overprinted), group in groups.items():
+    for (is_copied, is_overprinted), group in groups.items():
         removed = group if is_overprinted else suspects  # the text on a cover must not pass for that under it
         texts = {bindings.character_owner(characters.address, start) for _, (_, _, start) in removed}
         texts |= {copy for copy, original in characters.originals.items() if original in texts}
         seen = _seen_pixels([suspect for suspect, _ in group], texts, shown, render)
+        if is_copied:
+            seen &= Mask.of_strokes(shown, scan.is_sideways, SAME_COLOUR)
         for suspect, part in group:
-            if suspect.copies and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
+            if is_copied and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
                 continue
             boxes = dict(_character_boxes(part, characters, to_page))
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
@@ -93,7 +95,7 @@ def _seen_pixels(group: Sequence[Suspect], texts: set[int], shown: Raster, rende
         uncovered = render_without(scribbles, annotations=False)
         blank = render_without(scribbles | texts | copies, annotations=False)
         seen = seen.without_specks_of(Mask.of_difference(uncovered, blank))
-    return seen & Mask.of_strokes(shown, SAME_COLOUR) if copies else seen
+    return seen
 
 
 def _render_without(render: Render, region: Box, objects: Collection[int], *, annotations: bool) -> Raster:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from agendaparse import limits
 from agendaparse.document import Box, Tag
 from agendaparse.errors import TooLargeError
-from agendaparse.readers.invisible import UNKNOWN, blends_in
+from agendaparse.readers.invisible import MAX_SPECK_PT, UNKNOWN, blends_in
 from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.covers import covered_tags
 from agendaparse.readers.word.drawings import cover_of, takes_room
@@ -27,7 +27,6 @@ ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip
 """Lays out the file that a `w:altChunk` embeds, between two margins and under a tag."""
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
-MAX_SPECK_PT = 1.0  # type of this size prints as a faint line
 TABLE_GAP_PT = 12.0  # between different tables that touch, so that their borders do not make one grid
 
 _LOOKAHEAD = 20  # spans after a line break in which its first word is looked for
