@@ -61,6 +61,7 @@ HIDING_THE_NAME = {
     "mark for redaction": with_annotations(pdf_of(LINE), {"Subtype": Name.Redact, "Rect": NAME}),
     "field as a cover": with_annotations(pdf_of(LINE), field("", None) | {"Rect": NAME, "MK": {"/BG": [0]}}),
     "cover on a field": with_annotations(pdf_of(""), field(SENTENCE, SENTENCE), BLACK_BOX),
+    "password": with_annotations(pdf_of(text(WITHOUT_NAME, y=600)), field("Quigley", "") | {"Ff": 1 << 13}),
     "invisible": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", 150, more="3 Tr")),
     "off the page": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", y=900)),
 }
@@ -85,7 +86,13 @@ def test_the_picture_looks_like_the_page_and_is_read_like_it(rotate, save):
 
 
 HIDING_A_PICTURE = {
-    "box on a scan without text": pdf_of(f"{TITLE} {PAGE_PICTURE} {BOX} f", picture=SCAN),
+    "box on a scan without text": pdf_of(f"{PAGE_PICTURE} {TITLE} {BOX} f", picture=SCAN),
+    "band across a scan": pdf_of(f"{PAGE_PICTURE} {TITLE} 1 g 0 650 600 80 re f", picture=SCAN),
+    "box over a signature": pdf_of(f"{TITLE} q 120 0 0 30 100 300 cm /P Do Q 98 298 124 34 re f", picture=SCAN),
+    "clipped": pdf_of(f"{TITLE} q 50 250 300 200 re W n {SCREENSHOT} Q", picture=SCAN),
+    "mark for redaction": with_annotations(
+        pdf_of(f"{TITLE} q 40 0 0 14 149 696 cm /P Do Q", picture=SCAN), {"Subtype": Name.Redact, "Rect": NAME}
+    ),
     "thick line": pdf_of(f"{TITLE} {SCREENSHOT} 12 w 100 400 m 200 400 l S", picture=SCAN),
     "box with a label": pdf_of(f"{TITLE} {SCREENSHOT} 99 395 80 20 re f 1 g {text('Redacted', y=400)}", picture=SCAN),
     "picture on it": pdf_of(f"{TITLE} {SCREENSHOT} q 60 0 0 12 99 400 cm /P Do Q", picture=SCAN),
@@ -115,13 +122,16 @@ LINK = {"Subtype": Name.Link, "Rect": NAME, "A": Dictionary(S=Name.URI, URI="htt
 HIDING_NOTHING = {
     "typed": pdf_of(LINE),
     "hidden copy of a stamp": pdf_of(LINE + text("Page 7", y=30) + text("Page 7", y=60, more="3 Tr")),
+    "filled field": with_annotations(pdf_of(TITLE), field(SENTENCE, SENTENCE)),
+    "cropped crest": pdf_of(f"{LINE} q 400 730 60 60 re W n 90 0 0 90 385 715 cm /P Do Q", picture=SCAN),
+    "strips": pdf_of(f"{TITLE} q 300 0 0 51 50 300 cm /P Do Q q 300 0 0 51 50 250 cm /P Do Q", picture=SCAN),
     "scan": pdf_of(PAGE_PICTURE + LAYER, picture=SCAN),
     "framed screenshot": pdf_of(
         f"{TITLE} q 0.9 g 50 250 300 400 re f Q {SCREENSHOT} 50 250 300 400 re S", picture=SCAN
     ),
     "screenshot and a link": with_annotations(pdf_of(LINE + SCREENSHOT, picture=SCAN), LINK),
     "letterhead": pdf_of(f"{PAGE_PICTURE} q 0.9 g {BOX} f Q {PROSE}", picture=WHITE),
-    "watermark": pdf_of(f"q 90 0 0 90 140 650 cm /P Do Q q 0.9 g {BOX} f Q {LINE}", picture=WHITE),
+    "watermark": pdf_of(f"q 60 0 0 90 140 650 cm /P Do Q q 0.9 g {BOX} f Q {LINE}", picture=WHITE),
     "icon on a shaded cell": pdf_of(f"{LINE} q 20 0 0 20 300 600 cm /P Do Q 305 605 8 8 re f", picture=WHITE),
 }
 
@@ -136,6 +146,29 @@ def test_other_pages_are_copied(case, save):
 def test_a_hidden_field_is_not_copied(flag, save):
     pictured, saved = save(with_annotations(pdf_of(TITLE), field("Quigley", None) | {"F": flag}))
     assert (pictured, stored_words(saved)) == ((), "Report on the allotments")
+
+
+def test_a_hidden_name_in_the_body_is_a_secret_even_if_it_is_printed_elsewhere(save):
+    _, saved = save(pdf_of(LINE + text("Evicted:", y=400) + text("Quigley", 150, 400, "3 Tr")))
+    assert stored_words(saved) == f"{SENTENCE} Evicted:"
+
+
+def test_a_page_that_was_not_read_to_its_end_is_a_picture(save, monkeypatch):
+    monkeypatch.setattr("agendaparse.limits.MAX_PAGE_OBJECTS", 1)
+    assert stored_words(save(pdf_of(f"{TITLE} {LINE} {BOX} f"))[1]) == "Report on the allotments"
+
+
+def test_a_picture_keeps_the_links_of_visible_words(save):
+    links = [LINK, LINK | {"Rect": [100, 746, 200, 760]}]
+    with pikepdf.open(BytesIO(save(with_annotations(pdf_of(f"{TITLE} {LINE} {BOX} f"), *links))[1])) as pdf:
+        assert [(list(one.Rect), one.A.URI) for one in pdf.pages[0].Annots] == [(links[1]["Rect"], LINK["A"].URI)]
+
+
+def test_a_very_long_page(save):
+    with pikepdf.open(BytesIO(HIDING_THE_NAME["box"])) as pdf:
+        pdf.pages[0].MediaBox = [90, 0, 290, 40_000]
+        pdf.save(long := BytesIO())
+    assert save(long.getvalue())[0] == (1,)
 
 
 def test_an_encrypted_file(save):

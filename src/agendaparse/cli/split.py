@@ -37,4 +37,4 @@ def _report(saved: SavedPdf) -> None:
     for page in saved.shared_pages:
         print_message(f"Page {page} is shared with another paper, so {saved.path.name} shows a part of that too.")
     for page in saved.picture_pages:
-        print_message(f"Page {page} may have hidden or covered words, so it was saved as a picture.")
+        print_message(f"Page {page} may hide something, so it was saved as a picture.")

@@ -66,7 +66,7 @@ def save_pdf(
     password: str | None = None,
     overwrite: bool = False,
 ) -> SavedPdf:
-    """Save the pages of a section, or of an item's papers, as one PDF that holds nothing hidden and no other page.
+    """Save the pages of a section, or of an item's papers, as one PDF without other pages or covered words.
 
     Args:
         source: The PDF or e-mail that was parsed, or the files of a merged pack.

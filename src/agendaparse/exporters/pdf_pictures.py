@@ -2,28 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Sequence
 from io import BytesIO
 from typing import Final
 
-from pikepdf import Array, Dictionary, Name, Object, Pdf, Stream
+from pikepdf import Array, Dictionary, Name, Object, Pdf, Stream, String
 from pypdfium2 import PdfDocument
 
-from agendaparse.document import Box, Page, Run
-from agendaparse.document.source import STAMP_WORDS
+from agendaparse.document import Box, Link, Page, Run
+from agendaparse.document.source import STAMP_MARGIN, STAMP_WORDS
 from agendaparse.exporters.pdf_annotations import annotations_of
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.pdf import read_pdf
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.layers import layers_off
 from agendaparse.readers.pdf.rendering import render_page, scale_within
-from agendaparse.readers.pdf.text_pictures import MIN_HEIGHT_PT, joined_strips
+from agendaparse.readers.pdf.text_pictures import joined_strips
 from agendaparse.readers.source import Source
 
 PIXELS_PER_POINT: Final = 200 / 72
-MAX_PIXELS: Final = 30_000_000
+MAX_PIXELS: Final = 16_000_000
+MAX_SIDE_PX: Final = 65_000  # of a JPEG file
 JPEG_QUALITY: Final = 85
-MIN_INSIDE: Final = 0.9  # of the width and of the height of a box that counts as inside another
+MIN_PICTURE_WIDTH_PT: Final = 45.0
 
 _FONT: Final = "Helvetica"
 _INVISIBLE: Final = 3  # a text rendering mode
@@ -43,7 +44,10 @@ def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers:
     hiding = [
         page
         for page in pages
-        if _hides_words(page) or _hides_part_of_picture(page, pdf) or _has_layer(pdf.pages[page.number - 1].obj, off)
+        if _hides_words(page)
+        or _hides_value(page, pdf)
+        or _hides_part_of_picture(page)
+        or _has_layer(pdf.pages[page.number - 1].obj, off)
     ]
     if hiding:
         with opened_with_covers(source, password, [page.number for page in hiding]) as document:
@@ -54,57 +58,69 @@ def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers:
 
 def _hides_words(page: Page) -> bool:
     """Whether a page has text that it does not show. Many have a hidden copy of their stamp, which tells nothing."""
-    if page.invisible or page.redactions:
+    if page.invisible or page.redactions or (page.problem and page.runs):  # the rest of it was not tested
         return True
-    shown = "".join("".join(run.text.split()) for run in page.shown_runs)
-    return any("".join(run.text.split()) not in shown for run in page.runs if run.hidden)
+    shown = _shown_letters(page)
+    hidden = [] if page.has_text_layer else [run for run in page.runs if run.hidden]
+    return any(_is_in_body(run, page) or _letters(run.text) not in shown for run in hidden)
 
 
-def _hides_part_of_picture(page: Page, pdf: Pdf) -> bool:
-    """Whether a scan or a screenshot is cropped by the page, or has something on it that may be a cover."""
-    annotations = annotations_of(pdf.pages[page.number - 1].obj, pdf)
-    is_annotated = any(annotation.get("/Subtype") != Name.Link for annotation in annotations)
-    covers = [shape.box for shape in page.shapes if shape.kind in ("area", "drawing") or not shape.box.height]
-    covers += [image.box for image in page.images]
-    for picture in _pictures(page):
-        is_cropped = not _is_inside(picture, Box(0, 0, page.width, page.height))
-        narrower = (cover for cover in covers if cover.width < picture.width - 1)  # not its background or its strips
-        if is_annotated or is_cropped or any(_is_inside(cover, picture) for cover in narrower):
-            return True
-    return False
+def _hides_value(page: Page, pdf: Pdf) -> bool:
+    """Whether a form field stores another text than it shows."""
+    values = (annotation.get("/V") for annotation in annotations_of(pdf.pages[page.number - 1].obj, pdf))
+    return any(_letters(str(value)) not in _shown_letters(page) for value in values if isinstance(value, String))
 
 
-def _pictures(page: Page) -> Iterator[Box]:
-    """The pictures that may show words: not icons, nor backgrounds, which have more typed text than a label."""
-    typed = [run for run in page.runs if not run.hidden]
-    for box in joined_strips([image.box for image in page.images]):
-        if min(box.width, box.height) >= MIN_HEIGHT_PT:
-            labels = [run for run in typed if box.overlap(run.box)]
-            words = sum(len(run.text.split()) for run in labels)
-            if words <= STAMP_WORDS and all(_is_inside(run.box, box) for run in labels):
-                yield box
+def _hides_part_of_picture(page: Page) -> bool:
+    """Whether a picture that may show words is cropped or painted over. Icons, crests and backgrounds show none."""
+    typed = [run for run in page.runs if not run.hidden and _is_in_body(run, page)]
+    return any(
+        picture.width >= MIN_PICTURE_WIDTH_PT
+        and picture.mid_y > STAMP_MARGIN * page.height
+        and not _is_background(picture, typed)
+        for picture in joined_strips(page.partly_hidden)
+    )
 
 
-def _is_inside(box: Box, other: Box) -> bool:
-    return box.overlap_x(other) >= MIN_INSIDE * box.width and box.overlap_y(other) >= MIN_INSIDE * box.height
+def _is_background(picture: Box, typed: Sequence[Run]) -> bool:
+    """Whether a picture has more typed text than a label, or lines that run across it as across a watermark."""
+    on_it = [run for run in typed if picture.overlap(run.box)]
+    is_crossed = any(2 * picture.overlap_x(run.box) < run.box.width for run in on_it)
+    return is_crossed or sum(len(run.text.split()) for run in on_it) > STAMP_WORDS
+
+
+def _is_in_body(run: Run, page: Page) -> bool:
+    return STAMP_MARGIN < run.box.mid_y / page.height < 1 - STAMP_MARGIN
+
+
+def _shown_letters(page: Page) -> str:
+    return "".join(_letters(run.text) for run in page.shown_runs)
+
+
+def _letters(text: str) -> str:
+    return "".join(text.split())
 
 
 def _has_layer(page: Object, layers: set[tuple[int, int]]) -> bool:
     """Whether the resources or annotations of a page refer to any of some layers."""
-    annotations = (one for one in page.get("/Annots", Array()) if isinstance(one, Dictionary))
-    waiting = [page.get("/Resources"), *(annotation.get("/OC") for annotation in annotations)] if layers else []
+    if not layers:
+        return False
+    waiting = [page.get("/Resources")]
+    waiting += [one.get("/OC") for one in page.get("/Annots", Array()) if isinstance(one, Dictionary)]
     visited = set()
     while waiting:
         one = waiting.pop()
-        if isinstance(one, Array | Dictionary | Stream) and not (one.is_indirect and one.objgen in visited):
-            visited.add(one.objgen)
-            waiting += one.as_list() if isinstance(one, Array) else [value for _, value in one.items()]
+        if not isinstance(one, Array | Dictionary | Stream) or (one.is_indirect and one.objgen in visited):
+            continue
+        visited.add(one.objgen)
+        waiting += one.as_list() if isinstance(one, Array) else [value for _, value in one.items()]
     return not layers.isdisjoint(visited)
 
 
 def _replace(page: Page, document: PdfDocument, pdf: Pdf) -> None:
-    """Leave nothing on a page but its picture, and an invisible copy of the words that it shows, for searching."""
-    picture = render_page(document, page.number, scale_within(PIXELS_PER_POINT, page.width, page.height, MAX_PIXELS))
+    """Leave nothing on a page but its picture, its links, and an invisible copy of its words for searching."""
+    scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height))
+    picture = render_page(document, page.number, scale_within(scale, page.width, page.height, MAX_PIXELS))
     picture.save(jpeg := BytesIO(), "JPEG", quality=JPEG_QUALITY)
     image = pdf.make_stream(jpeg.getvalue(), Subtype=Name.Image, Filter=Name.DCTDecode, ColorSpace=Name.DeviceRGB)
     image.Width, image.Height, image.BitsPerComponent = picture.width, picture.height, 8
@@ -118,6 +134,13 @@ def _replace(page: Page, document: PdfDocument, pdf: Pdf) -> None:
     target.MediaBox = [0, 0, page.width, page.height]
     target.Resources = Dictionary(XObject=Dictionary(Picture=image), Font=Dictionary(Text=font))
     target.Contents = pdf.make_stream(b"\n".join(content))
+    target.Annots = [_link(link, page) for link in page.links if link.uri]
+
+
+def _link(link: Link, page: Page) -> Dictionary:
+    x0, top, x1, bottom = link.box
+    area = [x0, page.height - bottom, x1, page.height - top]
+    return Dictionary(Subtype=Name.Link, Rect=area, Border=[0, 0, 0], A=Dictionary(S=Name.URI, URI=link.uri))
 
 
 def _invisible_copy(run: Run, page: Page) -> bytes:
