@@ -13,15 +13,15 @@ _QUERY: Final = re.compile(
     """,
     re.VERBOSE,
 )
-_KEY: Final = re.compile(
-    r"""(?: [^=]*[-_;] )? (?: (?P<signature> sig|signature|hmac ) | pwd | pass | credentials? | jwt )=
-    | [^=]* (?: passw(?:or)?d | secret | (?:api|access|auth|subscription)[-_]?key (?:id)? | sess(?:ion)?_?id )=
+_RANDOM: Final = r"(?! (?-i:[-_+a-z]*)$ | [\da-f]{8}-[-\da-f]{27}$ ) .{20}"  # not words, a GUID or a short id
+_KEY: Final = re.compile(  # A plain "key" is not among them, since it names a paper or is part of a public link.
+    rf"""(?: [^=]*[-_;] )? (?: (?P<signature> sig|signature|hmac )={_RANDOM} | (?: pwd|credentials?|jwt )= )
+    | [^=]* (?: passw(?:or)?d | secret | (?:api|access|auth|subscription)[-_]?key (?:id)? )=
+    | [^=]* sess(?:ion)?_?id={_RANDOM}
     """,
     re.VERBOSE | re.IGNORECASE,
 )
-_TOKEN: Final = re.compile(  # It may be all that names the paper. A short key or a GUID is only an id.
-    r"[^=]*token= | [^=]*(?:key|auth)= (?![\da-f]{8}-[-\da-f]{27}$) .{20}", re.VERBOSE | re.IGNORECASE
-)
+_TOKEN: Final = re.compile(rf"[^=]* (?: token= | auth={_RANDOM} )", re.VERBOSE | re.IGNORECASE)  # may name the paper
 _TERMS_OF_SIGNATURE: Final = re.compile(  # These change with each signing, so they would give a paper many addresses.
     r"(?:(?i:x-amz-[-\w]+|x-goog-[-\w]+|expires)|GoogleAccessId|Key-Pair-Id|Policy|s[eiprstv]|sip|spr|srt|sk\w+)="
 )

@@ -327,9 +327,9 @@ def signed(server):
     """The paths of a paper under two signatures, two that only a token names, a zip file and two failures."""
     bodies = {
         "/a.pdf?sig={}1": b"Item", "/a.pdf?sig={}2": b"Item", "/get?token={}1": b"One", "/get?token={}2": b"Two",
-        "/b.zip?api_key={}": packed({"b.pdf": "Other"}), "/bad.zip?sig=a/{}": b"No zip file",
+        "/b.zip?api_key={}": packed({"b.pdf": "Other"}), "/bad.zip?sig=a/{}3": b"No zip file",
     }  # fmt: skip
-    server.replies = {path.format(SECRET): [reply(body=body)] for path, body in bodies.items()}
+    server.replies = {path.format(SECRET * 3): [reply(body=body)] for path, body in bodies.items()}
     return [*server.replies, f"/gone.pdf?password={SECRET}"]
 
 

@@ -118,6 +118,12 @@ def test_a_login_is_taken_out(login):
         "https://files/get?key=123&auth=E07000111",
         "https://files/get?key=0a1b2c3d-0a1b-0a1b-0a1b-0a1b2c3d4e5f",
         "https://files/get?design=2&sp=1&Policy=7&tokens=3&",
+        "https://files/applicationDetails.do?activeTab=documents&keyVal=QX1234ABCDEFGH00012345",
+        "https://files/?wpdmdl=12&refresh=65a1b2c3d4e5f1704067200&key=5f1a2b3c4d5e6f7a8b9c0d1e2f3a4b5c",
+        "https://files/uc?export=download&id=1AbC&resourcekey=0-AbCdEfGhIjKlMnOpQrStUv",
+        "https://files/scl/fi/abc/a.pdf?rlkey=abcdefghij0123456789abcde&st=ab12&dl=1",
+        "https://files/get?docKey=minutes-of-the-council-6-may-2031&auth=ambry-town-council-planning",
+        "https://files/get?sig=planning&Expires=2031&sessionId=12&bus_pass=1&pass=2",
         "https://files/a.pdf?",
         "zip://why?token=1.pdf::/a.zip",
         "file:///why?token=1.pdf",
@@ -127,7 +133,7 @@ def test_an_address_without_a_login_is_unchanged(source):
     assert without_login(source) == source
 
 
-LONG = "sesame" * 4
+LONG = "sesame1" * 4
 
 
 @pytest.mark.parametrize(
@@ -138,10 +144,11 @@ LONG = "sesame" * 4
         ("get?ID=1&token=sesame&page=2", "get?ID=1&page=2"),
         ("get?name=May minutes&password=it's sesame", "get?name=May minutes"),
         ("get?api_key=sesame&sp=1", "get?sp=1"),
-        (f"a.pdf?key={LONG}", "a.pdf"),
-        ("a?sv=2030&se=2031&sp=r&sig=sesame%3D", "a"),
-        ("a?versionId=2&X-Amz-Credential=sesame&X-Amz-Date=2031&X-Amz-Signature=sesame", "a?versionId=2"),
-        ("a?AWSAccessKeyId=sesame&Expires=1&Signature=sesame&policy=7", "a?policy=7"),
+        (f"a.pdf?tempauth={LONG}", "a.pdf"),
+        (f"get?n=1&PHPSESSID={LONG}", "get?n=1"),
+        (f"a?sv=2030&se=2031&sp=r&sig={LONG}%3D", "a"),
+        (f"a?versionId=2&X-Amz-Credential=sesame&X-Amz-Date=2031&X-Amz-Signature={LONG}", "a?versionId=2"),
+        (f"a?AWSAccessKeyId=sesame&Expires=1&Signature={LONG}&policy=7", "a?policy=7"),
     ],
 )
 def test_a_key_is_taken_out_of_a_query(url, address):
@@ -153,7 +160,7 @@ def test_a_key_is_taken_out_of_a_query(url, address):
 
 
 @pytest.mark.parametrize(
-    "url", ["get?token={}&download=1", f"get?key={LONG}{{}}", "view?url=https%3A%2F%2Ffiles%2F{}.pdf%3Fsig%3Dsesame"]
+    "url", ["get?token={}&download=1", f"get?auth={LONG}{{}}", "view?url=https%3A%2F%2Ffiles%2F{}.pdf%3Fpwd%3Dsesame"]
 )
 def test_papers_that_only_a_token_tells_apart_keep_two_addresses(url):
     first, second = (without_login(f"https://files/{url.format(token)}") for token in ("sesame1", "sesame2"))
