@@ -79,12 +79,10 @@ def test_a_removed_paper_comes_back_only_on_request(batch, archive, papers, shar
     assert not batch(redo=True).removed
 
 
-NOTE = "Dear Clerk,\n\nMr Quoxford is unwell.\n"
-
-
 @pytest.mark.parametrize("options", [{}, {"model": "manual"}], ids=["rules", "model"])
-@pytest.mark.parametrize(("text", "name"), [(WITHDRAWN, "new.md"), (NOTE, "june.md")], ids=["minutes", "note"])
-def test_a_removed_paper_stays_out_if_it_is_saved_anew(batch, archive, papers, text, name, options):
+@pytest.mark.parametrize("name", ["new.md", "june.md"])
+def test_a_removed_paper_stays_out_if_it_is_saved_anew(batch, archive, papers, name, options):
+    text = WITHDRAWN
     batch({"june.md": text, "other.md": OTHER})
     remove_papers(archive, "june.md")
     (papers / "june.md").unlink()
@@ -111,8 +109,9 @@ def test_a_paper_that_was_saved_anew_is_parsed_only_once(batch, archive):
         (WITHDRAWN, "june.md", OTHER),
         (WITHDRAWN, "june.md", WITHDRAWN.replace("Quoxford", "[redacted]")),
         ("Crown copyright", "map.md", again("Crown copyright")),
+        ("This meeting is cancelled.", "next/june.md", again("This meeting is cancelled.")),
     ],
-    ids=["another paper", "a redacted edition", "another map"],
+    ids=["another paper", "a redacted edition", "another map", "another notice"],
 )
 def test_a_removal_keeps_no_other_paper_out(batch, archive, removed, name, text):
     batch({"june.md": removed})

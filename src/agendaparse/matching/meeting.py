@@ -75,8 +75,9 @@ def _published_in_order(files: Sequence[MeetingFile], agendas: Sequence[Edition]
     One that another has replaced comes last, so that it gives no item its title.
     """
     others = [file for file in files if file.published and not file.pack.agenda]
-    later = [Edition(file) for file in others if file.replaces or file.redaction_level]
-    replaced = {file for file in others for edition in later if edition.replaces(Edition(file))}
+    saved_over = {sha256 for file in others for sha256 in file.replaces}
+    replaced = {file for file in others if file.pack.source.sha256 in saved_over}
+    replaced |= {file for copy in others if copy.redaction_level for file in others if copy.is_named_after(file)}
     others.sort(key=lambda file: (file in replaced, file.name, file.pack.source.sha256))
     return [agenda.file for agenda in agendas] + others
 

@@ -169,7 +169,7 @@ def test_what_a_removal_takes_for_an_earlier_version(case):
 
 
 @pytest.mark.parametrize(("name", "outcome", "loaded"), [("0 redacted.md", "0>101", 2), ("web.md", "", 0)])
-def test_in_a_large_folder_only_a_name_leads_to_the_original_of_a_redacted_file(name, outcome, loaded):
+def test_only_a_name_leads_to_the_original_of_a_redacted_letter(name, outcome, loaded):
     letters = [(f"/all/{number}.md", f"Jo Teal of flat {number} has asked for a new door.") for number in range(101)]
     saved = SavedFiles([*letters, (f"/all/{name}", letters[0][1].replace("Teal", "[redacted]"))])
     assert (saved.outcome, len(saved.loaded)) == (outcome, loaded)

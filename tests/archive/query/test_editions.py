@@ -128,17 +128,24 @@ def test_a_paper_that_no_edition_replaced_is_still_served(tmp_path, editions):
 WITHDRAWN = {
     "unmarked over approved": (headed("APPROVED", FULL), MINUTES),
     "draft over approved": (headed("APPROVED", FULL), headed("DRAFT", MARKED)),
-    "reworded over approved": (headed("APPROVED", FULL), FULL.replace("has sciatica", "saw Dr Reed")),
     "over a revised report": (headed("REVISED", GATES), GATES.replace("sciatica", "[redacted]")),
     "over a revised pack": (headed("REVISED AGENDA", PACK + GATES), PACK),
     "beside a third edition": (headed("APPROVED", FULL), ("b.md", headed("REVISED", MINUTES)), MINUTES),
     "over a later issue": (headed("Published 2 May 2031", FULL), headed("Published 1 May 2031", MARKED)),
     "without its date": (FULL, MARKED.replace("6 May 2031", "[redacted]")),
-    "with only another date": (FULL + NEXT, MARKED.replace("6 May 2031", "[redacted]") + NEXT),
     "without its title": (GATES.replace("Gates", "Gates and sciatica"), GATES.replace(" has sciatica", "")),
     "without its decision": (COUNCIL + DECIDED, COUNCIL + GATES.replace(" has sciatica", "")),
-    "a reworded letter": (LETTER, LETTER.replace("has sciatica", "is unwell")),
-    "a letter with a status": (LETTER, headed("Final", LETTER.replace("sciatica", ""))),
+    "a new capital": (LETTER, LETTER.replace("The warden has sciatica", "Warden")),
+    "a mark that cites an Act": (LETTER, LETTER.replace("sciatica", "[Redacted under s.40]")),
+    "a copy of a letter": (LETTER, ("paper redacted.md", LETTER.replace("sciatica", ""))),
+    "a letter that is there twice": (("a.md", LETTER), LETTER, ("paper redacted.md", LETTER.replace("sciatica", ""))),
+    "a copy of a report": (COUNCIL + DECIDED, ("paper redacted.md", COUNCIL + DECIDED.replace("sciatica", ""))),
+    "a report that was downloaded twice": (
+        ("a.md", GATES + "\n"), GATES, ("paper redacted.md", GATES.replace("sciatica", ""))
+    ),
+    "a copy of a pack": (PACK + GATES, ("web.md", PACK + GATES.replace("sciatica", "[name removed]"))),
+    "a copy of a pack without a report": (PACK + GATES, ("paper redacted.md", PACK)),
+    "a redacted draft of a draft": (headed("DRAFT", FULL), ("web.md", headed("DRAFT", MARKED))),
     "named redacted": (FULL, ("paper-redacted.md", MINUTES)),
     "named redacted, and first": (("Paper (Redacted).md", MINUTES), headed("APPROVED", FULL)),
     "named unredacted": (("paper unredacted.md", FULL), MINUTES),
@@ -146,16 +153,10 @@ WITHDRAWN = {
     "marks under another name": (("approved.md", FULL), ("web.md", MARKED)),
     "marks in another folder": (("web/a.md", MARKED), FULL),
     "bars": (FULL, ("web.md", FULL.replace("sciatica", "█████"))),
-    "a letter under another name": (LETTER, ("web.md", LETTER.replace("sciatica", "[name removed]"))),
-    "a copy without its date": (FULL, ("web.md", MARKED.replace("6 May 2031", "[redacted]"))),
-    "a copy of a report": (COUNCIL + DECIDED, ("web.md", COUNCIL + DECIDED.replace("sciatica", "[redacted]"))),
     "a copy of an agenda": (f"{AGENDA}4. The warden's sciatica\n", ("paper redacted.md", AGENDA)),
-    "a copy of a pack": (PACK + GATES, ("web redacted.md", PACK)),
     "a copy without most of it": (FULL + STAFFING * 9, ("paper redacted.md", MINUTES)),
     "headed unredacted": (headed("UNREDACTED", FULL), ("web.md", MARKED)),
-    "a copy with a note": (FULL, ("paper redacted.md", MINUTES + "Cut under Schedule 12A.")),
     "a second download": (FULL, ("copy.md", FULL + "\n"), ("paper redacted.md", MINUTES)),
-    "a draft": (("a.md", headed("DRAFT", FULL.replace("mended", "rebuilt"))), MARKED.replace("deputy", "locum")),
 }  # fmt: skip
 
 
@@ -175,7 +176,33 @@ def test_only_the_redacted_or_last_saved_edition_is_served(tmp_path, case):
         assert archive.search("sciatica", all_editions=True)
 
 
+FORM = "# Grant application\n\nApplicant: {}\n\nWe ask for a grant towards the hire of the hall in the coming year.\n"
+CLUB, CHESS, BLANK = (FORM.format(applicant) for applicant in ("sciatica club", "Chess club", "[redacted]"))
+QUARTER = "# Play areas\n\nIn the {} quarter the warden looked at the gates and swings each week, and found only {}.\n"
+WEIR = report(2, "Weir", "It leaks.")
+
 KEPT = {
+    "forms, of which one is redacted": (("a.md", CLUB), ("b.md", CHESS), ("c.md", BLANK)),
+    "numbered downloads": (("form (1).md", CLUB), ("form redacted.md", BLANK)),
+    "another applicant": (("form.md", CLUB), ("form redacted.md", CHESS)),
+    "another folder": (("may/form.md", CLUB), ("june/form redacted.md", BLANK)),
+    "another appendix": (("Appendix B.md", CLUB), ("Appendix A redacted.md", BLANK)),
+    "reports on one template": (("a.md", COUNCIL + GATES), ("b.md", COUNCIL + GATES.replace("sciatica", "[removed]"))),
+    "the next quarter": (QUARTER.format("first", "sciatica"), QUARTER.format("second", "litter")),
+    "the next agenda, with a mark": (
+        f"{AGENDA}4. Sciatica letter\n5. Next meeting 3 June 2031\n",
+        AGENDA.replace("6 May", "3 June") + "4. [redacted] letter\n",
+    ),
+    "a revised report of a bundle": (
+        ("agenda.md", AGENDA),
+        WEIR + GATES,
+        ("weir.md", headed("REVISED", WEIR.replace("leaks", "leaks, says [redacted]"))),
+    ),
+    "minutes with a report": (MINUTES + GATES, ("web.md", MINUTES.replace("Oak", "[redacted]"))),
+    "a draft over approved minutes": (headed("APPROVED", FULL), headed("DRAFT", MINUTES)),
+    "an unmarked draft over them": (headed("APPROVED", FULL), MINUTES.replace("mended", "rebuilt")),
+    "an earlier issue": (headed("Published 2 May 2031", FULL), headed("Published 1 May 2031", MINUTES)),
+    "an earlier version": (headed("Version 2", GATES), headed("Version 1", GATES.replace("sciatica", ""))),
     "no sign": (LETTER, ("web.md", LETTER.replace("sciatica", ""))),
     "named not redacted": (LETTER, ("paper not redacted.md", LETTER.replace("sciatica", "")), ("paper.md", LETTER)),
     "redacted in prose": (LETTER + "It was redacted.", ("web.md", LETTER.replace("sciatica", "redacted"))),
@@ -214,7 +241,7 @@ NAMED = {
 }
 
 
-@pytest.mark.parametrize("name", ["paper.md", "web.md"])
+@pytest.mark.parametrize("name", ["paper.md", "paper redacted.md"])
 @pytest.mark.parametrize("case", NAMED)
 def test_no_table_quotes_a_redacted_name(tmp_path, case, name):
     with archive_of(tmp_path, NAMED[case], (name, NAMED[case].replace("Quoxford", "[redacted]"))) as archive:

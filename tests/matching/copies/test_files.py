@@ -98,6 +98,11 @@ def test_the_hash_of_a_print_needs_text_and_covers_other_marks():
     assert green != red
 
 
+def test_a_file_with_an_unread_page_has_no_hash_of_its_print():
+    assert print_hash(noted("text-undecodable"))
+    assert print_hash(noted("no-text-layer")) is None
+
+
 @cases({
     "running head": (PIER, f"{PIER}\nPrinted copy", True),
     "misread word": (PIER, PIER.replace("options", "optlons"), True),

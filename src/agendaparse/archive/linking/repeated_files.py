@@ -6,13 +6,14 @@ those that may be the original of a redacted file.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import combinations, pairwise, permutations, product
+from itertools import combinations, pairwise, product
 from typing import Final, NamedTuple
 
 from agendaparse.archive.linking.files import StoredFile
-from agendaparse.grammar.meetings.redactions import redaction_level
+from agendaparse.grammar.meetings.redactions import is_cut_from, redaction_level
 from agendaparse.matching.copies.editions import MeetingFile, in_order
 from agendaparse.matching.copies.files import (
     Revision,
@@ -34,19 +35,8 @@ from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_EDITIONS: Final = 12  # that are all compared with each other; of more, each is compared with the next
-MAX_NEIGHBOURS: Final = 100  # files of a meeting or a folder, among which the original of a redacted one is sought
 
-COMPARED_COLUMNS: Final = (
-    "pack",
-    "text_hash",
-    "meeting",
-    "council",
-    "committee",
-    "meeting_date",
-    "name",
-    "redactions",
-    "json",
-)
+COMPARED_COLUMNS: Final = ("pack", "text_hash", "meeting", "council", "committee", "meeting_date", "redactions", "json")
 
 
 class Repeat(NamedTuple):
@@ -152,20 +142,18 @@ def _edition_traits(locations: Sequence[StoredFile]) -> Iterator[Hashable]:
 def _possible_redactions(
     rows: Mapping[str, Row], locations: Mapping[str, Sequence[StoredFile]]
 ) -> Iterator[tuple[str, str]]:
-    """Each pack that says that it is redacted, with each of its name, folder or meeting that may be its original."""
-    levels = {pack: redaction_level(rows[pack]["name"], rows[pack]["redactions"]) for pack in locations}
-    if not any(levels.values()):
-        return
-    neighbours = group_pairs(
-        (place, pack)
-        for pack, files in locations.items()
-        for place in {rows[pack]["meeting"], *(file.folder for file in files), *_edition_traits(files)} - {None}
-    )
-    for packs in neighbours.values():
-        is_mixed = len({levels[pack] for pack in packs}) > 1
-        for copy, original in permutations(packs, 2) if is_mixed and len(packs) <= MAX_NEIGHBOURS else ():
-            if levels[copy] > levels[original] and _may_be_for(rows[copy], rows[original]):
-                yield copy, original
+    """Each pack that says that it is redacted, with each that has its name, or its meeting's agenda or minutes."""
+    places: defaultdict[Hashable, set[tuple[int, str]]] = defaultdict(set)
+    for pack, files in locations.items():
+        for file in files:
+            places[file.folder, file.base_name].add((redaction_level(file.name, 0), pack))
+            if file.named and rows[pack]["meeting"]:
+                places[rows[pack]["meeting"]].add((redaction_level(file.name, rows[pack]["redactions"]), pack))
+    for packs in places.values():
+        for originals, copies in combinations(group_pairs(sorted(packs)).values(), 2):
+            for copy, original in product(copies, originals):
+                if copy != original and _may_be_for(rows[copy], rows[original]):
+                    yield copy, original
 
 
 def _connected(traits: Mapping[str, set[Hashable]], starts: Iterable[str]) -> Iterator[list[str]]:
@@ -294,10 +282,12 @@ class _Family:
         return self._parsed[pack].row["form"] in ("text", "markdown") or key_of(self._rows[pack]) is None
 
     def _hide_originals(self, copy: str, packs: Sequence[str]) -> None:
-        for pack in packs:
-            are_loaded = self._are_kept(copy, pack) and self._loaded([copy, pack]) == [copy, pack]
-            if are_loaded and is_original_of(self._files[pack], self._files[copy]):
-                self._repeats[pack] = Repeat(copy, ("redacted",))
+        for found in packs:
+            pack = self._repeats[found].kept if found in self._repeats else found
+            if pack != copy and self._are_kept(copy, pack) and self._loaded([copy, pack]) == [copy, pack]:
+                named = (replace(self._files[pack], name=file.name) for file in self._locations[found])
+                if any(is_original_of(file, self._files[copy]) for file in named):
+                    self._repeats[pack] = Repeat(copy, ("redacted",))
 
     def _hide_old_editions(self, packs: Sequence[str]) -> dict[tuple[str, str], Revision]:
         """Hide the files that a later edition replaces, and return the pairs for which that is uncertain."""
@@ -309,6 +299,8 @@ class _Family:
             old, new = revision.old.pack.source.sha256, revision.new.pack.source.sha256
             if revision.is_certain and self._have_same_name(old, new) and _may_be_for(self._rows[old], self._rows[new]):
                 self._repeats[old] = Repeat(new, (revision.difference,))
+            elif old in revision.new.replaces and is_cut_from(revision.new.words, revision.old.words):
+                doubtful[old, new] = revision._replace(difference="words were taken out")  # so it must not quote them
             else:
                 doubtful[old, new] = revision
         return doubtful

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 import pyarrow.compute as pc
 
@@ -17,22 +17,21 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
-from agendaparse.grammar.meetings.redactions import is_reissue, redaction_level, words_in
+from agendaparse.grammar.meetings.redactions import is_cut_from, words_in
 from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
 
-_COLUMNS: Final = ("source", "name", "pack", "meeting", "meeting_date", "redactions", "added", "recorded")
-
 
 def withdrawn_packs(stored: Callable[[str], TableReader]) -> set[str]:
     """Return the packs that a redacted or a later edition took the place of. `stored` opens a table without filters."""
     saved_over = list(_saved_over(stored("files")))
-    redacted = list(_with_redacted_edition(stored("files"), stored("copies")))
-    if not saved_over and not redacted:
-        return set()
+    whole_files = stored("copies").where(whole_file=True).rows("pack", "differs")
+    withdrawn = {copy["pack"] for copy in whole_files if copy["differs"] == ["redacted"]}
+    if not saved_over:
+        return withdrawn
     copies = stored("copies").rows("id", "pack", "to_pack", "meeting_key", "whole_file")
     copies_in = group_by(copies, lambda copy: copy["pack"])
     republished = {link["to_pack"] for link in stored("links").where(kind="republished").rows("to_pack")}
@@ -48,8 +47,8 @@ def withdrawn_packs(stored: Callable[[str], TableReader]) -> set[str]:
         is_edition = is_revised or old["pack"] in republished or old["meeting"] in minuted
         return is_edition and old["meeting"] == new["meeting"]
 
-    withdrawn = {old["pack"] for old, new in saved_over + redacted if is_replaced(old, new)}
-    same_day = ((old, new) for old, new in saved_over if _may_have_same_date(old, new))
+    withdrawn |= {old["pack"] for old, new in saved_over if is_replaced(old, new)}
+    same_day = ((old, new) for old, new in saved_over if new["meeting_date"] in (None, old["meeting_date"]))
     unlinked = [(old["pack"], new["pack"]) for old, new in same_day if old["pack"] not in withdrawn]
     withdrawn |= redacted_packs(stored("files").catalogue, unlinked)
     # One that has the preferred copy of a record stays, or that record would be in no table.
@@ -57,29 +56,14 @@ def withdrawn_packs(stored: Callable[[str], TableReader]) -> set[str]:
 
 
 def redacted_packs(catalogue: Catalogue, pairs: list[tuple[str, str]]) -> set[str]:
-    """Return the first pack of each pair whose second has the same text, but for what was taken out or reworded."""
+    """Return the first pack of each pair whose second has fewer words, and no other but the marks of a redaction."""
     words: dict[str, Counter[str]] = {pack: Counter() for pair in pairs for pack in pair}
     chunks = select_files(catalogue, is_in("pack", words)) if pairs else {}
     for chunk in chunks.keys() & catalogue.chunks_with("paragraphs"):
         part = read_part(catalogue.store, "paragraphs", chunk, ("pack", "text"))
         for row in part.filter(is_in("pack", words)).to_pylist():
             words[row["pack"]].update(words_in(row["text"]))
-    return {old for old, new in pairs if is_reissue(words[new], words[old])}
-
-
-def _may_have_same_date(old: Row, new: Row) -> bool:
-    """If its date was redacted, another date that a paper prints may be taken for it."""
-    return new["meeting_date"] in (None, old["meeting_date"]) or (new["redactions"] or 0) > (old["redactions"] or 0)
-
-
-def _with_redacted_edition(files: TableReader, copies: TableReader) -> Iterator[tuple[Row, Row]]:
-    """Yield the row of each file that differs from a preferred edition which is more redacted, with the row of that."""
-    differing = copies.filter(pc.list_value_length(pc.field("differs")) > 0).rows("pack", "to_pack")
-    pairs = {(copy["pack"], copy["to_pack"]) for copy in differing}
-    parsed = files.where(status="parsed").filter(is_in("pack", set().union(*pairs))).rows(*_COLUMNS) if pairs else []
-    rows = {row["pack"]: row for row in parsed}
-    levels = {pack: redaction_level(row["name"], row["redactions"]) for pack, row in rows.items()}
-    return ((rows[old], rows[new]) for old, new in pairs if {old, new} <= rows.keys() and levels[new] > levels[old])
+    return {old for old, new in pairs if is_cut_from(words[new], words[old])}
 
 
 def _saved_over(files: TableReader) -> Iterator[tuple[Row, Row]]:
@@ -88,6 +72,6 @@ def _saved_over(files: TableReader) -> Iterator[tuple[Row, Row]]:
     sources = counts.field("values").filter(pc.greater(counts.field("counts"), 1)).to_pylist()
     if not sources:
         return
-    rows = files.filter(is_in("source", sources)).rows(*_COLUMNS)
+    rows = files.filter(is_in("source", sources)).rows("source", "pack", "meeting", "meeting_date", "added", "recorded")
     for same in group_by((row for row in rows if row["pack"]), lambda row: row["source"]).values():
         yield from ((old, new) for old in same for new in same if time_added(new) > time_added(old))

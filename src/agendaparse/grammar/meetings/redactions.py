@@ -7,9 +7,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.editions import name_without_marks
-
-MAX_REWORDED: Final = 0.15  # share of an edition's words, if its name or location shows which paper it is
+from agendaparse.grammar.text import folded_words
 
 _MARKS: Final = (  # one pattern for all three would be many times slower
     regex.compile(r"\[[^\[\]]{0,40}(?i:redacted|removed|withheld)[^\[\]]{0,40}\]"),
@@ -17,7 +15,7 @@ _MARKS: Final = (  # one pattern for all three would be many times slower
     regex.compile("██*"),
 )
 _IN_PLACE_OF_WORDS: Final = regex.compile(  # "[name removed]", or the heading "Redacted public version"
-    r"\[[^\[\]\d]*\]|\b(?:redacted|withheld|confidential|exempt|public|version|copy|x{3,})\b", regex.IGNORECASE
+    r"\[(?:[^\[\]\d]*|redacted[^\[\]]*)\]|\b(?:redacted(?:\s(?:public|version|copy))*|withheld|x{3,})\b"
 )
 _IN_NAME: Final = regex.compile(r"(un|no[nt])?[\W_]?redacted", regex.IGNORECASE)
 _WORD: Final = regex.compile(r"[^\W_]+")
@@ -39,24 +37,16 @@ def redaction_level(name: str | None, marks: int | None) -> int:
 
 def names_edition(name: str, original: str) -> bool:
     """Whether a file's stem says that it is the redacted edition of another: "minutes redacted" and "Minutes"."""
-    is_redacted = redaction_level(name, 0) > redaction_level(original, 0)
-    return is_redacted and name_without_marks(name) == name_without_marks(original)
+    if redaction_level(name, 0) <= redaction_level(original, 0):
+        return False
+    return folded_words(_IN_NAME.sub(" ", name)) == folded_words(_IN_NAME.sub(" ", original))
 
 
 def words_in(text: str) -> Counter[str]:
     """Count the words of a text, without those that a redaction adds."""
-    return Counter(_WORD.findall(_IN_PLACE_OF_WORDS.sub(" ", text)))
+    return Counter(_WORD.findall(_IN_PLACE_OF_WORDS.sub(" ", text.casefold())))
 
 
-def is_cut_from(new: Counter[str], old: Counter[str], *, is_named: bool) -> bool:
-    """Whether a text has only some of another's words. One that `is_named` as its edition may add a note."""
-    if is_named:
-        return bool(new and old - new) and (new - old).total() <= MAX_REWORDED * new.total()
+def is_cut_from(new: Counter[str], old: Counter[str]) -> bool:
+    """Whether a text has only some of another's words. One new word may make it the next paper of a series."""
     return bool(new) and new < old
-
-
-def is_reissue(new: Counter[str], old: Counter[str]) -> bool:
-    """Whether a text lacks words of another, and adds only a status or a few words that are no names or numbers."""
-    added = [word for word in (new - old).elements() if name_without_marks(word)]
-    is_same_subject = all(word.isalpha() and word.islower() for word in added)
-    return bool(new and old - new) and is_same_subject and len(added) <= MAX_REWORDED * new.total()

@@ -1,4 +1,4 @@
-"""Choose between the editions of a paper: by which file replaced the other, then by what they print, then by name."""
+"""Choose between the editions of a paper: a redacted one, or by what they print, by replacement, or by name."""
 
 from __future__ import annotations
 
@@ -17,14 +17,7 @@ from agendaparse.grammar.meetings.editions import (
     is_decision_notice,
     marks_in_name,
 )
-from agendaparse.grammar.meetings.redactions import (
-    count_marks,
-    is_cut_from,
-    is_reissue,
-    names_edition,
-    redaction_level,
-    words_in,
-)
+from agendaparse.grammar.meetings.redactions import count_marks, is_cut_from, names_edition, redaction_level, words_in
 from agendaparse.grammar.text import welsh_words
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
@@ -36,8 +29,9 @@ OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it 
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MIN_PDF_SHARE = 0.8  # of the text of the fullest edition; a PDF with less may lack an appendix
 LANGUAGE_CHARS = 3000  # of a record, which show its language
-BY_REPLACEMENT = "its file replaced the other"
+BY_REDACTION = "it takes words out of the other"
 BY_FILE_NAME = "the names of the files say so"  # the weakest reason to prefer an edition
+_ONE_A_MEETING = ("agenda", "minutes")
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
 Record = Minutes | Report | RagTable | WorkPlan | Section
@@ -131,19 +125,25 @@ class Edition:
         return record
 
     def replaces(self, other: Edition) -> bool:
-        """Whether its file was saved over that of another, or is its redacted copy."""
-        return other.file.pack.source.sha256 in self.file.replaces or self.is_redaction_of(other)
+        """Whether its file was saved over that of another."""
+        return other.file.pack.source.sha256 in self.file.replaces
 
     def is_redaction_of(self, other: Edition) -> bool:
-        """Whether its file is redacted, and has only words of another file, which was not published in its place."""
-        if (
-            self.file.redaction_level <= other.file.redaction_level
-            or self.file.pack.source.sha256 in other.file.replaces
-        ):
-            return False
-        is_draft, of_draft = (min(edition.marks.status, edition.name_marks.status) < 0 for edition in (self, other))
+        """Whether its file was published to take words out of that of another."""
         new, old = self.file, other.file
-        return (of_draft or not is_draft) and is_cut_from(new.words, old.words, is_named=new.is_named_after(old))
+        is_marked = new.redaction_level > old.redaction_level
+        if is_marked and self.replaces(other):
+            return True
+        # A meeting has one agenda and one set of minutes, but may have many reports or letters on one template.
+        is_copy = is_marked and not other.replaces(self) and (self.kind in _ONE_A_MEETING or new.is_named_after(old))
+        if not (is_copy or self.replaces(other)) or (self.is_draft and not other.is_draft):
+            return False
+        return is_cut_from(new.words, old.words)
+
+    @property
+    def is_draft(self) -> bool:
+        """Whether its text or its name says that it is a draft."""
+        return min(self.marks.status, self.name_marks.status) < 0
 
     def is_corrected(self, path: str | None = None) -> bool:
         """Whether a saved correction changed the record, or its part at a path such as "minutes/0/items/3"."""
@@ -214,29 +214,22 @@ def why_preferred(edition: Edition, other: Edition) -> str | None:
 
 def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
+    yield BY_REDACTION, a.is_redaction_of(b), b.is_redaction_of(a)
     is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
-    replaced = a.replaces(b), b.replaces(a)
-    if is_clear and not any(replaced):
+    if is_clear:
         yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
-    if a.is_corrected() != b.is_corrected() and _can_keep_correction(a, b):
+    if a.is_corrected() != b.is_corrected() and a.section and b.section and a.section.text == b.section.text:
         yield "it was corrected, and the other prints the same", a.is_corrected(), b.is_corrected()
-    yield BY_REPLACEMENT, *replaced
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
     if is_clear:
         yield "it says that it is revised", a.marks.version, b.marks.version
     if a.file.pack.meeting and b.file.pack.meeting:
         yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
+    yield "its file replaced the other", a.replaces(b), b.replaces(a)
     if not _are_at_odds(a.name_marks, b.name_marks):
         yield BY_FILE_NAME, a.name_marks.status, b.name_marks.status
         yield BY_FILE_NAME, a.name_marks.version, b.name_marks.version
-
-
-def _can_keep_correction(a: Edition, b: Edition) -> bool:
-    """Whether two records print the same, and neither file withdraws words of the other."""
-    if not (a.section and b.section and a.section.text == b.section.text):
-        return False
-    return not any(new.replaces(old) and is_reissue(new.file.words, old.file.words) for new, old in ((a, b), (b, a)))
 
 
 def _standing(edition: Edition, replaced: Container[str]) -> Hashable:
@@ -262,7 +255,7 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
     newer: dict[Edition, tuple[bool, int]] = {}
     for same in alike:
         reasons = [reason for others in alike if (reason := why_preferred(others[0], same[0])) for _ in others]
-        newer |= dict.fromkeys(same, (BY_REPLACEMENT in reasons, len(reasons)))
+        newer |= dict.fromkeys(same, (BY_REDACTION in reasons, len(reasons)))
     longest = max(len(edition.text) for edition in editions)
     pdfs = {spaced_stem(edition.file.name) for edition in editions if edition.file.is_pdf}
 

@@ -19,14 +19,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, opening_lines
-from agendaparse.matching.copies.records import (
-    MIN_OVERLAP,
-    MIN_SAME_TEXT,
-    Copy,
-    changes_between,
-    find_copies,
-    name_of,
-)
+from agendaparse.matching.copies.records import MIN_SAME_TEXT, Copy, changes_between, find_copies, name_of
 from agendaparse.matching.copies.subjects import Subject, person_not_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack
@@ -64,10 +57,11 @@ def text_hash(pack: AgendaPack) -> str | None:
 
 
 def print_hash(pack: AgendaPack) -> str | None:
-    """Return a hash that a file keeps when it is saved anew, or None if it has no text. Little text needs its name."""
-    words = _text(pack).split()
-    identity = text_hash(pack) or (pack.source.name, words)
-    return hashlib.sha256(ascii((identity, _unwritten_marks(pack))).encode()).hexdigest() if words else None
+    """Return a hash that a file keeps when it is saved anew, or None if what was read does not identify the file."""
+    text = text_hash(pack)
+    if text is None or any(note.code == "no-text-layer" for note in pack.diagnostics):
+        return None
+    return hashlib.sha256(ascii((text, _unwritten_marks(pack))).encode()).hexdigest()
 
 
 def _has_business(pack: AgendaPack) -> bool:
@@ -180,10 +174,9 @@ def find_revision(first: MeetingFile, second: MeetingFile, *, in_one_meeting: bo
 
 def is_original_of(file: MeetingFile, copy: MeetingFile) -> bool:
     """Whether a file is the whole of what a redacted copy was made from, and not a pack that has it as one paper."""
-    if not (file.words and copy.words and main_edition(copy).is_redaction_of(main_edition(file))):
-        return False
-    is_most_of_it = copy.words.total() >= MIN_OVERLAP * file.words.total()
-    return copy.is_named_after(file) or (is_most_of_it and bool(file.pack.agenda) == bool(copy.pack.agenda))
+    kinds, copied_kinds = ([section.kind for section in either.pack.sections] for either in (file, copy))
+    is_whole = kinds and copied_kinds and (kinds == copied_kinds or copy.is_named_after(file))
+    return bool(is_whole) and main_edition(copy).is_redaction_of(main_edition(file))
 
 
 def has_records_of(new: MeetingFile, old: MeetingFile) -> bool:
