@@ -208,6 +208,7 @@ KEPT = {
     "redacted in prose": (LETTER + "It was redacted.", ("web.md", LETTER.replace("sciatica", "redacted"))),
     "the next meeting, with marks": (FULL, MARKED.replace("6 May", "3 June")),
     "the next meeting, beside it": (FULL + NEXT, ("web.md", MARKED.replace("6 May", "3 June"))),
+    "the next meeting, by its name": (FULL + NEXT, ("paper redacted.md", MARKED.replace("6 May", "3 June"))),
     "another house, with marks": (LETTER, ("web.md", LETTER.replace("12", "14").replace("sciatica", "[redacted]"))),
     "another recipient": (LETTER, LETTER.replace("Reed", "Teal").replace("sciatica", "")),
     "rewritten": (LETTER, LETTER.replace("has sciatica", "will paint them soon if it is dry")),
@@ -241,13 +242,20 @@ NAMED = {
 }
 
 
-@pytest.mark.parametrize("name", ["paper.md", "paper redacted.md"])
+@pytest.mark.parametrize("name", ["paper.md", "paper_redacted.md"])
 @pytest.mark.parametrize("case", NAMED)
 def test_no_table_quotes_a_redacted_name(tmp_path, case, name):
     with archive_of(tmp_path, NAMED[case], (name, NAMED[case].replace("Quoxford", "[redacted]"))) as archive:
         served = {name: archive.tables[name].rows() for name in archive.tables if not name.startswith("all_")}
     cells = ((name, *cell) for name, rows in served.items() for row in rows for cell in row.items())
     assert [cell for cell in cells if "quoxford" in str(cell).lower()] == []
+
+
+@pytest.mark.parametrize("name", ["Quoxford", "Quoxley", "Quoxham", "Quoxby"])  # whichever hash is the lower
+def test_an_item_has_no_title_from_a_file_that_was_saved_over(tmp_path, name):
+    text = NAMED["numbered report"]
+    with archive_of(tmp_path, text.replace("Quoxford", name), text.replace("Quoxford", "[redacted]")) as archive:
+        assert name not in str(archive.tables["items"].rows())
 
 
 def test_the_original_is_served_again_without_its_redacted_copy(tmp_path):
