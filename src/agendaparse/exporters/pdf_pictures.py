@@ -60,15 +60,14 @@ def _hides_words(page: Page) -> bool:
     """Whether a page has text that it does not show. Many have a hidden copy of their stamp, which tells nothing."""
     if page.invisible or page.redactions or (page.problem and page.runs):  # the rest of it was not tested
         return True
-    shown = _shown_letters(page)
-    hidden = [] if page.has_text_layer else [run for run in page.runs if run.hidden]
-    return any(_is_in_body(run, page) or _letters(run.text) not in shown for run in hidden)
+    unseen = page.unseen_runs
+    return any(_is_in_body(run, page) for run in unseen) or not _shows_all(page, [run.text for run in unseen])
 
 
 def _hides_value(page: Page, pdf: Pdf) -> bool:
     """Whether a form field stores another text than it shows."""
     values = (annotation.get("/V") for annotation in annotations_of(pdf.pages[page.number - 1].obj, pdf))
-    return any(_letters(str(value)) not in _shown_letters(page) for value in values if isinstance(value, String))
+    return not _shows_all(page, [str(value) for value in values if isinstance(value, String)])
 
 
 def _hides_part_of_picture(page: Page) -> bool:
@@ -93,11 +92,13 @@ def _is_in_body(run: Run, page: Page) -> bool:
     return STAMP_MARGIN < run.box.mid_y / page.height < 1 - STAMP_MARGIN
 
 
-def _shown_letters(page: Page) -> str:
-    return "".join(_letters(run.text) for run in page.shown_runs)
+def _shows_all(page: Page, texts: Sequence[str]) -> bool:
+    """Whether the visible text of a page contains each of some texts, with any spacing."""
+    shown = "".join(_without_spaces(run.text) for run in page.shown_runs)
+    return all(_without_spaces(text) in shown for text in texts)
 
 
-def _letters(text: str) -> str:
+def _without_spaces(text: str) -> str:
     return "".join(text.split())
 
 
@@ -156,4 +157,5 @@ def _invisible_copy(run: Run, page: Page) -> bytes:
     stretch = 100 * length / (size * length_of(run.text.strip(), _FONT, False))
     matrix = f"{along_x} {along_y} {-along_y} {along_x} {x:f} {page.height - y:f}"
     words = f"{run.text.strip()} " if run.text[-1].isspace() else run.text.strip()
-    return f"BT /Text {size:f} Tf {stretch:f} Tz {matrix} Tm <{words.encode('cp1252', 'replace').hex()}> Tj ET".encode()
+    string = words.encode("cp1252", "replace").hex()
+    return f"BT /Text {size:f} Tf {stretch:f} Tz {matrix} Tm <{string}> Tj ET".encode()

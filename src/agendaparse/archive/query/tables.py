@@ -338,9 +338,10 @@ class Tables(ArchiveResult):
         readers["agenda_applications"] = replace(with_copies["agenda_applications"], compute=listed)
         persons = TableReader("persons", self.catalogue)
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
-        for name in TABLES_THAT_QUOTE if self.withdrawn else ():
-            cleaned = cache(partial(without_withdrawn_words, readers[name], self.withdrawn))
-            readers[name] = replace(readers[name], compute=cleaned)
+        if self.withdrawn:
+            for name in TABLES_THAT_QUOTE:
+                cleaned = cache(partial(without_withdrawn_words, readers[name], self.withdrawn))
+                readers[name] = replace(readers[name], compute=cleaned)
         whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
         readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS) if self._known}

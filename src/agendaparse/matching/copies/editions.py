@@ -254,8 +254,9 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
     alike = group_by(editions, lambda edition: _standing(edition, replaced)).values()
     newer: dict[Edition, tuple[bool, int]] = {}
     for same in alike:
-        reasons = [reason for others in alike if (reason := why_preferred(others[0], same[0])) for _ in others]
-        newer |= dict.fromkeys(same, (BY_REDACTION in reasons, len(reasons)))
+        reasons = [why_preferred(others[0], same[0]) for others in alike]
+        preferred = sum(len(others) for others, reason in zip(alike, reasons, strict=True) if reason)
+        newer |= dict.fromkeys(same, (BY_REDACTION in reasons, preferred))
     longest = max(len(edition.text) for edition in editions)
     pdfs = {spaced_stem(edition.file.name) for edition in editions if edition.file.is_pdf}
 

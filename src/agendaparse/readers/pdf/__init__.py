@@ -16,7 +16,7 @@ import pikepdf
 import pypdfium2
 import pypdfium2.raw as c
 
-from agendaparse.document import Box, Document, Notice, Page, Run, Tag
+from agendaparse.document import Box, Document, Notice, Page, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, MissingExtraError, UsageError
 from agendaparse.limits import MAX_PAGES
@@ -131,7 +131,7 @@ def read_pdf(
             text_layer=_text_layer(read),
             notes=notes,
         )
-    invisible = (run.text for page in read for run in _unseen(page))
+    invisible = (run.text for page in read for run in page.unseen_runs)
     remove_from_titles(result, invisible, (run.text for page in read for run in page.shown_runs))
     if len(read) >= LONG_DOCUMENT_PAGES:
         release_freed_memory()
@@ -271,18 +271,12 @@ def _undecodable_text(pages: list[Page], undecodable: set[int], *, ocr: bool) ->
 def _invisible_text(pages: list[Page]) -> Iterator[Notice]:
     """A note for each page with words that were left out."""
     for page in pages:
-        unseen = _unseen(page)
+        unseen = page.unseen_runs
         if words := sum(count_words(run.text) for run in unseen):
             yield invisible_words(words, page.number, Box.around(run.box for run in unseen))
         elif page.redactions:  # on a scan, whose words are not known
             message = f"What PDF page {page.number} marks for redaction was left out."
             yield Notice("invisible-text-removed", message, page.number, Box.around(page.redactions))
-
-
-def _unseen(page: Page) -> list[Run]:
-    """The text of a page that is not read: covered, in the colour of its background, or hidden and not a scan's."""
-    hidden = [run for run in page.runs if run.hidden]
-    return page.invisible + hidden if hidden and not page.has_text_layer else page.invisible
 
 
 def _attachments(structure: pikepdf.Pdf | None) -> Iterator[Notice]:

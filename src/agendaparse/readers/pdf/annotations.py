@@ -146,8 +146,8 @@ def simplify_flags(page: c.FPDF_PAGE) -> None:
     """Flag each annotation of an open page as only hidden or not. Flattening reads other flags unlike a viewer."""
     for index in range(c.FPDFPage_GetAnnotCount(page)):
         if annotation := c.FPDFPage_GetAnnot(page, index):
-            is_hidden = c.FPDFAnnot_GetFlags(annotation) & HIDDEN_FLAGS
-            c.FPDFAnnot_SetFlags(annotation, c.FPDF_ANNOT_FLAG_HIDDEN if is_hidden else c.FPDF_ANNOT_FLAG_NONE)
+            flags = c.FPDF_ANNOT_FLAG_HIDDEN if _is_hidden(annotation) else c.FPDF_ANNOT_FLAG_NONE
+            c.FPDFAnnot_SetFlags(annotation, flags)
             c.FPDFPage_CloseAnnot(annotation)
 
 
@@ -197,11 +197,14 @@ def _visible(page: c.FPDF_PAGE, kinds: Container[int]) -> Iterator[tuple[c.FPDF_
         if annotation := c.FPDFPage_GetAnnot(page, i):
             try:
                 kind = c.FPDFAnnot_GetSubtype(annotation)
-                is_hidden = kind != c.FPDF_ANNOT_REDACT and c.FPDFAnnot_GetFlags(annotation) & HIDDEN_FLAGS
-                if kind in kinds and not is_hidden:
+                if kind in kinds and (kind == c.FPDF_ANNOT_REDACT or not _is_hidden(annotation)):
                     yield annotation, kind
             finally:
                 c.FPDFPage_CloseAnnot(annotation)
+
+
+def _is_hidden(annotation: c.FPDF_ANNOTATION) -> bool:
+    return bool(c.FPDFAnnot_GetFlags(annotation) & HIDDEN_FLAGS)
 
 
 def _text_runs(annotation: c.FPDF_ANNOTATION, text: str, box: Box) -> Iterator[Run]:

@@ -21,7 +21,6 @@ SLACK = 0.15  # of a shape's height, at its top and bottom: the error in where o
 
 
 class _Words(NamedTuple):
-    middle: float
     box: Box
     text: str
     tag: Tag
@@ -30,11 +29,11 @@ class _Words(NamedTuple):
 def covered_tags(strips: Iterable[PageStrip], budget: ResourceBudget) -> Iterator[Tag]:
     """The structure elements that have words under a cover."""
     for covers, words in _stretches(strips):
-        words.sort(key=lambda one: one.middle)
+        words.sort(key=lambda one: one.box.mid_y)
         for box in covers:
             checkpoint()
             limits = box.top - MAX_HALF_LINE, box.bottom + MAX_HALF_LINE
-            first, end = (bisect_left(words, limit, key=lambda one: one.middle) for limit in limits)
+            first, end = (bisect_left(words, limit, key=lambda one: one.box.mid_y) for limit in limits)
             budget.spend(end - first, MAX_COMPARISONS, "runs of text beside shapes")
             under = [one for one in words[first:end] if _hides(box, one)]
             core = box._replace(top=box.top + SLACK * box.height, bottom=box.bottom - SLACK * box.height)
@@ -57,8 +56,7 @@ def _stretches(strips: Iterable[PageStrip]) -> Iterator[tuple[list[Box], list[_W
         y += strip.space
         covers += (moved_down(cover, y) for cover in strip.covers)
         for run, tag in zip(strip.runs, strip.tags, strict=True):
-            box = moved_down(run.box, y)
-            words.append(_Words((box.top + box.bottom) / 2, box, run.text, tag))
+            words.append(_Words(moved_down(run.box, y), run.text, tag))
         y += strip.height
         has_ended = strip.ends_page
     yield covers, words

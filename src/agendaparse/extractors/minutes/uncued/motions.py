@@ -190,9 +190,10 @@ def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     if decision.end <= motion.first:
         return False
     if is_unlinked and decision.basis == "cue":
+        if is_inside or repeats(motion.text, decision.text):
+            return True
         aim = aim_of(motion.text)
         is_same = (aim is not None and aim == aim_of(decision.text)) or does_the_same(motion.text, decision.text)
-        subjects = map(without_aims, (motion.text, decision.text))
-        return is_inside or repeats(motion.text, decision.text) or (is_same and is_related(*subjects))
+        return is_same and is_related(without_aims(motion.text), without_aims(decision.text))
     is_free = is_unlinked or bool(decision.clauses)  # each clause may have had its own vote
     return is_free and repeats(motion.text, decision.text)
