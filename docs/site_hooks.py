@@ -37,7 +37,7 @@ def reference_pages() -> dict[str, list[str]]:
         "Archives": [
             "agendaparse.batch.run.Summary",
             "agendaparse.archive.reader.Archive",
-            "agendaparse.tabular.citation.Citation",
+            "agendaparse.models.citation.Citation",
             *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),
         ],
         "Checking": [

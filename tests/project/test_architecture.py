@@ -81,7 +81,12 @@ def test_each_package_imports_only_what_the_table_allows() -> None:
 
 @pytest.mark.parametrize(
     ("package", "later"),
-    [("grammar", "models"), ("display", "archive|inspection"), ("tabular", "archive|display|inspection")],
+    [
+        ("grammar", "models"),
+        ("matching", "tabular|archive"),
+        ("display", "archive|inspection"),
+        ("tabular", "archive|display|inspection"),
+    ],
 )
 def test_packages_do_not_import_back_even_for_types(package: str, later: str) -> None:
     imports = ((path, node.module) for path, node in source_nodes(ast.ImportFrom) if path.startswith(f"{package}/"))

@@ -9,9 +9,9 @@ import pytest
 
 from agendaparse import models as m
 from agendaparse.grammar.names.keys import person_key
+from agendaparse.matching.names import meeting_key
 from agendaparse.pipeline.merge.provenance import from_file, map_evidence
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.tabular.names import meeting_key
 from agendaparse.tabular.rows import rows_of, to_arrow
 from tests.models.example import pack as example_pack
 

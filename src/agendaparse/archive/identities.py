@@ -13,11 +13,11 @@ from agendaparse.archive.linking.state import Aliases, LinkState
 from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.grammar.names.keys import surname_of
+from agendaparse.matching.names import ID_HASH_CHARS, canonical_name
+from agendaparse.matching.people.clusters import FULLNESS, Cluster, cluster_mentions, mention_order, plain_name
+from agendaparse.matching.people.councillors import Councillor, seat_of
+from agendaparse.matching.people.mentions import Mention
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import ID_HASH_CHARS, canonical_name
-from agendaparse.tabular.people.clusters import FULLNESS, Cluster, cluster_mentions, mention_order, plain_name
-from agendaparse.tabular.people.councillors import Councillor, seat_of
-from agendaparse.tabular.people.mentions import Mention
 from agendaparse.utils.grouping import group_by
 
 

@@ -41,11 +41,11 @@ from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.models.citation import Citation
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import RecordList
 from agendaparse.readers.source import Source, open_source
 from agendaparse.runtime.arguments import checks_types
-from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.utils.advice import is_users_call, warn_caller
 

@@ -23,9 +23,9 @@ from agendaparse.batch.jobs import EMPTY, MODELLED, FileLimits, Job, Outcome, fi
 from agendaparse.batch.locations import is_gone, outermost
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
+from agendaparse.matching.names import canonical_name, may_be_spelling_of
 from agendaparse.runtime.ocr_monitor import OUT_OF_TIME
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import canonical_name, may_be_spelling_of
 from agendaparse.version import CORRECTED
 
 _COLUMNS = (

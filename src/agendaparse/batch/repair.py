@@ -34,8 +34,8 @@ from agendaparse.batch.plan import job_for, job_of_row, version_numbers
 from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.work import hash_files, parsed_outcome, read_staged
 from agendaparse.errors import SourceError
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_pairs
 from agendaparse.version import CORRECTED
 

@@ -35,11 +35,11 @@ from agendaparse.models import (
     Vote,
     WorkPlan,
 )
+from agendaparse.models.citation import Citation
 from agendaparse.models.context.parents import InMinute
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
-from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.columns import Column, fields_of, is_internal, minute_columns, one_line
 
 MAX_ENTRIES = 20  # of a list or a dictionary in one cell

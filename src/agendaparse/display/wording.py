@@ -16,10 +16,10 @@ from agendaparse.models import (
     Meeting,
     Where,
 )
+from agendaparse.models.citation import Citation
 from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.navigation import file_of
-from agendaparse.tabular.citation import Citation
 from agendaparse.utils.plurals import plural
 
 ATTENDED: dict[AttendanceStatus, str] = {

@@ -10,10 +10,10 @@ from agendaparse import models
 from agendaparse.exporters.full_text.passages import evidence_of_rows
 from agendaparse.grammar.names.keys import person_key
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models.common import line_span
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.tabular.meeting_context import MeetingContext
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.printed_text import PrintedText
 from agendaparse.tabular.record_rows import Row as Row
 from agendaparse.tabular.record_rows import row_of

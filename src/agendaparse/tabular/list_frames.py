@@ -15,7 +15,7 @@ from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.field_frames import field_frame
 from agendaparse.tabular.frames import frame_of_rows, with_aspects
 from agendaparse.tabular.meeting_context import context_of_origin
-from agendaparse.tabular.people.in_pack import PackPeople
+from agendaparse.tabular.pack_people import PackPeople
 from agendaparse.tabular.rag_rows import indicators
 from agendaparse.tabular.record_rows import Row, planned_items, row_of
 

@@ -14,6 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
 from agendaparse.grammar.meetings.publishers import council_in_letterhead, council_of_own_address
 from agendaparse.grammar.reports.contacts import find_emails
+from agendaparse.matching.names import canonical_name, committee_name, may_be_spelling_of, meeting_key, normalise_name
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
@@ -21,7 +22,6 @@ from agendaparse.models.context.origins import printed_meeting
 from agendaparse.models.context.parents import Origin
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
-from agendaparse.tabular.names import canonical_name, committee_name, may_be_spelling_of, meeting_key, normalise_name
 
 FROM_OTHER_PAPERS: Final = ("pack", "members")
 """The values of `council_from` for a paper that names no council, and was given one by linking."""

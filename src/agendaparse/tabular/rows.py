@@ -10,8 +10,10 @@ import pyarrow as pa
 from agendaparse import models
 from agendaparse.grammar.meetings.redactions import count_marks
 from agendaparse.matching.interests import link_declarations
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.matching.notices import notice_in
 from agendaparse.matching.papers import appendix_heading
+from agendaparse.matching.people.posts import ATTENDING
 from agendaparse.matching.repeats import period_date, table_date
 from agendaparse.matching.substantive import has_repeated_wording
 from agendaparse.models.agenda import full_numbers
@@ -19,12 +21,10 @@ from agendaparse.models.minute_links import position_of
 from agendaparse.models.navigation import Paper, SectionIndex
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.tabular.collect import Row, RowNode
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.tabular.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.tabular.full_text import add_full_text
 from agendaparse.tabular.meeting_context import MeetingContext, context_of
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.rag_rows import indicators
 from agendaparse.tabular.record_rows import planned_items
 from agendaparse.utils.grouping import group_pairs

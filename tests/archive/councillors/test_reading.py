@@ -7,7 +7,7 @@ import pytest
 
 from agendaparse.archive.councillors.reading import read_councillors, term_of
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.tabular.people.councillors import Term
+from agendaparse.matching.people.councillors import Term
 
 ZOE = Term("Zoë Ash", "Tide", "Quay", dt.date(2030, 5, 2), None, ())
 SAVED = {

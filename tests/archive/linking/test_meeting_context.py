@@ -15,8 +15,8 @@ from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.matching.names import canonical_name, committee_name
 from agendaparse.tabular.meeting_context import context_of
-from agendaparse.tabular.names import canonical_name, committee_name
 from tests.archive import small
 
 DAY = dt.date(2030, 6, 4)

@@ -2,8 +2,8 @@
 
 import pytest
 
+from agendaparse.matching.names import canonical_name, committee_name, essential_name
 from agendaparse.matching.titles import same_body
-from agendaparse.tabular.names import canonical_name, committee_name, essential_name
 from tests.archive import small
 from tests.archive.papers import archive_of, minutes
 from tests.archive.query import text_archive

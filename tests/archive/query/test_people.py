@@ -11,8 +11,8 @@ from agendaparse.archive.identities import resolve_people
 from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.reader import Archive
 from agendaparse.grammar.names.keys import surname_of
-from agendaparse.tabular.citation import Citation
-from agendaparse.tabular.people.mentions import Mention
+from agendaparse.matching.people.mentions import Mention
+from agendaparse.models.citation import Citation
 from tests.archive import small
 
 

@@ -12,7 +12,7 @@ from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.state import mark_unlinked
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.tabular.names import canonical_name, normalise_name
+from agendaparse.matching.names import canonical_name, normalise_name
 
 _FILE: Final = "councillors/list.json"
 _OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal".split())

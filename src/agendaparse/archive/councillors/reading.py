@@ -14,10 +14,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.names.person import is_post_nominal
 from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.matching.names import canonical_name, normalise_name
+from agendaparse.matching.people.councillors import Term
 from agendaparse.readers.source import decode, open_source
 from agendaparse.runtime.collector import collector_paused
-from agendaparse.tabular.names import canonical_name, normalise_name
-from agendaparse.tabular.people.councillors import Term
 from agendaparse.utils.grouping import group_pairs
 
 Cells = dict[str, str]  # a row of a list, by the keys of `_HEADERS`

@@ -10,8 +10,8 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
 from agendaparse.grammar.names.keys import surname_of
-from agendaparse.tabular.names import may_be_spelling_of
-from agendaparse.tabular.people.clusters import COUNCILLOR_ROLES
+from agendaparse.matching.names import may_be_spelling_of
+from agendaparse.matching.people.clusters import COUNCILLOR_ROLES
 
 
 def unmatched_councillors(catalogue: Catalogue) -> tuple[str, ...]:

@@ -45,7 +45,7 @@ from agendaparse.display.wording import (
     short_date,
 )
 from agendaparse.errors import SourceError
-from agendaparse.tabular.people.mentions import Mention
+from agendaparse.matching.people.mentions import Mention
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body

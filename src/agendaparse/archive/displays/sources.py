@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart
 from agendaparse.display.wording import pages_line
-from agendaparse.tabular.citation import Citation
+from agendaparse.models.citation import Citation
 
 
 class Sources:

@@ -16,9 +16,9 @@ from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.tabular.rows import with_column
 
 if TYPE_CHECKING:

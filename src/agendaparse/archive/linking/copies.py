@@ -24,9 +24,9 @@ from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.copies.records import additions, conflicting_agendas, find_copies, is_bound_with, name_of
 from agendaparse.matching.items import is_same_entry
+from agendaparse.matching.names import ID_HASH_CHARS, normalise_name
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import ID_HASH_CHARS, normalise_name
 from agendaparse.tabular.rows import to_arrow, with_column
 from agendaparse.utils.grouping import group_by, group_pairs
 

@@ -12,12 +12,12 @@ from agendaparse.archive.linking.repeated_files import RepeatedFiles, key_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.matching.copies.files import main_edition
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack, Where
 from agendaparse.models.common import Model, line_columns
 from agendaparse.models.texts import texts_in
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.schema import RECORD_ID
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_by
 from agendaparse.version import CORRECTED
 

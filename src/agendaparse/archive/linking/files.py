@@ -14,12 +14,12 @@ from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.grammar.meetings.editions import name_without_marks
 from agendaparse.matching.copies.editions import MeetingFile
+from agendaparse.matching.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body, spaced_name
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.meeting_context import FROM_OTHER_PAPERS, date_from_path
-from agendaparse.tabular.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 
 CONFLICT: Final = "editions-conflict"
 DOUBTFUL_DATE: Final = "meeting-date-doubtful"

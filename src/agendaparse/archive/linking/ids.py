@@ -11,7 +11,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.identities import KnownPeople
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
-from agendaparse.tabular.names import ID_HASH_CHARS
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.tabular.rows import with_column
 
 _OWNER: Final = r"^([^/]+/(?:minutes/\d+/items/\d+|[^/]+/\d+|meeting)).*$"

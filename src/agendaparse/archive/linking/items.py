@@ -20,12 +20,12 @@ from agendaparse.matching.deferrals import are_deferred
 from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import match_meeting
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
 from agendaparse.models.common import line_columns
 from agendaparse.models.context.parents import warning_codes
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.names import ID_HASH_CHARS
 
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 

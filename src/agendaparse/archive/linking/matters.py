@@ -19,6 +19,7 @@ from typing import Final
 
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.streets import LIKELY_STREET_WORDS
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.matching.titles import (
     ROUTINE_WORDS,
     STAGE_WORDS,
@@ -31,7 +32,6 @@ from agendaparse.matching.titles import (
 )
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.link_tables import RECURRING
-from agendaparse.tabular.names import ID_HASH_CHARS
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_GAP: Final = dt.timedelta(days=183)  # between two items that only their titles join

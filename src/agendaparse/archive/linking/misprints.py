@@ -9,7 +9,7 @@ from itertools import combinations
 from agendaparse.archive.linking.files import StoredFile
 from agendaparse.archive.linking.rosters import Roster, read_rosters
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.tabular.names import differ_by_a_letter, differ_by_words, is_variant, normalise_name, spelling_rank
+from agendaparse.matching.names import differ_by_a_letter, differ_by_words, is_variant, normalise_name, spelling_rank
 from agendaparse.utils.grouping import group_by, group_pairs
 
 MIN_SHARED_SURNAMES = 2

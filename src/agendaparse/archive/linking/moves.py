@@ -11,10 +11,10 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
+from agendaparse.matching.names import key_of_day
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.meeting_context import context_of_file
-from agendaparse.tabular.names import key_of_day
 from agendaparse.tabular.rows import file_columns, meeting_rows, to_arrow, with_column
 
 _MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key", "meeting")

@@ -17,10 +17,9 @@ from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.person import is_clerk
+from agendaparse.matching.names import committee_name, is_whole_council
+from agendaparse.matching.people.posts import ATTENDING, is_principal_councillor, is_staff, may_be_member
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING
-from agendaparse.tabular.names import committee_name, is_whole_council
-from agendaparse.tabular.people.posts import is_principal_councillor, is_staff, may_be_member
 from agendaparse.utils.grouping import group_by
 
 MIN_SHARED_MEMBERS: Final = 3  # the smallest quorum

@@ -17,11 +17,11 @@ from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar.meetings.editions import DateChange
+from agendaparse.matching.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
 from agendaparse.matching.notices import change_in, precedence
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
 from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
 from agendaparse.tabular.definitions.schema import RECORD_ID
-from agendaparse.tabular.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
 from agendaparse.tabular.rows import with_column
 from agendaparse.utils.grouping import group_pairs
 

@@ -11,8 +11,7 @@ from functools import lru_cache
 import pyarrow as pa
 
 from agendaparse.archive.linking.files import Meeting
-from agendaparse.matching.papers import MeetingName
-from agendaparse.tabular.names import (
+from agendaparse.matching.names import (
     essential_name,
     is_meeting_of_electors,
     meeting_key,
@@ -20,6 +19,7 @@ from agendaparse.tabular.names import (
     place_of,
     spelling_rank,
 )
+from agendaparse.matching.papers import MeetingName
 from agendaparse.tabular.rows import with_column
 from agendaparse.utils.grouping import group_by, group_pairs
 

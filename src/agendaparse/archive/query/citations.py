@@ -7,7 +7,8 @@ from dataclasses import fields
 from typing import Any, TypeVar, cast
 
 from agendaparse.archive.query.stored_files import PackFile
-from agendaparse.tabular.citation import Citation, lines_of_row
+from agendaparse.models.citation import Citation
+from agendaparse.tabular.citation import lines_of_row
 
 T = TypeVar("T")
 

@@ -21,9 +21,9 @@ from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ref_key
 from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
+from agendaparse.models.citation import Citation
 from agendaparse.models.lists import RecordList
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
-from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.field_frames import field_rows, frame_columns
 from agendaparse.tabular.frames import frame_of_rows

@@ -18,7 +18,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import has_open_bracket, sentences
-from agendaparse.tabular.citation import Citation, lines_of_row
+from agendaparse.models.citation import Citation
+from agendaparse.tabular.citation import lines_of_row
 from agendaparse.tabular.definitions.schema import PART_ID
 
 OPENING_CHARS: Final = 40  # of an interest, by which its sentence is found

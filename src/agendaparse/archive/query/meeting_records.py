@@ -12,7 +12,7 @@ from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files, load_pack
 from agendaparse.models import Minutes
-from agendaparse.tabular.citation import Citation
+from agendaparse.models.citation import Citation
 from agendaparse.tabular.definitions.schema import RECORD_ID
 
 

@@ -13,9 +13,15 @@ from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import parse_person
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING, IN_ATTENDANCE, MEMBER_STATUSES
-from agendaparse.tabular.names import normalise_name
-from agendaparse.tabular.people.posts import has_outside_post, is_visitor, may_be_member
+from agendaparse.matching.names import normalise_name
+from agendaparse.matching.people.posts import (
+    ATTENDING,
+    IN_ATTENDANCE,
+    MEMBER_STATUSES,
+    has_outside_post,
+    is_visitor,
+    may_be_member,
+)
 
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.archive.query.results import SourcedResult
+from agendaparse.matching.people.mentions import Mention, MergeEvidence
+from agendaparse.models.citation import Citation
 from agendaparse.models.lists import Result
-from agendaparse.tabular.citation import Citation
-from agendaparse.tabular.people.mentions import Mention, MergeEvidence
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

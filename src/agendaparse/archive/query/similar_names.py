@@ -18,7 +18,7 @@ from agendaparse.grammar.names.first_names import are_forms_of_one_name
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.text import fold, folded_words
-from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
+from agendaparse.matching.people.posts import MEMBER_STATUSES
 
 MIN_MISPRINT_LETTERS = 5  # of the longer name; "Hall" and "Hill" are just two names
 MAX_HANDOVER: Final = dt.timedelta(days=100)  # from the last list with one name to the first with the other

@@ -33,11 +33,11 @@ from agendaparse.archive.query.withdrawn_words import TABLES_THAT_QUOTE, without
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.matching.names import ID_HASH_CHARS, name_patterns
 from agendaparse.models import AgendaPack
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import PART_ID, PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
-from agendaparse.tabular.names import ID_HASH_CHARS, name_patterns
 from agendaparse.tabular.rows import with_column
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import warn_caller

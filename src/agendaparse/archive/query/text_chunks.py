@@ -8,10 +8,10 @@ from dataclasses import replace
 from agendaparse.archive.query.tables import Tables
 from agendaparse.exporters.full_text.chunks import chunks_of
 from agendaparse.exporters.full_text.passages import Passage, passages_of
+from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import TextChunk
 from agendaparse.tabular.definitions.schema import is_copy
 from agendaparse.tabular.meeting_context import MeetingContext, context_of_file
-from agendaparse.tabular.names import ID_HASH_CHARS
 
 
 def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:

@@ -15,8 +15,8 @@ import pyarrow.dataset as ds
 
 from agendaparse.archive.storage.folder import Store, part_name, version_of
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.matching.people.posts import ATTENDING
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
-from agendaparse.tabular.definitions.minutes_tables import ATTENDING
 from agendaparse.tabular.definitions.schema import RECORD_ID, TABLES
 
 Step = Callable[[pa.Table], pa.Table]

@@ -11,8 +11,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET, SERVICE_WORDS
 from agendaparse.grammar.sentences import first_sentence
+from agendaparse.matching.names import committee_name
 from agendaparse.matching.titles import same_body, terms_of
-from agendaparse.tabular.names import committee_name
 
 MAX_APPROVAL_CHARS = 600  # at the start of an item; corrections to the minutes follow
 YEAR: Final = dt.timedelta(days=365)

@@ -26,12 +26,12 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.inspection.checks.approvals import YEAR, Approval, find_approvals
+from agendaparse.matching.people.posts import MEMBER_STATUSES
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.pipeline.checks.minutes import stems_and_counts
 from agendaparse.pipeline.checks.votes import absent_voters
 from agendaparse.tabular.citation import lines_of_row
-from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.utils.grouping import group_by, group_pairs
 
 if TYPE_CHECKING:

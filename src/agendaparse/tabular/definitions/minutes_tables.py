@@ -26,13 +26,6 @@ from agendaparse.tabular.definitions.columns import (
     minute_heading,
 )
 
-ATTENDING: Final = ("present", "virtual")
-"""The values of `attendance.status` for a member who attended."""
-MEMBER_STATUSES: Final = (*ATTENDING, "apologies", "absent")
-"""Those for a member who was expected."""
-IN_ATTENDANCE: Final = (*ATTENDING, "also_present", "officer")
-"""Those for anyone who was there."""
-
 MINUTES_TABLES: Final = (
     define_record_table(
         "minutes",

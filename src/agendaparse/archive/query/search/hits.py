@@ -16,8 +16,8 @@ from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
+from agendaparse.models.citation import Citation
 from agendaparse.models.lists import RecordList, RecordTuple, Result
-from agendaparse.tabular.citation import Citation
 
 
 @dataclass(frozen=True, slots=True)

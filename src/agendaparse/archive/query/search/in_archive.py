@@ -25,7 +25,7 @@ from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.tabular.names import name_patterns
+from agendaparse.matching.names import name_patterns
 
 _REPRINT_COLUMNS = ("pack", "source", "name", "url", "meeting", "item_id")
 _MEETING_COLUMNS = ("council", "committee", "meeting_date")

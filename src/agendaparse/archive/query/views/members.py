@@ -9,9 +9,8 @@ from typing import Final
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
-from agendaparse.tabular.definitions.minutes_tables import IN_ATTENDANCE
-from agendaparse.tabular.names import is_meeting_of_electors
-from agendaparse.tabular.people.posts import may_be_member
+from agendaparse.matching.names import is_meeting_of_electors
+from agendaparse.matching.people.posts import IN_ATTENDANCE, may_be_member
 
 _ATTENDANCE_COLUMNS: Final = (
     "pack", "council", "committee", "meeting_date", "meeting", "name", "person_key", "person_id", "status",

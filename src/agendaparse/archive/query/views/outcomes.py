@@ -8,8 +8,8 @@ from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.views.gaps import Gaps
 from agendaparse.grammar.names.words import STAFF_POSTS
+from agendaparse.matching.names import committee_name
 from agendaparse.matching.titles import same_body, term_list, terms_of
-from agendaparse.tabular.names import committee_name
 
 _ONE_PERSON = terms_of(" ".join(("member holder leader chief", *STAFF_POSTS)))
 

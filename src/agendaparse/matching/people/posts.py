@@ -10,7 +10,13 @@ from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.person import HONORARY_POST, is_clerk, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import POLICE, PRINCIPAL_COUNCILS
-from agendaparse.tabular.definitions.minutes_tables import MEMBER_STATUSES
+
+ATTENDING: Final = ("present", "virtual")
+"""The values of `attendance.status` for a member who attended."""
+MEMBER_STATUSES: Final = (*ATTENDING, "apologies", "absent")
+"""Those for a member who was expected."""
+IN_ATTENDANCE: Final = (*ATTENDING, "also_present", "officer")
+"""Those for anyone who was there."""
 
 _PARLIAMENTARY: Final = frozenset({"MP", "MSP", "MS"})
 _PRINCIPAL_COUNCILLOR: Final = regex.compile(

@@ -5,8 +5,8 @@ from __future__ import annotations
 import datetime as dt
 from dataclasses import dataclass
 
+from agendaparse.models.citation import Citation
 from agendaparse.models.lists import Result
-from agendaparse.tabular.citation import Citation
 
 
 @dataclass(frozen=True, slots=True)

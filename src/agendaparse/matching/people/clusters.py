@@ -19,8 +19,8 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.spellings import names_agree, spellings_agree
 from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
-from agendaparse.tabular.people.councillors import Councillor, candidates_for, stated_name
-from agendaparse.tabular.people.mentions import Mention, MergeEvidence
+from agendaparse.matching.people.councillors import Councillor, candidates_for, stated_name
+from agendaparse.matching.people.mentions import Mention, MergeEvidence
 from agendaparse.utils.grouping import group_by, group_pairs
 
 _Forms = Mapping[str, Sequence[str]]

@@ -10,8 +10,8 @@ from agendaparse.grammar.names.person import name_parts, post_kind
 from agendaparse.grammar.names.spellings import names_agree
 from agendaparse.grammar.names.words import OFFICE_KINDS, PRINCIPAL_COUNCILS
 from agendaparse.grammar.text import folded_words
-from agendaparse.tabular.people.mentions import Mention
-from agendaparse.tabular.people.posts import has_outside_post, is_staff, is_visitor
+from agendaparse.matching.people.mentions import Mention
+from agendaparse.matching.people.posts import has_outside_post, is_staff, is_visitor
 
 
 class Term(NamedTuple):

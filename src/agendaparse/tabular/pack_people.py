@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Final
 
+from agendaparse.matching.people.clusters import cluster_mentions
+from agendaparse.matching.people.mentions import Mention
+from agendaparse.models.citation import Citation
 from agendaparse.models.context.parents import Mentions, PackMention
-from agendaparse.tabular.citation import Citation
 from agendaparse.tabular.meeting_context import context_of_origin
-from agendaparse.tabular.people.clusters import cluster_mentions
-from agendaparse.tabular.people.mentions import Mention
 from agendaparse.utils.grouping import group_by
 
 _ONE_PACK: Final = Citation("")
