@@ -6,25 +6,28 @@ from types import SimpleNamespace
 
 import pytest
 
-from agendaparse import UsageError
+from agendaparse import SourceError, UsageError
 from agendaparse.batch import engines
 
 CONSTANTS = "ray._private.ray_constants"
 UPLOAD = "RAY_ENABLE_UV_RUN_RUNTIME_ENV"
+HOOK = "ray._private.auto_init_hook"
 
 
 class StandIn:
-    """Like Ray, it reads the variable once, when it is imported."""
+    """Like Ray, it reads the variables once, when it is imported."""
 
     def __init__(self, monkeypatch):
         self._monkeypatch = monkeypatch
-        self.constants = self.error = self.options = None
+        self.constants = self.hook = self.error = self.options = None
         self.is_connected = False
 
     def load(self, name="ray"):
         if self.constants is None:
             self.constants = SimpleNamespace(**{UPLOAD: os.environ.get(UPLOAD, "1") == "1"})
             self._monkeypatch.setitem(sys.modules, CONSTANTS, self.constants)
+            self.hook = SimpleNamespace(enable_auto_connect=os.environ.get("RAY_ENABLE_AUTO_CONNECT") != "0")
+            self._monkeypatch.setitem(sys.modules, HOOK, self.hook)
         return self
 
     def init(self, **options):
@@ -52,6 +55,7 @@ def ray(monkeypatch):
     stand_in = StandIn(monkeypatch)
     monkeypatch.setitem(sys.modules, "ray", None)
     monkeypatch.setitem(sys.modules, CONSTANTS, None)
+    monkeypatch.setitem(sys.modules, HOOK, None)
     monkeypatch.setattr(engines, "import_module", stand_in.load)
     monkeypatch.setattr(os, "environ", {})  # the real environment stays as it is
     return stand_in
@@ -95,3 +99,14 @@ def test_the_programs_own_connection_is_used_and_left_open(ray):
     ray.is_connected = True
     engines.make_engine("ray", cluster="auto").close()
     assert ray.is_connected
+
+
+@pytest.mark.parametrize("is_imported", [False, True])
+def test_a_lost_connection_is_an_error_and_starts_no_cluster(ray, is_imported):
+    if is_imported:
+        ray.load()
+    engine = engines.make_engine("ray", cluster="auto")
+    ray.is_connected = False
+    with pytest.raises(SourceError, match="was lost"):
+        engine.submit(len, "next paper")
+    assert not ray.hook.enable_auto_connect  # the connection may also go just after it was checked

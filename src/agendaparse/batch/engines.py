@@ -11,13 +11,20 @@ from importlib import import_module
 from typing import Any, Protocol
 
 from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
-from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.errors import MissingExtraError, SourceError, UsageError
 from agendaparse.utils.extras import how_to_install
 
 _RAY_REMEDY = (
     "To parse on this machine, leave out --engine. Otherwise give --cluster the address of a running cluster, "
     "or auto if this machine is part of it."
 )
+_RAY_SWITCHES = (
+    # Under `uv run`, Ray uploads the current folder.
+    ("RAY_ENABLE_UV_RUN_RUNTIME_ENV", "ray._private.ray_constants", "RAY_ENABLE_UV_RUN_RUNTIME_ENV"),
+    # A call that is made without a connection starts a new cluster.
+    ("RAY_ENABLE_AUTO_CONNECT", "ray._private.auto_init_hook", "enable_auto_connect"),
+)
+"""The features of Ray that are switched off: the variable of each, and the module and attribute that keep its value."""
 
 
 class Engine(Protocol):
@@ -129,6 +136,11 @@ class Ray:
 
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
         """Schedule a call on the cluster. It is retried elsewhere if its worker dies."""
+        if not self._ray.is_initialized():
+            raise SourceError(
+                "The connection to the Ray cluster was lost.",
+                remedy="Run the batch again when the cluster is back. It goes on where it stopped.",
+            )
         future: Future[Any] = self._call.remote(function, *args).future()
         return future
 
@@ -142,12 +154,12 @@ class Ray:
 
 
 def _import_ray() -> Any:
-    """Import Ray without its telemetry, and without its upload of the current folder under `uv run`."""
+    """Import Ray without its telemetry, and without the features in `_RAY_SWITCHES`."""
     os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")
-    os.environ["RAY_ENABLE_UV_RUN_RUNTIME_ENV"] = "0"
-    constants: Any = sys.modules.get("ray._private.ray_constants")
-    if constants is not None:  # Ray reads the variable only when it is first imported
-        constants.RAY_ENABLE_UV_RUN_RUNTIME_ENV = False
+    for variable, module_name, attribute in _RAY_SWITCHES:
+        os.environ[variable] = "0"
+        if (module := sys.modules.get(module_name)) is not None:  # Ray reads the variable only when it is imported
+            setattr(module, attribute, False)
     try:
         return import_module("ray")
     except ImportError as error:
