@@ -6,6 +6,7 @@ import logging
 import threading
 import time
 from contextlib import closing
+from email.utils import formatdate
 from functools import reduce
 from types import SimpleNamespace
 
@@ -258,10 +259,16 @@ def test_content_may_be_a_list_of_parts(ask):
         ({"message": "Please retry after 7 seconds."}, {}, 7),
         ("Busy", {"retry-after": "3"}, 3),
         ("Busy", {"retry-after": "soon"}, None),
+        ("Busy", {"retry-after": "Tue, 07 May 2019 19:00:00 GMT"}, 0),
     ],
 )
 def test_the_delay_of_a_rate_limit(body, headers, seconds):
     assert Failure.of(429, body, headers).delay == seconds
+
+
+def test_the_delay_may_be_a_date():
+    in_an_hour = formatdate(time.time() + 3600, usegmt=True)
+    assert Failure.of(429, "Busy", {"retry-after": in_an_hour}).delay == pytest.approx(3600, abs=600)
 
 
 def test_a_rate_limit_is_waited_for(ask):

@@ -13,6 +13,7 @@ from itertools import chain
 from typing import Any, Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.utils.retry_after import retry_after_seconds
 
 MIN_CONTEXT_TOKENS = 2_048  # the smallest that servers use
 CONTEXT_SLACK_TOKENS = 4  # that a server keeps or reserves when it cuts a request
@@ -283,9 +284,10 @@ def _is_text(part: Any) -> bool:
 
 
 def _delay(text: str, headers: Mapping[str, str]) -> float | None:
-    for name, seconds in (("retry-after-ms", 0.001), ("retry-after", 1.0)):
-        if _NUMBER.fullmatch(headers.get(name, "")):
-            return float(headers[name]) * seconds
+    if _NUMBER.fullmatch(headers.get("retry-after-ms", "")):
+        return float(headers["retry-after-ms"]) / 1000
+    if (seconds := retry_after_seconds(headers.get("retry-after", ""))) is not None:
+        return seconds
     if (match := _DELAY.search(text)) is None:
         return None
     return 60 * int(match["minutes"] or 0) + float(match["number"]) * (0.001 if match["unit"] == "ms" else 1.0)

@@ -7,7 +7,6 @@ fsspec's HTTP filesystem is not used, because it rewrites URLs, takes "?" for a 
 from __future__ import annotations
 
 import asyncio
-import datetime as dt
 import io
 import netrc
 import os
@@ -17,7 +16,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from email.message import Message
-from email.utils import collapse_rfc2231_value, parsedate_to_datetime
+from email.utils import collapse_rfc2231_value
 from typing import Any, BinaryIO, Final, TypeVar
 from urllib.parse import quote, urldefrag, urljoin, urlsplit
 
@@ -30,6 +29,7 @@ from yarl import URL
 from agendaparse import limits
 from agendaparse.errors import DownloadTimeoutError, SourceError, UsageError
 from agendaparse.utils.proxies import Login, proxy_for
+from agendaparse.utils.retry_after import retry_after_seconds
 from agendaparse.version import VERSION
 
 T = TypeVar("T")
@@ -270,12 +270,8 @@ def _is_transient(error: BaseException) -> bool:
 def _seconds_to_wait(state: tenacity.RetryCallState) -> float:
     """What the server asks for in `Retry-After`, as seconds or as a date; else an exponential back-off."""
     error = state.outcome.exception() if state.outcome else None
-    asked = (getattr(error, "headers", None) or {}).get("Retry-After", "").strip()
-    if asked.isdecimal():
-        return float(asked)
-    with suppress(TypeError, ValueError):
-        return max(0.0, (parsedate_to_datetime(asked) - dt.datetime.now(dt.UTC)).total_seconds())
-    return tenacity.wait_exponential(BACK_OFF_SECONDS)(state)
+    asked = retry_after_seconds((getattr(error, "headers", None) or {}).get("Retry-After", ""))
+    return tenacity.wait_exponential(BACK_OFF_SECONDS)(state) if asked is None else asked
 
 
 def _source_error(error: Exception, url: str, seconds: float) -> SourceError:
