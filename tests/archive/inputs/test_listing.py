@@ -167,3 +167,10 @@ def test_papers_that_only_a_token_tells_apart_keep_two_addresses(url):
     assert first != second
     assert "sesame" not in first
     assert without_login(first) == first
+
+
+@pytest.mark.parametrize("url", ["http://127.0.0.1:9/**.txt", "memory://papers/**.txt"])
+def test_a_bad_pattern_is_named_before_any_request(url):
+    (found,) = find([url])
+    assert found.reason == "unreadable"
+    assert "'**' can only be an entire path component" in found.message

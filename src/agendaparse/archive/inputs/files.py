@@ -39,10 +39,15 @@ def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
     """Return the filesystem and path of a URL. Listings are not cached, so files written by others are seen."""
     import fsspec  # optional, and not needed for local files
 
+    options = {"use_listings_cache": False, **options}
+    if url.startswith("ftp://"):
+        from agendaparse.archive.inputs.ftp import FtpFileSystem
+
+        return FtpFileSystem(**FtpFileSystem._get_kwargs_from_urls(url) | options), FtpFileSystem._strip_protocol(url)
     start, separator, rest = url.partition("::")
     is_in_name = bool(separator) and "://" in start and "://" not in rest and not url.startswith(("zip:", "tar:"))
     # fsspec takes any "::" for a chain of filesystems.
-    filesystem, path = fsspec.core.url_to_fs(start if is_in_name else url, **{"use_listings_cache": False, **options})
+    filesystem, path = fsspec.core.url_to_fs(start if is_in_name else url, **options)
     return filesystem, filesystem._strip_protocol(url) if is_in_name else path
 
 
@@ -71,10 +76,7 @@ def list_files(
     if is_bucket(filesystem) and depth == math.inf:  # one listing, without a walk
         yield from filesystem.find(folder, detail=True).values()
         return
-    listing = filesystem.ls(folder, detail=True)
-    if not listing and "ftp" in protocols_of(filesystem):  # fsspec hides the server's refusal, so ask again
-        filesystem.ftp.dir(folder, lambda line: None)
-    for info in listing:
+    for info in filesystem.ls(folder, detail=True):
         if info["type"] != "directory":
             yield info
         elif depth and info["name"].rstrip("/") != folder.rstrip("/"):

@@ -119,6 +119,11 @@ def find_on_web(url: str, seconds: float) -> Iterator[FoundFile]:
         return
     folder = url[: url.partition("*")[0].rindex("/") + 1]
     pattern = url.removeprefix(folder)
+    try:
+        matches = re.compile(glob_translate(unquote(pattern))).match
+    except (ValueError, re.error) as error:
+        yield unreadable_file(url, "unreadable", f"{url!r} is not a valid pattern: {error}.")
+        return
     depth = MAX_WEB_DEPTH if "**" in pattern or not pattern else pattern.count("/")
     for link in _web_links(folder, depth, seconds):
         if isinstance(link, FoundFile):
@@ -127,7 +132,7 @@ def find_on_web(url: str, seconds: float) -> Iterator[FoundFile]:
         path = unquote(link.removeprefix(folder).partition("?")[0])
         if not pattern and not is_hidden(path):
             yield from (_unless_remote_working_file(found, seconds) for found in _web_file(link, seconds))
-        elif pattern and re.match(glob_translate(unquote(pattern)), path):
+        elif pattern and matches(path):
             yield from _web_file(link, seconds)
 
 
