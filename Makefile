@@ -125,7 +125,7 @@ lowest: ## the core tests with the oldest allowed dependencies
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
 		--editable '.[all,fixtures,http,polars]' 'hypothesis>=6.131' 'jsonschema>=4.20' 'mypy>=2.5' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
-		tests/readers/test_read.py tests/api/test_api.py tests/api/test_errors.py tests/cli tests/display/test_pyplot.py
+		tests/runtime tests/readers/test_read.py tests/api/test_api.py tests/api/test_errors.py tests/cli tests/display/test_pyplot.py
 
 ##@ Build and record
 
