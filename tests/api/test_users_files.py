@@ -9,7 +9,7 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.export import csv
-from agendaparse.archive.export.csv import draft_folder
+from agendaparse.archive.export.drafts import draft_folder
 from agendaparse.archive.export.ownership import CHECKSUMS, is_exported_file
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue, vacuum

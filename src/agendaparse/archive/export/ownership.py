@@ -31,9 +31,10 @@ _JOURNAL_SUFFIXES: Final = ("-wal", "-shm", "-journal")
 _SCHEMA: Final = "select type, name, tbl_name, sql from sqlite_master where name not glob 'sqlite_*' order by name"
 
 
-def write_checksums(folder: Path, names: list[str]) -> None:
-    """Record that an export wrote these files of a folder."""
-    (folder / CHECKSUMS).write_text("".join(f"{_checksum_line(folder, name)}\n" for name in names), "utf-8")
+def add_checksums(folder: Path, names: list[str], listed_in: Path) -> None:
+    """Record, in the folder `listed_in`, that an export wrote these files of a folder."""
+    with (listed_in / CHECKSUMS).open("a", encoding="utf-8") as checksums:
+        checksums.writelines(f"{_checksum_line(folder, name)}\n" for name in names)
 
 
 def exported_csv_files(folder: Path, listed_in: Path) -> list[str]:
