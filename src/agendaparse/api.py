@@ -29,6 +29,7 @@ from agendaparse.pipeline.parts import (
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
+from agendaparse.readers.html.web_archive import encode_text
 from agendaparse.readers.mail import is_mail
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, open_source
@@ -165,7 +166,7 @@ def parse_text(
         warn_caller(f"{text[-80:]!r} was parsed as text. If it is the name of a file, call parse() instead.")
     with errors_about_text(text):
         return parse(
-            text.encode(errors="replace"), form=form, pages=pages, corrections=corrections, parts=parts,
+            encode_text(text), form=form, pages=pages, corrections=corrections, parts=parts,
             profile=profile, model=model, model_url=model_url, answers=answers, model_for=model_for,
             send_exempt=send_exempt, max_requests=max_requests, concurrent_requests=concurrent_requests, name=name,
             timeout=timeout, progress=progress,

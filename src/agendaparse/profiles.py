@@ -26,8 +26,8 @@ from agendaparse.grammar.text import normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary, word_or_symbol
 from agendaparse.models.common import FrozenMap
 from agendaparse.models.displayed import Displayed
-from agendaparse.readers.source import decode
 from agendaparse.runtime.arguments import checks_types
+from agendaparse.utils.encoding import as_saved
 from agendaparse.utils.paths import expand_home
 
 MAX_FILE_BYTES = 256 * 1024
@@ -422,7 +422,7 @@ def _read_toml(name: str) -> dict[str, Any]:
         )
     text = ""
     try:
-        text = decode(content) or content.decode()
+        text = as_saved(content)
         return tomllib.loads(text)
     except (tomllib.TOMLDecodeError, UnicodeDecodeError, RecursionError) as error:
         problem = f"{name!r} is not valid TOML: {error}."

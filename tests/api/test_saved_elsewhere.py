@@ -11,7 +11,7 @@ from agendaparse.corrections import load_corrections
 from tests.corrections.changes import PAPER
 from tests.support.systems import needs_any_file_name, symlink
 
-ENCODINGS = ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"]
+ENCODINGS = ["utf-8", "utf-8-sig", "utf-16", "cp1252"]
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)
@@ -31,6 +31,12 @@ def test_corrections_are_decoded(tmp_path, encoding):
     file = tmp_path / "saved"
     file.write_text(json.dumps({"sha256": "0" * 64, "name": "Môn", "changes": []}, ensure_ascii=False), encoding)
     assert load_corrections(file)["0" * 64].name == "Môn"
+
+
+def test_a_correction_may_quote_garbled_text(tmp_path):
+    file = tmp_path / "saved"
+    file.write_text(json.dumps({"sha256": "0" * 64, "name": "Â£250", "changes": []}, ensure_ascii=False), "utf-8")
+    assert load_corrections(file)["0" * 64].name == "Â£250"
 
 
 @needs_any_file_name

@@ -53,7 +53,7 @@ def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
     assert len(list(tmp_path.glob("agendaparse/answers/*.stored.json"))) == 1
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_manual_answers(tmp_path, monkeypatch, encoding):
     def run():
         return agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path / "manual")

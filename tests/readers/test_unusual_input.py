@@ -53,9 +53,8 @@ EXPECTED_ITEMS = minute_items(agendaparse.parse(MINUTES.encode()))
         MINUTES.encode("cp1252"),
         MINUTES.encode("utf-8-sig"),
         MINUTES.encode("utf-16"),
-        MINUTES.encode("utf-16-le"),
-        MINUTES.encode("utf-16-be"),
-        MINUTES.encode("mac-roman"),
+        f"\ufeff{MINUTES}".encode("utf-16-be"),
+        MINUTES.replace("\n", "\r").encode("mac-roman"),
         MINUTES.encode().replace(b"Budget", b"Bud\0get"),
         MINUTES.replace("\n", "\r\n").encode(),
         MINUTES.replace("\n", "\r").encode(),
@@ -69,8 +68,24 @@ def test_a_text_reads_the_same_however_it_was_saved(data: bytes) -> None:
     assert minute_items(agendaparse.parse(data)) == EXPECTED_ITEMS
 
 
-def test_binary_data_is_not_text() -> None:
-    assert decode(bytes(range(32)) * 20) is None
+@pytest.mark.parametrize(
+    ("data", "text"),
+    [
+        ("Sinn Féin, Ó Briain".encode("cp1252"), "Sinn Féin, Ó Briain"),
+        ("Tŷ Glyndŵr\n".encode() + "© 2030".encode("cp1252"), "Tŷ Glyndŵr\n© 2030"),
+        ("Siân’s £250 ".encode("utf-8-sig") + "© 2030".encode("cp1252"), "Siân’s £250 © 2030"),
+        ("Siân’s £250\nTŷ".encode().decode("cp1252").encode(), "Siân’s £250\nTŷ"),
+        (("ŷ" + "’" * 30_000).encode(), "ŷ" + "’" * 30_000),
+    ],
+    ids=["short", "stray line", "stray byte", "saved again", "long line"],
+)
+def test_letters_outside_ascii(data, text):
+    assert decode(data) == text
+
+
+@pytest.mark.parametrize("data", [bytes(range(32)) * 20, b"\xff\xfe\0\xd8\0\xd8"])
+def test_binary_data_is_not_text(data) -> None:
+    assert decode(data) is None
 
 
 def test_a_long_s_is_read_as_s() -> None:

@@ -11,8 +11,8 @@ from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models import CorrectionAction, Where
-from agendaparse.readers.source import decode
 from agendaparse.runtime.arguments import checks_types
+from agendaparse.utils.encoding import as_saved
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.paths import expand_home
 
@@ -113,9 +113,11 @@ def _files(place: Path) -> Iterator[Path]:
 
 def _read(path: Path) -> Corrections:
     try:
-        return Corrections.model_validate_json(decode(path.read_bytes()) or "")
+        return Corrections.model_validate_json(as_saved(path.read_bytes()))
     except OSError as error:
         raise SourceError.for_path(path, error) from error
+    except UnicodeDecodeError as error:
+        raise UsageError(f"{str(path)!r} is not a corrections file: it is not text.") from error
     except ValidationError as error:
         first = error.errors()[0]
         field = ".".join(map(str, first["loc"]))

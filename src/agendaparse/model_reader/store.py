@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Protocol
 
+import webencodings
 from pydantic import BaseModel
 
 from agendaparse.errors import SourceError
@@ -18,7 +19,6 @@ from agendaparse.model_reader.pointers import Selector, anchor
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.text import NumberedText
 from agendaparse.utils.atomic import write_bytes
-from agendaparse.utils.encoding import UNICODE, detect_encoding
 
 MANUAL = "manual"
 """The name of the model whose answers the user gives through files."""
@@ -150,7 +150,8 @@ class AnswerStore:
         except OSError:
             return None
         # Stored digests are of exactly this text.
-        return data.decode(detect_encoding(data, UNICODE), "replace").replace("\r\n", "\n")
+        text: str = webencodings.decode(data, "utf-8")[0]
+        return text.replace("\r\n", "\n")
 
     @staticmethod
     def _stored(folder: Files, request: Request) -> StoredAnswer | None:

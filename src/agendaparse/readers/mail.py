@@ -11,7 +11,7 @@ from email.message import Message
 from pathlib import PureWindowsPath
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.web_archive import MimePart, is_web_archive, mime_message, to_utf8
+from agendaparse.readers.html.web_archive import MimePart, encode_text, is_web_archive, mime_message, to_utf8
 from agendaparse.readers.source import Source, decode, from_bytes
 from agendaparse.utils.grouping import group_pairs
 
@@ -76,7 +76,7 @@ def _add_message(mail: Mail, message: MimePart, name: str) -> None:
     texts = group_pairs((kind, _END_OF_PAGE.sub("", text) if kind == "text/html" else text) for kind, text in unpacked)
     for kind, parts in reversed(texts.items()):
         is_first = kind == next(iter(texts))
-        mail.texts.insert(place, from_bytes(name if is_first else f"{name} ({kind})", "\n\n".join(parts).encode()))
+        mail.texts.insert(place, from_bytes(name if is_first else f"{name} ({kind})", encode_text("\n\n".join(parts))))
 
 
 def _unpack(mail: Mail, part: MimePart) -> list[tuple[str, str]]:

@@ -14,7 +14,7 @@ from traceback import walk_tb
 from types import BuiltinFunctionType, FrameType, ModuleType, TracebackType
 
 LIBRARIES = frozenset(
-    """camelot chardet cssselect2 cv2 lxml markdown_it numpy pandas pdfminer pdfplumber pikepdf PIL pydantic
+    """camelot cssselect2 cv2 ftfy lxml markdown_it numpy pandas pdfminer pdfplumber pikepdf PIL pydantic
     pydantic_core pypdfium2 regex tinycss2 webencodings""".split()
 )
 """The packages that a parse imports, which a test compares with the source. What they use is found in a traceback."""

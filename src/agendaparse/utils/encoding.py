@@ -1,14 +1,29 @@
-"""Detect the encoding of a text file."""
+"""Decode a text file, with ftfy."""
 
-UNICODE = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be")
-WESTERN = (*UNICODE, "cp1252", "mac-roman")  # among all encodings, "£1,200" would be taken for "Ł1,200"
+import re
+from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE
+
+# Any ASCII lines and the next other line, which is cut between two characters if it is very long.
+_PIECE = re.compile(rb"[\0-\x7f]*+[^\n]{0,65536}+[\x80-\xbf]{0,3}+\n?")
+_BLOCK = re.compile(r".{1,65536}[^\0-\x7f]{0,16}", re.DOTALL)  # ftfy can take quadratic time on a longer text
 
 
-def detect_encoding(data: bytes, among: tuple[str, ...] = WESTERN) -> str:
-    """The likeliest codec for some bytes, which may be truncated; UTF-8 if none fits."""
-    import chardet  # slow to import, and a PDF does not need it
+def as_saved(data: bytes) -> str:
+    """The text of a file in UTF-8, Windows-1252, UTF-16 with its mark, or Mac Roman with its own line ends.
 
-    found = chardet.detect(
-        data, max_bytes=len(data) + 1, include_encodings=among, no_match_encoding=None, compat_names=False
-    )
-    return found["encoding"] or "utf-8"
+    ftfy is given a line at a time, so that a stray byte spoils no other line and a long file takes linear time.
+
+    Raises:
+        UnicodeDecodeError: It has the mark of UTF-16, but is something else.
+    """
+    import ftfy  # slow to import, and a PDF does not need it
+
+    pieces = [data] if data.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else _PIECE.findall(data.removeprefix(BOM_UTF8))
+    return "".join(ftfy.guess_bytes(piece)[0] for piece in pieces)
+
+
+def without_mojibake(text: str) -> str:
+    """Restore the characters that some program has decoded wrongly, such as the pound sign of "Â£250"."""
+    import ftfy
+
+    return "".join(map(ftfy.fix_encoding, _BLOCK.findall(text)))

@@ -283,7 +283,11 @@ def test_font_sizes_from_css() -> None:
         ("; charset=iso-8859-14", "", "iso-8859-14"),
         ("", '<meta charset="iso-8859-14">', "iso-8859-14"),
         (None, '<meta http-equiv="Content-Type" content="text/html; charset=iso-8859-14">', "iso-8859-14"),
-        (None, '<meta charset="iso-8859-14">', "utf-8"),  # converted without changing the declaration
+        (None, '<meta charset="iso-8859-14">', "utf-8-sig"),  # the mark overrides the declaration
+        (None, '<meta charset="iso-8859-1">', "utf-8"),
+        (None, '<meta charset="utf-16">', "utf-8"),
+        ("; charset=utf-16le", "", "utf-16-le"),
+        ("; charset=iso-8859-14", '<meta charset="iso-8859-2">', "iso-8859-14"),
         ("; charset=rot13", "", "utf-8"),
         ("; charset=unicode", "", "utf-16"),  # as Word saves it
     ],

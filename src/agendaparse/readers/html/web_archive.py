@@ -25,8 +25,7 @@ _META_CHARSET = regex.compile(r"""<meta\s[^<>]{0,200}?charset\s*=\s*["']?([\w.:-
 _URL = re.compile(r"https?://[!#-;=?-~]{1,2000}")  # ASCII, without quotes and angle brackets
 _HTML_TAG = re.compile(rb"<html\b", re.IGNORECASE)
 _HEAD_BYTES = 4096
-# Detection does better than a declaration of these. Browsers take ASCII and ISO 8859-1 for Windows-1252.
-_UNRELIABLE = ("utf", "windows-1252", "replacement", "x-user-defined")
+_READ_BY_FTFY = ("utf-8", "windows-1252")  # often declared wrongly. ASCII and ISO 8859-1 are names of the second
 
 
 def is_web_archive(text: str) -> bool:
@@ -98,20 +97,24 @@ def _checked_depth(depth: int, name: str) -> int:
 
 
 def to_utf8(page: bytes, charset: str | None = None) -> bytes:
-    """Convert a web page from the character set that it, or else its `meta` element, is declared to have.
+    """Convert a page or e-mail from the character set of its MIME header, or else that of its `meta` element."""
+    encoding = _encoding_named(charset) if charset else _own_encoding(page)
+    return page if encoding is None else encode_text(webencodings.decode(page, encoding)[0])
 
-    A page that is valid UTF-8 is left alone: it was converted without its declaration being changed.
-    """
+
+def encode_text(text: str) -> bytes:
+    """Text as UTF-8. If it is a page that declares something else, it gets the mark that overrides a declaration."""
+    data = text.encode(errors="replace")
+    return data if _own_encoding(data) is None else codecs.BOM_UTF8 + data
+
+
+def _own_encoding(page: bytes) -> webencodings.Encoding | None:
+    """The encoding in a page's `meta` element. If that can be read as ASCII, the page is not UTF-16."""
     declared = _META_CHARSET.search(page[:_HEAD_BYTES].decode("latin-1"))
-    encoding = webencodings.lookup(charset or (declared[1] if declared else "utf-8"))
-    if encoding is None or encoding.name.startswith(_UNRELIABLE) or _is_utf8(page):
-        return page
-    return page.decode(encoding.codec_info.name, "replace").encode()
+    encoding = _encoding_named(declared[1]) if declared else None
+    return None if encoding is None or encoding.name.startswith("utf-16") else encoding
 
 
-def _is_utf8(data: bytes) -> bool:
-    try:
-        data.decode()
-    except UnicodeDecodeError:
-        return False
-    return True
+def _encoding_named(label: str) -> webencodings.Encoding | None:
+    encoding = webencodings.lookup(label)
+    return None if encoding is None or encoding.name in _READ_BY_FTFY else encoding
