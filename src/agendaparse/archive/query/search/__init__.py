@@ -1,7 +1,8 @@
 """Full-text search.
 
 `tokens` analyses words, and `terms` a query. `index` stores the words of each text. `in_archive` and `in_pack` supply
-the `scope`, in which `ranking` chooses the matches and near matches. `snippets` finds the words in each of the `hits`.
+the `scope`, in which `ranking` chooses the matches and near matches. `hit_fields` fills each of the `hits`
+when it is read, and `snippets` finds the words in it.
 """
 
 from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
+from agendaparse.display.view import MAX_ROWS, Cell, Content, DisplayPart, DisplayTable, Line
 from agendaparse.display.wording import body_name, citation_line, joined, short_date, without_pipes
 
 if TYPE_CHECKING:
@@ -27,16 +27,17 @@ def results_view(found: SearchResults) -> DisplayPart:
 
 def hits_view(hits: Sequence[Hit]) -> DisplayPart:
     """Hits in the order given, each with its index."""
-    return DisplayPart("", [DisplayTable((), [(f"[{index}]", _lines(hit)) for index, hit in enumerate(hits)])])
+    rows = [(f"[{index}]", _lines(hit)) for index, hit in enumerate(hits[:MAX_ROWS])]
+    return DisplayPart("", [DisplayTable((), rows, total=len(hits))])
 
 
 def items_view(items: Sequence[ItemHits]) -> DisplayPart:
     """The best hit of each item, with the item's index and its number of matches."""
     rows = [
         (f"[{index}]", [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
-        for index, (hits, more) in enumerate(items)
+        for index, (hits, more) in enumerate(items[:MAX_ROWS])
     ]
-    return DisplayPart("", [DisplayTable((), rows)])
+    return DisplayPart("", [DisplayTable((), rows, total=len(items))])
 
 
 def hit_view(hit: Hit) -> DisplayPart:
@@ -49,15 +50,14 @@ def hit_view(hit: Hit) -> DisplayPart:
 def _by_item(found: SearchResults) -> DisplayTable:
     """Hits grouped by item. Each has its index in the list, and only the first of an item names the meeting."""
     indexes = {id(hit): f"[{index}]" for index, hit in enumerate(found)}
+    listed = [(hit, item) for item in found.by_item for hit in item.hits if id(hit) in indexes]  # not those removed
     rows: list[Sequence[Cell]] = []
-    for hits, more in found.by_item:
-        for hit in hits:
-            lines = _lines(hit, with_meeting=hit is hits[0])
-            if more and hit is hits[-1]:
-                lines.append(Line(f"{more:,} more in this item", "faint"))
-            if id(hit) in indexes:  # the caller may have removed it from the list
-                rows.append((indexes[id(hit)], lines))
-    return DisplayTable((), rows)
+    for hit, (hits, more) in listed[:MAX_ROWS]:
+        lines = _lines(hit, with_meeting=hit is hits[0])
+        if more and hit is hits[-1]:
+            lines.append(Line(f"{more:,} more in this item", "faint"))
+        rows.append((indexes[id(hit)], lines))
+    return DisplayTable((), rows, total=len(listed))
 
 
 def _kind_and_number(hit: Hit) -> tuple[str, str | None]:

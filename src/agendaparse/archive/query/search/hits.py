@@ -3,25 +3,46 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from textwrap import shorten
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, Self
 
-from agendaparse.archive.query.rows import grouped
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
-from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
 from agendaparse.models.citation import Citation
 from agendaparse.models.lists import RecordList, RecordTuple, Result
+from agendaparse.utils.grouping import group_pairs
+
+
+class _ReadLater(Result):
+    """A dataclass whose fields can be left unset until they are first read."""
+
+    __slots__ = ("_fields_with",)
+
+    @classmethod
+    def _read_later(cls, fields_with: Callable[[str], Mapping[str, object]]) -> Self:
+        """Create one. `fields_with` is called with the name of a field, and returns it with any others."""
+        result = object.__new__(cls)
+        object.__setattr__(result, "_fields_with", fields_with)
+        return result
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            if name in self.__dataclass_fields__:
+                for known, value in self._fields_with(name).items():
+                    object.__setattr__(self, known, value)
+            return object.__getattribute__(self, name)
 
 
 @dataclass(frozen=True, slots=True)
-class Hit(Result):
+class Hit(_ReadLater):
     """A search result.
 
     Attributes:
@@ -128,7 +149,6 @@ class SearchResults(RecordList[Hit]):
     """The matches of a search, best first.
 
     Attributes:
-        by_item: The same hits grouped by item, in the order of each item's best hit.
         more: The number of matches beyond the limit.
         suggestion: The search with the archive's spelling of the words that it does not have, or None.
         searched: If there is no match, what was searched; else None.
@@ -140,14 +160,20 @@ class SearchResults(RecordList[Hit]):
     query: Query = Query()
     _type_if_empty = Hit
 
-    def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
-        """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
+    def __init__(self, hits: Iterable[Hit] = (), items: Sequence[str] = ()) -> None:
+        """Collect hits. `items` has the key of the item of each, and then of each match beyond the limit."""
         super().__init__(hits)
-        groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date))
-        more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
-        by_item = (ItemHits(RecordTuple(group), more.get(item, 0)) for item, group in groups.items())
-        self.by_item: RecordTuple[ItemHits] = RecordTuple.of(ItemHits, by_item)
-        self.more = sum(more.values())
+        self._hits_as_found = tuple(self)
+        self._items = items
+        self.more = len(items[len(self) :])
+
+    @cached_property
+    def by_item(self) -> RecordTuple[ItemHits]:
+        """The same hits grouped by item, in the order of each item's best hit."""
+        groups = group_pairs(zip(self._items, self._hits_as_found, strict=False))
+        matches = Counter(self._items)
+        by_item = (ItemHits(RecordTuple(hits), matches[item] - len(hits)) for item, hits in groups.items())
+        return RecordTuple.of(ItemHits, by_item)
 
     def _view(self) -> DisplayPart:
         return results_view(self)

@@ -5,10 +5,11 @@ from __future__ import annotations
 import datetime as dt
 import sqlite3
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Sequence
 from functools import cache, cached_property
 from itertools import groupby
 
+import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
@@ -26,7 +27,9 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.names import name_patterns
+from agendaparse.tabular.definitions.schema import TABLES
 
+_BLOCK_ROWS = 32
 _REPRINT_COLUMNS = ("pack", "source", "name", "url", "meeting", "item_id")
 _MEETING_COLUMNS = ("council", "committee", "meeting_date")
 
@@ -112,19 +115,27 @@ class _ArchiveScope:
         chunks = self.db.execute("select number, name from chunks")
         return {number: repeats.packs[name] for number, name in chunks if name in repeats.packs}
 
-    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
-        """Read some rows of `paragraphs` from Parquet, one chunk at a time."""
-        names = dict(self.db.execute("select number, name from chunks"))
-        rows: dict[int, Row] = {}
-        for number, (*wanted,) in groupby(sorted(row_ids), key=lambda row_id: row_id >> ROW_BITS):
-            part = read_part(self._tables.catalogue.store, "paragraphs", names[number])
-            selected = part.take([row_id - (number << ROW_BITS) for row_id in wanted])
-            rows.update(zip(wanted, selected.to_pylist(), strict=True))
-        return rows
+    def read(self, row_ids: Sequence[int]) -> Callable[[int], Row]:
+        """Read some rows of `paragraphs` from Parquet. They are converted to Python in blocks, when they are needed."""
+        rows = self._paragraphs(row_ids)
+        if "minutes" in rows["record_table"].unique().to_pylist():
+            minutes = self._tables["all_minutes"].to_arrow("id", "number")
+            rows = rows.append_column(
+                "minute_number", minutes["number"].take(pc.index_in(rows["record"], minutes["id"]))
+            )
+        block = cache(lambda number: rows.slice(number * _BLOCK_ROWS, _BLOCK_ROWS).to_pylist())
+        return lambda index: block(index // _BLOCK_ROWS)[index % _BLOCK_ROWS]
 
-    def minute_numbers(self, ids: Collection[str]) -> dict[str, str | None]:
-        minutes = self._tables["all_minutes"].filter(is_in("id", ids)).rows("id", "number") if ids else []
-        return {row["id"]: row["number"] for row in minutes}
+    def _paragraphs(self, row_ids: Sequence[int]) -> pa.Table:
+        """The rows with some ids, in the order of those. Each chunk is read once."""
+        names = dict(self.db.execute("select number, name from chunks"))
+        stored_order = sorted(row_ids)
+        parts = [TABLES["paragraphs"].schema.empty_table()]
+        for number, wanted in groupby(stored_order, key=lambda row_id: row_id >> ROW_BITS):
+            part = read_part(self._tables.catalogue.store, "paragraphs", names[number])
+            parts.append(part.take([row_id - (number << ROW_BITS) for row_id in wanted]))
+        positions = pc.index_in(pa.array(row_ids, pa.int64()), pa.array(stored_order, pa.int64()))
+        return pa.concat_tables(parts, promote_options="permissive").take(positions)
 
     @cached_property
     def summary(self) -> Searched:

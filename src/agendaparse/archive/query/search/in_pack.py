@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import sqlite3
 import weakref
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Sequence
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.hits import SearchResults
@@ -58,26 +58,25 @@ class _PackScope:
         self.known: set[str] = set()
         self.originals: dict[str, Row] = {}
         self.files = {file.sha256: PackFile(file.name, file.url) for file in (pack.source, *pack.source.files)}
-        self._minute_numbers = {
-            f"minutes/{index}/items/{position}": item.number
-            for index, minutes in enumerate(pack.minutes)
-            for position, item in enumerate(minutes.items)
-        }
         self.summary = _summary(pack, self._rows)
 
-    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
-        return {row_id: self._rows[row_id] for row_id in row_ids}
-
-    def minute_numbers(self, ids: Collection[str]) -> dict[str, str | None]:
-        return {minute: self._minute_numbers[minute.partition("/")[2]] for minute in ids}
+    def read(self, row_ids: Sequence[int]) -> Callable[[int], Row]:
+        return [self._rows[row_id] for row_id in row_ids].__getitem__
 
 
 def _paragraphs(pack: AgendaPack) -> list[Row]:
     """The rows to index. In a pack of several files, each cites the file that has its text."""
     rows = rows_of(pack, tables=["paragraphs"])["paragraphs"]
     files = {name: parsed_file(pack, name) for name in {row["page_file"] for row in rows}}
+    minute_numbers = {
+        f"minutes/{index}/items/{position}": item.number
+        for index, minutes in enumerate(pack.minutes)
+        for position, item in enumerate(minutes.items)
+    }
     for row in rows:
         row.update(item_id=None, iso_date=str(row["meeting_date"] or ""))
+        if row["record_table"] == "minutes":
+            row["minute_number"] = minute_numbers[row["record"].partition("/")[2]]
         if (file := files[row["page_file"]]) is not pack.source:
             row.update(pack=file.sha256, page_file=None)
     return rows

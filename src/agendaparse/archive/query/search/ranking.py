@@ -8,17 +8,14 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, islice, pairwise
-from typing import Final, NamedTuple
+from typing import Final
 
-from agendaparse.archive.query.citations import from_row
-from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.search.hits import Hit, SearchResults
-from agendaparse.archive.query.search.scope import Scope
-from agendaparse.archive.query.search.snippets import find_snippet, on_one_page
+from agendaparse.archive.query.search.hit_fields import HitMaker
+from agendaparse.archive.query.search.hits import SearchResults
+from agendaparse.archive.query.search.scope import Match, Scope
 from agendaparse.archive.query.search.terms import Query, Term, parse_query
 from agendaparse.archive.query.search.tokens import any_form, find_words, is_irregular_verb
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
-from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
 from agendaparse.tabular.definitions.text_tables import TEXT_KINDS
 from agendaparse.utils.advice import warn_caller
@@ -30,19 +27,6 @@ MAX_NEAR_TERMS: Final = 32  # of a query that is given near matches
 _REPEAT_PENALTY: Final = 0.25  # added to the divisor of a score for each better hit of its group
 _OTHER_STEM_WEIGHT: Final = 0.1  # of a text that has "sent" for "send"; low enough to outweigh its kind
 _BM25: Final = "-bm25(words, 1.0, 1.0, 0.5)"  # the weights of the text, its heading and its context
-
-
-class _Match(NamedTuple):
-    """A row of the index. `record` is its top-level record."""
-
-    id: int
-    weight: float
-    score: float
-    part: int
-    record: str | None
-    item_checksum: int
-    meeting_checksum: int
-    overlaps: str
 
 
 def check_kind(kind: str | None) -> None:
@@ -73,8 +57,7 @@ class Search:
         found = self._select(self._expression(query.terms, query.terms), *self._weight())
         matches = _spread(self._without_repeats(found), self._item)
         best = matches[: int(max(0, min(limit, len(matches))))]
-        by_item = Counter(map(self._item, matches))
-        results = SearchResults(self._hits(best, query), by_item)
+        results = SearchResults(HitMaker(self._scope, best, query).hits(), list(map(self._item, matches)))
         results.query = query
         results.searched = None if matches else self._scope.summary
         if near and len(matches) < room and len(query.terms) <= MAX_NEAR_TERMS:
@@ -82,7 +65,8 @@ class Search:
             spellings = {word: self._vocabulary.spellings(word) for word in words}
             loose = replace(query, terms=tuple(_respelt(term, spellings) for term in query.terms))
             others = islice(self._without_repeats(chain(found, self._near(loose))), len(matches), None)
-            results.near += self._hits(list(islice(others, int(min(MAX_NEAR, room - len(matches))))), loose)
+            nearest = list(islice(others, int(min(MAX_NEAR, room - len(matches)))))
+            results.near += HitMaker(self._scope, nearest, loose).near_hits(query)
             results.suggestion = self._suggestion(spellings)
         return results
 
@@ -111,7 +95,7 @@ class Search:
         excluded = " OR ".join(" AND ".join(any_of(term.phrases) for term in group) for group in groups)
         return f"({expression}) NOT ({excluded})" if excluded else expression
 
-    def _select(self, expression: str, weight: str, values: Sequence[object] = (), limit: int = -1) -> list[_Match]:
+    def _select(self, expression: str, weight: str, values: Sequence[object] = (), limit: int = -1) -> list[Match]:
         """The rows in scope that meet an expression, best first. On a tie, a record comes before its copies."""
         rows = self._scope.db.execute(
             f"select id, {weight}, ({weight}) * {_BM25} as score, part, record, item_checksum, meeting_checksum, "
@@ -119,12 +103,12 @@ class Search:
             "and kind = coalesce(?, kind) and part in (select value from json_each(?)) order by score desc limit ?",
             [*values, *values, expression, self._kind, json.dumps(list(self._scope.parts)), limit],
         )
-        matches = [match for match in map(_Match._make, rows) if match.record not in self._scope.known]
+        matches = [match for match in map(Match._make, rows) if match.record not in self._scope.known]
         if self._scope.originals:
             matches = list(self._without_copies(matches))
         return sorted(matches, key=lambda match: (-match.score, match.record in self._scope.copies, match.id))
 
-    def _without_copies(self, matches: Sequence[_Match]) -> Iterator[_Match]:
+    def _without_copies(self, matches: Sequence[Match]) -> Iterator[Match]:
         """Drop the matches in a copy of a file that matches too. An earlier edition keeps those in which it differs."""
         packs = [self._scope.parts[match.part][0].pack for match in matches]
         texts: dict[str, set[int]] = {}
@@ -136,7 +120,7 @@ class Search:
             if current is None or (copy["differs"] and match.meeting_checksum not in current):
                 yield match
 
-    def _near(self, loose: Query) -> Iterator[_Match]:
+    def _near(self, loose: Query) -> Iterator[Match]:
         """The texts that have every term in some spelling, and then those that lack some.
 
         The score of these is multiplied by the rarity (inverse document frequency) of the terms that they have.
@@ -164,10 +148,10 @@ class Search:
                 text = f"{text[:start]}{spellings[word][0].lower()}{text[end:]}"
         return text if text != self._words else None
 
-    def _item(self, match: _Match) -> str:
+    def _item(self, match: Match) -> str:
         return self._scope.parts[match.part][0].item
 
-    def _without_repeats(self, matches: Iterable[_Match]) -> Iterator[_Match]:
+    def _without_repeats(self, matches: Iterable[Match]) -> Iterator[Match]:
         """Drop the matches that repeat a better one: in its record, in its item, or in another paper of its meeting."""
         overlapped: set[int] = set()
         in_items: set[tuple[object, ...]] = set()
@@ -183,41 +167,8 @@ class Search:
                 in_items.add(in_item)
                 yield match
 
-    def _hits(self, matches: Sequence[_Match], query: Query) -> Iterator[Hit]:
-        rows = self._scope.read(match.id for match in matches)
-        files = self._scope.files
-        numbers = self._scope.minute_numbers(
-            {row["record"] for row in rows.values() if row["record_table"] == "minutes"}
-        )
-        words = tuple(word for term in query.terms for word in term.words)
-        for match in matches:
-            part, *others = self._scope.parts[match.part]
-            row = rows[match.id] | (part.reprint or {})
-            if row["record"] in numbers:
-                row["number"] = _number_in_minutes(row["number"], numbers[row["record"]])
-            row = row if query is self._query else on_one_page(row, query)
-            snippet, location = find_snippet(row, query)
-            hit = from_row(
-                Hit, row | location, {part.pack: _reprinted_file(row)} if part.reprint else files,
-                score=match.score, words=words, snippet=snippet,
-                highlights=tuple(dict.fromkeys((start, end) for start, end, _ in query.find(snippet))),
-                other_items=tuple(other.item for other in others if other.reprint and other.reprint["item_id"]),
-            )  # fmt: skip
-            yield hit if query is self._query else _with_differences(hit, self._query, query)
 
-
-def _number_in_minutes(paragraph: str | None, minute: str | None) -> str | None:
-    """The number to quote a paragraph by. "86.2" includes that of its minute, but "2" would be taken for minute 2."""
-    if paragraph and minute and paragraph.startswith(f"{minute}."):
-        return paragraph
-    return minute
-
-
-def _reprinted_file(row: Row) -> PackFile:
-    return PackFile(row["name"], row["url"], cited_name=row["cited_name"])
-
-
-def _spread(matches: Iterable[_Match], group_of: Callable[[_Match], object]) -> list[_Match]:
+def _spread(matches: Iterable[Match], group_of: Callable[[Match], object]) -> list[Match]:
     """Lower the score of each further match of a group, so that one long paper, say, does not fill the results."""
     better: Counter[object] = Counter()
     spread = []
@@ -235,15 +186,3 @@ def _respelt(term: Term, spellings: Mapping[str, Sequence[str]]) -> Term:
         tuple(new if token == old else token for token in phrase) for phrase in term.phrases for old, new in forms
     )
     return term if term.is_required else replace(term, phrases=tuple(dict.fromkeys((*term.phrases, *phrases))))
-
-
-def _with_differences(hit: Hit, query: Query, loose: Query) -> Hit:
-    """Say which terms a near match lacks, and which it has in another spelling."""
-    texts = (hit.title or "", hit.text)
-    exact = {occurrence.term for text in texts for occurrence in query.find(text)}
-    close = {
-        occurrence.term: text[occurrence.start : occurrence.end] for text in texts for occurrence in loose.find(text)
-    }
-    others = [(term.typed, close.get(index)) for index, term in enumerate(query.terms) if index not in exact]
-    missing = tuple(typed for typed, found in others if not found)
-    return replace(hit, missing=missing, spellings=tuple((typed, found) for typed, found in others if found))

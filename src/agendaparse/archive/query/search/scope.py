@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 import sqlite3
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol
 
@@ -40,6 +40,19 @@ class SearchedItem(NamedTuple):
     def meeting(self) -> tuple[str, str, str]:
         """The council, committee and date; empty where unknown."""
         return self.council, self.committee, self.date
+
+
+class Match(NamedTuple):
+    """A row of the index. `record` is its top-level record."""
+
+    id: int
+    weight: float
+    score: float
+    part: int
+    record: str | None
+    item_checksum: int
+    meeting_checksum: int
+    overlaps: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,8 +107,8 @@ class Scope(Protocol):
     def summary(self) -> Searched:
         """What is and is not searched."""
 
-    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
-        """Return the rows of `paragraphs` that have some ids in the index."""
+    def read(self, row_ids: Sequence[int]) -> Callable[[int], Row]:
+        """Read the rows of `paragraphs` that have some ids in the index, and return what gives the nth of them.
 
-    def minute_numbers(self, ids: Collection[str]) -> Mapping[str, str | None]:
-        """Return the printed numbers of some minutes, by their `id`."""
+        A row in a minute also has that minute's printed number, as `minute_number`.
+        """
