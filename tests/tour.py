@@ -26,7 +26,6 @@ import pytest
 
 import agendaparse
 from agendaparse import SourceError, UsageError, run_batch
-from agendaparse.archive.manifest import vacuum
 from agendaparse.batch.progress import Progress
 from agendaparse.cli.shell import quote
 from tests.docs.examples import run_examples
@@ -228,7 +227,7 @@ def test_batch_while_a_notebook_holds_the_archive():
         assert "2 parsed" in cli("batch", "papers", "--out", "archive", "--redo", "-w", 1)
         assert "2031" in cli("search", "archive", "granted")
         assert len(opened.refresh().search("granted")) == 2
-        vacuum(opened.store, opened.catalogue)
+        agendaparse.vacuum(opened)
     shutil.rmtree("archive")
 
 

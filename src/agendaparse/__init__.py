@@ -52,6 +52,7 @@ if TYPE_CHECKING:
     from agendaparse.api import parse, parse_text
     from agendaparse.archive.open import open_archive
     from agendaparse.archive.reader import Archive
+    from agendaparse.archive.vacuum import vacuum
     from agendaparse.batch import remove_papers, run_batch
     from agendaparse.exporters.pdf import save_pdf
     from agendaparse.extract import (
@@ -199,6 +200,7 @@ __all__ = [
     "run_batch",
     "save_pdf",
     "show_evidence",
+    "vacuum",
 ]
 if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import *` must work without
     __all__ += ["Archive"]
@@ -221,6 +223,7 @@ _FUNCTION_MODULES = {
     "run_batch": "agendaparse.batch",
     "save_pdf": "agendaparse.exporters.pdf",
     "show_evidence": "agendaparse.inspection.evidence",
+    "vacuum": "agendaparse.archive.vacuum",
 }
 _GUESSED_NAMES = {
     **dict.fromkeys(("load", "open", "parse_file", "parse_pdf", "read", "read_pdf"), "parse"),

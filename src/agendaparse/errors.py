@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import errno
 import os
-import re
 from dataclasses import dataclass
 from itertools import takewhile
 from sys import platform
@@ -36,14 +35,6 @@ class ExitCode:
 
 
 _SQLITE_FULL: Final = 13  # SQLite's error code for a full disk
-_LOGIN: Final = re.compile(
-    r"""(?<=://) (?<!zip://) (?<!file://)
-    (?: [^/?#:\[\s]* : (?: [^/?#]* | (?!/|\d+[/?#]) [^:@]* ) @    # the password may have a "/", but is no port or ARN
-      | (?<!abfs://) (?<!abfss://) (?<!az://) [^/?#\s]* @ )       # a lone name may be a token; Azure's is a container
-    | (?<=Port\ could\ not\ be\ cast\ to\ integer\ value) \ as\ '[^']*'    # the start of such a password, in an error
-    """,
-    re.VERBOSE,
-)
 
 NOTHING_READ: Final = 7
 """Exit code of `batch` for a source that does not exist or in which nothing could be read."""
@@ -99,13 +90,6 @@ _BY_NUMBER = {entry.code: entry for entry in EXIT_CODES}
 _BY_NAME = {entry.name: entry for entry in EXIT_CODES}
 
 
-def without_login(text: str) -> str:
-    """Take the user name, the password and any key or signature out of each URL in a text."""
-    from agendaparse.url_keys import without_keys  # too slow for `import agendaparse`
-
-    return without_keys(_LOGIN.sub("", text))
-
-
 class AgendaParseError(Exception):
     """Base class of the errors that the library raises on purpose.
 
@@ -124,6 +108,8 @@ class AgendaParseError(Exception):
             message: What happened, in a sentence, with the file's name if it is known.
             remedy: What to do next. The default is the remedy of the exit code.
         """
+        from agendaparse.url_secrets import without_login  # too slow for `import agendaparse`
+
         super().__init__(without_login(message))
         self.remedy = remedy or _BY_NUMBER[self.exit_code].remedy
         self.add_note(f"What to do: {self.remedy}")
@@ -291,18 +277,15 @@ class NotAPdfError(AgendaParseError):
     kind: str | None = None
 
     @classmethod
-    def for_bytes(
-        cls, head: bytes, name: str | None = None, what: str | None = None, *, remedy: str | None = None
-    ) -> NotAPdfError:
+    def for_file(cls, name: str, what: str, *, remedy: str | None = None) -> NotAPdfError:
         """Create the error for content that is not a paper.
 
         Args:
-            head: The first few hundred bytes of the file; empty for an empty file.
-            name: The name of the file, if it has one.
-            what: A description such as "is a spreadsheet", if more is known than the first bytes show.
+            name: The name of the file; empty if it has none.
+            what: A description such as "is a spreadsheet".
             remedy: What to do next, if the format suggests more than the usual remedy.
         """
-        message = f"{repr(name) if name else 'The source'} cannot be parsed: it {what or describe_bytes(head)}."
+        message = f"{repr(name) if name else 'The source'} cannot be parsed: it {what}."
         return cls(message, remedy=remedy)
 
 
@@ -377,31 +360,6 @@ _FAILURE_REASONS: tuple[tuple[type[BaseException], str], ...] = (
 def failure_reason(error: BaseException) -> str:
     """Classify why a file could not be parsed, as in the archive's `files.reason`. A bug is "defect"."""
     return next((reason for kind, reason in _FAILURE_REASONS if isinstance(error, kind)), "defect")
-
-
-def describe_bytes(head: bytes) -> str:
-    """Describe what a file that cannot be parsed appears to be.
-
-    Args:
-        head: The first bytes of the file.
-
-    Returns:
-        A phrase that follows "it", such as "is empty" or "is a web page".
-    """
-    if not head:
-        return "is empty"
-    if not head.strip(b"\x00"):
-        return "contains only zero bytes"
-    start = head.lstrip(b"\xef\xbb\xbf \t\r\n")[:256].lower()
-    if start.startswith((b"<!doctype html", b"<html")):
-        return "is a web page (HTML)"
-    if start.startswith(b"<?xml"):
-        return "is an XML document"
-    text = head.decode("utf-8", errors="ignore")
-    printable = sum(char.isprintable() or char in "\t\r\n" for char in text)
-    if text and len(text.encode()) >= len(head) - 3 and printable == len(text):
-        return f"is plain text that begins {' '.join(text.split())[:40]!r}"
-    return f"begins with the bytes {head[:8].hex(' ')}, which match no known format"
 
 
 def explain_exit(code: int | str) -> str | None:

@@ -11,6 +11,7 @@ import pytest
 
 import agendaparse
 from agendaparse import errors as e
+from agendaparse.readers.unsupported import describe_bytes
 
 KINDS = [e.AgendaParseError, e.UsageError, e.SourceError, e.NotAPdfError, e.EncryptedError, e.DamagedError]
 
@@ -57,7 +58,7 @@ def test_a_source_without_a_name_is_called_the_pdf() -> None:
     [
         e.EncryptedError("a.pdf", password_given=True),
         e.SourceError.for_path("a.pdf", FileNotFoundError(2, "No such file")),
-        e.NotAPdfError.for_bytes(b""),
+        e.NotAPdfError.for_file("", "is empty"),
         e.DamagedError("broken", remedy="Repair it."),
     ],
     ids=lambda error: type(error).__name__,
@@ -100,8 +101,8 @@ def test_source_error_gives_the_reason(reason: OSError, message: str) -> None:
     ],
 )
 def test_not_a_pdf_describes_the_content(head: bytes, phrase: str) -> None:
-    assert str(e.NotAPdfError.for_bytes(head, "a.pdf")) == f"'a.pdf' cannot be parsed: it {phrase}."
-    assert str(e.NotAPdfError.for_bytes(head)) == f"The source cannot be parsed: it {phrase}."
+    assert str(e.NotAPdfError.for_file("a.pdf", describe_bytes(head))) == f"'a.pdf' cannot be parsed: it {phrase}."
+    assert str(e.NotAPdfError.for_file("", describe_bytes(head))) == f"The source cannot be parsed: it {phrase}."
 
 
 @pytest.mark.parametrize("code", [5, "5", "EncryptedError"])

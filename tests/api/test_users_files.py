@@ -12,7 +12,7 @@ from agendaparse.archive.export import csv
 from agendaparse.archive.export.drafts import draft_folder
 from agendaparse.archive.export.ownership import CHECKSUMS, is_exported_file
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.manifest import load_catalogue, vacuum
+from agendaparse.archive.storage.manifest import delete_replaced, load_catalogue
 from agendaparse.utils.paths import expand_home
 from tests.cli.commands import run
 from tools.folders import FIXTURES
@@ -126,7 +126,7 @@ def test_files_inside_an_archive_survive_all_its_cleaning(home):
         assert archive.search("kiosk")
     assert run("query", "~/archive", "from decisions", "-o", "~/archive/tables/mine.csv").exit_code == 0
     agendaparse.remove_papers("~/archive", "~/minutes.md")
-    vacuum(store, load_catalogue(store))
+    delete_replaced(store, load_catalogue(store))
     assert own.items() <= contents(home).items()
     assert (home / "archive/tables/mine.csv").exists()
     assert not list(home.glob("archive/cache/*.sqlite"))

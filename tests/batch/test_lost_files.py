@@ -13,7 +13,7 @@ from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage import lock
 from agendaparse.archive.storage.compression import has_valid_checksum
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.manifest import Manifest, load_catalogue, vacuum
+from agendaparse.archive.storage.manifest import Manifest, delete_replaced, load_catalogue
 from agendaparse.archive.writing.writer import commit_tables
 from agendaparse.batch.progress import Progress
 from tests.archive.linking.editions import rows_of
@@ -101,7 +101,7 @@ def rename_the_chunk(path):
 
 
 def test_each_file_in_turn_is_deleted_or_truncated(batch, archive, papers, tmp_path):
-    vacuum(open_store(archive), load_catalogue(open_store(archive)))
+    delete_replaced(open_store(archive), load_catalogue(open_store(archive)))
     expected = facts(archive)
     earlier, current = results(archive)
     random = Random(0)
@@ -209,7 +209,7 @@ def test_the_companion_files_of_macos_are_ignored(batch, archive, intact):
 
 def test_a_manifest_that_is_lost_with_its_parts_is_reported(archive):
     lost = manifest(archive)
-    vacuum(open_store(archive), load_catalogue(open_store(archive)))
+    delete_replaced(open_store(archive), load_catalogue(open_store(archive)))
     lost.unlink()
     shutil.rmtree(archive / "tables")
     with pytest.raises(SourceError, match=lost.name):
@@ -320,7 +320,7 @@ def test_a_record_that_outlives_a_removal_is_deleted_and_brings_nothing_back(bat
     assert not folders_with_secret(archive)
     for path in archive.glob("manifests/*"):  # later runs forget what was replaced
         commit_tables(open_store(archive), f"after-{path.stem}", {}, [path.stem])
-    vacuum(open_store(archive), load_catalogue(open_store(archive)))
+    delete_replaced(open_store(archive), load_catalogue(open_store(archive)))
     shutil.copytree(intact / "recovery", archive / "recovery", dirs_exist_ok=True)  # as an earlier release leaves them
     assert not batch(archive).repaired
     assert not folders_with_secret(archive)

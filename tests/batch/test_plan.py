@@ -13,8 +13,8 @@ from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 from agendaparse.batch.jobs import Job, Outcome
-from agendaparse.batch.plan import is_older
 from agendaparse.batch.progress import Lines, Progress, Terminal
+from agendaparse.batch.versions import is_older
 from agendaparse.errors import UsageError
 from tests.cli.commands import run
 

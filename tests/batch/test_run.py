@@ -13,7 +13,7 @@ import pytest
 import agendaparse
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.lock import Superseded, check_token, locked
-from agendaparse.archive.storage.manifest import load_catalogue, sweep, vacuum
+from agendaparse.archive.storage.manifest import load_catalogue, sweep
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from agendaparse.cli.batch import _closing_lines
@@ -178,7 +178,7 @@ def test_redo_parses_everything_and_keeps_every_row_once(run, papers, tmp_path):
     assert content(tmp_path / "archive") == before
     store = open_store(tmp_path / "archive")
     assert len(load_catalogue(store).replaced) == 1  # linking merged the three chunks of the first run
-    assert vacuum(store, load_catalogue(store)) > 2  # its manifest and its parts
+    assert agendaparse.vacuum(store.url) > 2  # its manifest and its parts
     assert load_catalogue(store).replaced == frozenset()
     assert content(tmp_path / "archive") == before
 

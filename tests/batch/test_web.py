@@ -14,10 +14,9 @@ import pyarrow.parquet as pq
 import pytest
 
 import agendaparse
-from agendaparse import errors, url_keys
+from agendaparse import url_secrets
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
-from agendaparse.archive.manifest import vacuum
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Lines, Progress
@@ -285,14 +284,14 @@ def test_a_login_in_a_url_is_used_and_not_stored(batch, private_site, tmp_path):
 @pytest.mark.parametrize("is_killed", [False, True])
 def test_the_next_run_takes_passwords_out_of_an_archive(server, batch, private_site, tmp_path, monkeypatch, is_killed):
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(errors, "_LOGIN", re.compile("(?!)"))
+        earlier_release.setattr(url_secrets, "_LOGIN", re.compile("(?!)"))
         batch(*private_site, "/open.pdf")
         server.url = server.plain_url
         batch("/open.pdf")
     assert folders_with_secret(tmp_path / "archive") >= {"tables", "recovery"}
     if is_killed:
         with (
-            patch("agendaparse.batch.passwords.vacuum", side_effect=KeyboardInterrupt),
+            patch("agendaparse.batch.passwords.delete_replaced", side_effect=KeyboardInterrupt),
             pytest.raises(KeyboardInterrupt),
         ):
             batch("/open.pdf")
@@ -314,7 +313,7 @@ def test_a_token_is_taken_out_of_stored_results_and_their_links(server, batch, t
     server.replies = {"/page.html": [reply(body=(FIXTURES / "forms/pages/publisher.html").read_bytes())]}
     plain_url, server.url = server.url, server.url.replace("//", f"//{SECRET}@")
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(errors, "_LOGIN", re.compile("(?!)"))
+        earlier_release.setattr(url_secrets, "_LOGIN", re.compile("(?!)"))
         batch("/page.html", parser="tests.batch.parsers:keeping_logins", engine="local", workers=1)
     assert folders_with_secret(tmp_path / "archive") >= {"tables", "packs"}
     summary, rows = batch("/page.html")
@@ -344,7 +343,7 @@ def test_a_key_in_a_url_is_used_and_not_stored(server, batch, signed, tmp_path, 
 
 def test_the_next_run_takes_keys_out_of_an_archive(batch, signed, tmp_path, monkeypatch):
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(url_keys, "_QUERY", re.compile("(?!)"))
+        earlier_release.setattr(url_secrets, "_QUERY", re.compile("(?!)"))
         batch(*signed)
     assert folders_with_secret(tmp_path / "archive") >= {"tables", "recovery"}
     summary, rows = batch(*signed)
@@ -364,7 +363,7 @@ def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch,
     server.replies = {"/a.pdf": [reply()]}
     batch("/a.pdf", "/gone.pdf", retry=True)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
-        vacuum(archive.store, archive.catalogue)
+        agendaparse.vacuum(archive)
     assert "HTTP 407" not in stored_messages()
 
 

@@ -41,6 +41,7 @@ def calls(tmp_path_factory):
         partial(agendaparse.check, pack),
         partial(agendaparse.show_evidence, source=PAPER, record=pack.agenda[0]),
         partial(agendaparse.open_archive),
+        partial(agendaparse.vacuum),
         partial(agendaparse.Profile.load),
         partial(load_corrections),
         partial(run_batch, sources=[], out=folder),

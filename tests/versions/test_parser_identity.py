@@ -1,6 +1,6 @@
 """The parser version changes whenever the output does, so that `batch` parses stored files again."""
 
-from agendaparse.batch.plan import is_older
+from agendaparse.batch.versions import is_older
 from agendaparse.version import PARSER_VERSION
 from tests.versions.identity import output_digest, recorded
 

@@ -8,7 +8,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import mark_unlinked, protect_names
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import delete_stale_records, load_catalogue, sweep, vacuum
+from agendaparse.archive.storage.manifest import delete_replaced, delete_stale_records, load_catalogue, sweep
 from agendaparse.archive.syncing import delete_repeats
 from agendaparse.archive.writing.writer import remove_files, rewrite_chunks
 
@@ -29,7 +29,7 @@ def remove_rows(store: Store, packs: Collection[str], files: Collection[str], ru
     remove_files(store, files, run, packs=packs)
     update_links(store, run)
     catalogue = load_catalogue(store)
-    vacuum(store, catalogue)
+    delete_replaced(store, catalogue)
     sweep(store, catalogue)
 
 

@@ -10,10 +10,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Unpack
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.errors import MissingExtraError, without_login
+from agendaparse.errors import MissingExtraError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
 from agendaparse.runtime.arguments import check_option_names, checks_types, wrong_type
+from agendaparse.url_secrets import without_login
 from agendaparse.utils.paths import expand_home
 from agendaparse.version import PARSER_VERSION
 

@@ -9,18 +9,19 @@ import pyarrow as pa
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.inputs.found import clean_name
+from agendaparse.archive.inputs.source_url import with_url
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import DamagedArchiveError, json_name, staged_name, stored_results
-from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, sweep, vacuum
-from agendaparse.archive.writing.locations import with_url
+from agendaparse.archive.storage.manifest import Catalogue, delete_replaced, load_catalogue, sweep
 from agendaparse.archive.writing.writer import remove_files, rewrite_parts, select_files
 from agendaparse.batch.jobs import file_id
-from agendaparse.batch.locations import archived_files, replaced_files
+from agendaparse.batch.locations import archived_files
+from agendaparse.batch.unlisted_files import replaced_files
 from agendaparse.batch.work import read_staged
-from agendaparse.errors import without_login
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.rows import to_arrow
+from agendaparse.url_secrets import without_login
 
 
 def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
@@ -66,5 +67,5 @@ def remove_passwords(catalogue: Catalogue, run: str) -> Catalogue:
     remove_indexes(store)
     catalogue = load_catalogue(store)
     sweep(store, catalogue)
-    vacuum(store, catalogue)
+    delete_replaced(store, catalogue)
     return load_catalogue(store)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, deque
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
@@ -21,10 +21,11 @@ from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import EMPTY, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.locations import is_gone, outermost
+from agendaparse.batch.unfinished import is_partial
+from agendaparse.batch.versions import has_ocr, is_older
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 from agendaparse.matching.names import canonical_name, may_be_spelling_of
-from agendaparse.runtime.ocr_monitor import OUT_OF_TIME
 from agendaparse.tabular.collect import Row
 from agendaparse.version import CORRECTED
 
@@ -45,8 +46,6 @@ _COLUMNS = (
     "added",
     "recorded",
 )
-_RETRY_COLUMNS = ("id", "source", "status", "form", "review_reasons", "added", "recorded")
-_NUMBERS = re.compile(r"\d+")
 _FILES_PER_HASH_CALL = 16
 
 Submit = Callable[..., Future[list[str | SourceError]]]
@@ -293,7 +292,7 @@ class KnownFiles:
         self.outdated_in[chunk] += 1
         if row["status"] == "parsed":
             self.parsed.add(row["id"])
-            if _has_ocr(row["version"]) and not is_partial(row):
+            if has_ocr(row["version"]) and not is_partial(row):
                 self.whole.add(row["id"])
         if is_older(row["version"], self._version.partition("+")[0]):
             self.from_older_parser.add(row["id"])
@@ -306,8 +305,8 @@ class KnownFiles:
             return None
         if row["id"] in self._profiles and self._profiles[row["id"]] not in self._stored_profiles:
             return "a profile"
-        needs_ocr = _has_ocr(row["version"]) and row["text_layer"] in ("ocr", "mixed")
-        return "OCR" if needs_ocr and not _has_ocr(self._version) else None
+        needs_ocr = has_ocr(row["version"]) and row["text_layer"] in ("ocr", "mixed")
+        return "OCR" if needs_ocr and not has_ocr(self._version) else None
 
     def _add_current(self, row: Mapping[str, Any]) -> None:
         self._files.add(bytes.fromhex(row["id"]))
@@ -374,60 +373,11 @@ class KnownFiles:
             self._packs.setdefault(bytes.fromhex(pack[:32]), bytes.fromhex(file))
 
 
-def is_older(version: str | None, than: str) -> bool:
-    """Return whether a stored result is outdated: its version is lower, or it is equal and only `than` has OCR.
-
-    Args:
-        version: The stored version; None for files that never reached a parser.
-        than: The current version, with "+ocr" if it uses OCR.
-    """
-    if version is None:
-        return False
-    before, after = version.split("+"), than.split("+")
-    if version_numbers(before[0]) != version_numbers(after[0]):
-        return version_numbers(before[0]) < version_numbers(after[0])
-    return _has_ocr(than) and not _has_ocr(version)
-
-
-def _has_ocr(version: str | None) -> bool:
-    return "ocr" in (version or "").split("+")
-
-
 def corrected_papers(catalogue: Catalogue) -> set[str]:
     """Return the hashes of the papers whose stored result has corrections."""
     return {row["pack"] for row in rows_in(catalogue, "files", "pack", "version") if mark_in(row["version"], CORRECTED)}
 
 
-def version_numbers(version: str) -> tuple[int, ...]:
-    """Return a key that sorts parser versions."""
-    return tuple(int(number) for number in _NUMBERS.findall(version))
-
-
 def _stat_key(source: str, size: int | None = None, modified: str | None = None) -> bytes:
     text = f"{source}\0{size}\0{modified}"
     return blake2b(text.encode(errors="surrogatepass"), digest_size=16).digest()
-
-
-def is_partial(row: Mapping[str, Any]) -> bool:
-    """Return whether time ran out during the OCR of a row of `files`."""
-    return row["status"] == "parsed" and OUT_OF_TIME in (row["review_reasons"] or ())
-
-
-def count_unfinished(catalogue: Catalogue, failed_now: Container[str]) -> tuple[int, int]:
-    """Count the partly read files, and the failures other than those with the ids `failed_now`.
-
-    A file does not count once another has been saved over it, as when a damaged download is repeated.
-    """
-    sources = {
-        row["source"] for row in rows_in(catalogue, "files", *_RETRY_COLUMNS) if is_partial(row) or _is_failure(row)
-    }
-    if not sources:
-        return 0, 0
-    versions = [row for row in rows_in(catalogue, "files", *_RETRY_COLUMNS) if row["source"] in sources]
-    latest = {row["source"]: row for row in sorted(versions, key=time_added)}.values()
-    return sum(map(is_partial, latest)), sum(_is_failure(row) and row["id"] not in failed_now for row in latest)
-
-
-def _is_failure(row: Mapping[str, Any]) -> bool:
-    """A file of a known kind that is not a paper, such as a spreadsheet, is no failure."""
-    return row["status"] == "failed" and not row["form"]

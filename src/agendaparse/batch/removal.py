@@ -25,12 +25,14 @@ from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.displays import removal_view
 from agendaparse.batch.jobs import EMPTY
-from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of, unlisted_files
+from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
+from agendaparse.batch.unlisted_files import unlisted_files
 from agendaparse.batch.work import read_staged
 from agendaparse.display.view import DisplayPart
-from agendaparse.errors import SourceError, UsageError, without_login
+from agendaparse.errors import SourceError, UsageError
 from agendaparse.matching.copies.files import print_hash
 from agendaparse.models.displayed import Displayed
+from agendaparse.url_secrets import without_login
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:

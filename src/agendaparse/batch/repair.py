@@ -30,8 +30,9 @@ from agendaparse.archive.storage.recovery import read_record
 from agendaparse.archive.writing.writer import LOST_RESULT, commit_tables, write_chunk
 from agendaparse.batch.jobs import Job, Setup, file_id, mark_in, profile_digest
 from agendaparse.batch.lost_results import RESTORE_RESULT, is_intact, name_results
-from agendaparse.batch.plan import job_for, job_of_row, version_numbers
+from agendaparse.batch.plan import job_for, job_of_row
 from agendaparse.batch.removal import unfinished_removals
+from agendaparse.batch.versions import version_numbers
 from agendaparse.batch.work import hash_files, parsed_outcome, read_staged
 from agendaparse.errors import SourceError
 from agendaparse.matching.names import ID_HASH_CHARS

@@ -49,11 +49,12 @@ from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
 from agendaparse.batch.locations import MissingPapers, archived_files
 from agendaparse.batch.lost_results import LostResults
 from agendaparse.batch.passwords import remove_passwords
-from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers, count_unfinished
+from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.repair import Repair, broken_parts
 from agendaparse.batch.supervisor import Killed, latest_heartbeats
+from agendaparse.batch.unfinished import count_unfinished
 from agendaparse.batch.work import commit, link, process, read_staged, write
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError

@@ -12,13 +12,13 @@ from pkgutil import resolve_name
 from typing import TypeVar
 
 from agendaparse.archive.identities import aliases_of
+from agendaparse.archive.inputs.source_url import with_url
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name, mark_removed, removed_name, staged_name
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.ocr_budget import OcrBudget

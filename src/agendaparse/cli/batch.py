@@ -13,8 +13,9 @@ from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls
-from agendaparse.errors import NOTHING_READ, without_login
+from agendaparse.errors import NOTHING_READ
 from agendaparse.pipeline.model_options import ModelOptions
+from agendaparse.url_secrets import without_login
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

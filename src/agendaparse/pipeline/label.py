@@ -10,49 +10,24 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.agenda.label import Agenda, label_agenda
+from agendaparse.extractors.agenda.label import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting.label import FrontSheet, label_front_sheet, with_supplements
+from agendaparse.extractors.meeting.label import FrontSheet
 from agendaparse.extractors.rag_tables.label import LabelledRagTable, label_rag_tables
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.extractors.work_plans.label import LabelledPlan, label_work_plans
-from agendaparse.models import SectionKind
 from agendaparse.models.pack import PartName
 from agendaparse.models.section import FRONT_KINDS
+from agendaparse.pipeline.label_front import PackFront
 from agendaparse.split import Paper
 from agendaparse.split.bound_minutes import whole_paper
 from agendaparse.split.cases import cases_in
-from agendaparse.split.paper import first_pack
-from agendaparse.split.starts import Place
 from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.readings import Choice
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.outline import Outline
     from agendaparse.extractors.reports.structure import DataTable, ReportStructure
-_SOURCE_KINDS = ("front_sheet", "supplement_letter", "work_plan")  # a work plan may list the members
-
-
-class PackFront(NamedTuple):
-    """The agenda with its supplements, and the labelled front sheet."""
-
-    agenda: Agenda
-    sheet: FrontSheet
-
-
-def label_front(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> PackFront:
-    """Label the front of a pack. `agenda` is the one that was labelled before the split."""
-    papers = first_pack(papers)
-    agenda = ctx.guarded(with_supplements, agenda, papers) or agenda
-    sheet = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda)
-    if not agenda.listed:  # the first pages may have become a front sheet only after the split
-        agenda = sheet.agenda if sheet else ctx.guarded(label_agenda, papers) or agenda
-    return PackFront(agenda, sheet or FrontSheet())
-
-
-def front_sources(papers: Sequence[Paper]) -> dict[Place, SectionKind]:
-    """The papers whose kinds decide how the front is labelled."""
-    return {paper.place: paper.kind for paper in papers if paper.kind in _SOURCE_KINDS}
 
 
 @dataclass(frozen=True, slots=True)

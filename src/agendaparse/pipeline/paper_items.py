@@ -26,7 +26,8 @@ from agendaparse.matching.evidence import ABOUT_MINUTES
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.titles import ROUTINE_WORDS, same_body, similarity, terms_of
 from agendaparse.models import AgendaItem, Minutes, Report, Section
-from agendaparse.pipeline.label import LabelledReport, PackFront
+from agendaparse.pipeline.label import LabelledReport
+from agendaparse.pipeline.label_front import PackFront
 from agendaparse.split import Paper
 from agendaparse.split.assignment import papers_to_match
 from agendaparse.split.starts import Place

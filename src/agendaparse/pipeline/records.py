@@ -14,7 +14,8 @@ from agendaparse.models import AgendaPack
 from agendaparse.models.minute_links import MinutePosition
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.extract import build_pack, with_meeting_status
-from agendaparse.pipeline.label import LabelledPack, label_front, label_pack
+from agendaparse.pipeline.label import LabelledPack, label_pack
+from agendaparse.pipeline.label_front import label_front
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_names
 from agendaparse.pipeline.split import SplitPack

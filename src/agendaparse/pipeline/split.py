@@ -11,14 +11,8 @@ from agendaparse.extractors.common.context import Context, context_of
 from agendaparse.models import Diagnostic, PartName, SectionKind
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.classify.decide import decide_kinds
-from agendaparse.pipeline.label import (
-    LabelledPack,
-    LabelledReport,
-    PackFront,
-    front_sources,
-    label_front,
-    label_reports,
-)
+from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_reports
+from agendaparse.pipeline.label_front import PackFront, front_sources, label_front
 from agendaparse.pipeline.later_packs import find_second_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.runtime.deadline import checkpoint

@@ -51,8 +51,33 @@ def unsupported_error(source: Source, kind: str) -> NotAPdfError:
         remedy = _DOWNLOAD
     elif kind == "application/json" and b'"schema_version"' in source.head:
         remedy = "It is a saved result. Give the original paper, or load it in Python with `AgendaPack.from_json`."
-    error = NotAPdfError.for_bytes(source.head, source.name or None, phrase, remedy=remedy)
+    error = NotAPdfError.for_file(source.name, phrase or describe_bytes(source.head), remedy=remedy)
     is_named_as_paper = source.name.lower().removesuffix(".icloud").endswith(_PAPER_EXTENSIONS)
     if source.head and not is_named_as_paper:  # otherwise it is a damaged or missing paper
         error.kind = name
     return error
+
+
+def describe_bytes(head: bytes) -> str:
+    """Describe what a file that cannot be parsed appears to be.
+
+    Args:
+        head: The first bytes of the file.
+
+    Returns:
+        A phrase that follows "it", such as "is empty" or "is a web page".
+    """
+    if not head:
+        return "is empty"
+    if not head.strip(b"\x00"):
+        return "contains only zero bytes"
+    start = head.lstrip(b"\xef\xbb\xbf \t\r\n")[:256].lower()
+    if start.startswith((b"<!doctype html", b"<html")):
+        return "is a web page (HTML)"
+    if start.startswith(b"<?xml"):
+        return "is an XML document"
+    text = head.decode("utf-8", errors="ignore")
+    printable = sum(char.isprintable() or char in "\t\r\n" for char in text)
+    if text and len(text.encode()) >= len(head) - 3 and printable == len(text):
+        return f"is plain text that begins {' '.join(text.split())[:40]!r}"
+    return f"begins with the bytes {head[:8].hex(' ')}, which match no known format"

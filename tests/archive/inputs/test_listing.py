@@ -12,7 +12,8 @@ from fsspec.implementations.memory import MemoryFileSystem
 
 from agendaparse.archive.inputs.sources import digest, find
 from agendaparse.archive.storage.folder import Store
-from agendaparse.errors import SourceError, without_login
+from agendaparse.errors import SourceError
+from agendaparse.url_secrets import without_login
 
 pytestmark = pytest.mark.extended
 

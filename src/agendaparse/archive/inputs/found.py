@@ -12,9 +12,10 @@ from typing import Final
 from urllib.parse import unquote
 
 from agendaparse.archive.inputs.files import DOWNLOAD_SECONDS, opened
-from agendaparse.errors import SourceError, failure_reason, without_login
+from agendaparse.errors import SourceError, failure_reason
 from agendaparse.readers import FORMS
 from agendaparse.readers.source import HEAD_SIZE, identify, readable_name
+from agendaparse.url_secrets import without_login
 
 ZIP: Final = ".zip"
 ARCHIVE_DESCRIPTOR: Final = "archive.json"

@@ -104,12 +104,12 @@ def _lost_correction(copy: Row, hidden: AgendaPack, current: AgendaPack) -> str 
     own, other = copy["id"].split("/")[1:], copy["same_as"].split("/")[1:]
     for correction in hidden.corrections:
         steps = re.findall(r"\w+", correction.path)
-        if steps[: len(own)] == own and _value_at(hidden, steps) != _value_at(current, other + steps[len(own) :]):
+        if steps[: len(own)] == own and _content_at(hidden, steps) != _content_at(current, other + steps[len(own) :]):
             return correction.path
     return None
 
 
-def _value_at(value: object, steps: Sequence[str]) -> object:
+def _content_at(value: object, steps: Sequence[str]) -> object:
     """The value at a path. For a record it is the text, because its place on the page may differ."""
     for step in steps:
         if isinstance(value, tuple) and step.isdecimal():

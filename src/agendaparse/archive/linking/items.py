@@ -7,12 +7,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from agendaparse.archive.inputs.source_url import with_url
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import PlacedFile
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.writing.locations import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.copies.files import text_hash

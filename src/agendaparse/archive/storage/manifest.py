@@ -269,7 +269,7 @@ def delete_stale_records(catalogue: Catalogue) -> None:
     _delete(catalogue.store, [recovery_name(chunk) for chunk in stale if is_chunk_name(chunk)])
 
 
-def vacuum(store: Store, catalogue: Catalogue) -> int:
+def delete_replaced(store: Store, catalogue: Catalogue) -> int:
     """Delete replaced chunks. Readers that opened the archive before the replacement must refresh it.
 
     Returns:

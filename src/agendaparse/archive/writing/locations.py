@@ -12,9 +12,6 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import remove_files, rewrite_chunks, select_files
-from agendaparse.errors import without_login
-from agendaparse.models import AgendaItem, AgendaPack
-from agendaparse.readers.html.links import resolved
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.rows import to_arrow
 
@@ -71,21 +68,3 @@ def update_locations(store: Store, moved: Mapping[str, str], restored: Collectio
     catalogue = load_catalogue(store)
     chunks = select_files(catalogue, is_in("id", [*moved, *restored]) | is_in("duplicate_of", moved))
     rewrite_chunks(catalogue, chunks, change, run)
-
-
-def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> AgendaPack:
-    """Set `source.url`, without a user name and password, and resolve the links of a meeting page against it.
-
-    After a redirect, links are resolved against the `redirected` URL. A local file and a member of a zip file
-    have no URL.
-    """
-    if "://" not in source or source.startswith(("zip://", "file://")):
-        return pack
-    url, base = without_login(source), redirected or source
-    agenda = tuple(_with_full_links(item, base) if item.documents else item for item in pack.agenda)
-    return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url}), "agenda": agenda})
-
-
-def _with_full_links(item: AgendaItem, base: str) -> AgendaItem:
-    links = tuple(link.model_copy(update={"url": without_login(resolved(link.url, base))}) for link in item.documents)
-    return item.model_copy(update={"documents": links})

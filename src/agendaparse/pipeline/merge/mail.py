@@ -42,7 +42,7 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
         notes = []
         errors = text_errors
     if not packs:
-        raise errors[0] if errors else NotAPdfError.for_bytes(source.head, source.name or None, "is an empty e-mail")
+        raise errors[0] if errors else NotAPdfError.for_file(source.name, "is an empty e-mail")
     if len(packs) == 1:
         packs = [from_file(packs[0], packs[0].source.name or "message")]
     merged = merge_packs(packs, are_attachments=True)

@@ -1,4 +1,4 @@
-"""Take the keys and signatures out of the queries of URLs, and keep the parameters that name a paper."""
+"""Take the logins, keys and signatures out of URLs, and keep the parameters that name a paper."""
 
 from __future__ import annotations
 
@@ -7,6 +7,14 @@ from hashlib import sha256
 from typing import Final
 from urllib.parse import unquote
 
+_LOGIN: Final = re.compile(
+    r"""(?<=://) (?<!zip://) (?<!file://)
+    (?: [^/?#:\[\s]* : (?: [^/?#]* | (?!/|\d+[/?#]) [^:@]* ) @    # the password may have a "/", but is no port or ARN
+      | (?<!abfs://) (?<!abfss://) (?<!az://) [^/?#\s]* @ )       # a lone name may be a token; Azure's is a container
+    | (?<=Port\ could\ not\ be\ cast\ to\ integer\ value) \ as\ '[^']*'    # the start of such a password, in an error
+    """,
+    re.VERBOSE,
+)
 _QUERY: Final = re.compile(
     r"""(?P<path> (?<!zip) (?<!file) :// (?: (?!://) [^?#\n] )* ) \?
     (?P<query> (?: (?! ['"] (?:[\s.,:)]|$) | \s\S*:// ) [^#\n] )* )    # up to a closing quote, or the next URL
@@ -28,8 +36,13 @@ _TERMS_OF_SIGNATURE: Final = re.compile(  # These change with each signing, so t
 _NAMES_PAPER: Final = re.compile(r"\.(?:pdf|docx?|odt|rtf|txt|md|eml|msg|zip)\?|[?&](?:doc\w*|file)?id=", re.IGNORECASE)
 
 
-def without_keys(text: str) -> str:
-    """Clean each URL in a text. A second call changes nothing."""
+def without_login(text: str) -> str:
+    """Take the user name, the password and any key or signature out of each URL in a text."""
+    return _without_keys(_LOGIN.sub("", text))
+
+
+def _without_keys(text: str) -> str:
+    """Clean the query of each URL in a text. A second call changes nothing."""
     return _QUERY.sub(_address, text)
 
 
@@ -42,7 +55,7 @@ def _address(url: re.Match[str]) -> str:
         if _KEY.match(parameter) or (is_signed and _TERMS_OF_SIGNATURE.match(parameter)):
             continue
         decoded = unquote(parameter)  # it may be another URL
-        if not _TOKEN.match(parameter) and without_keys(decoded) == decoded:
+        if not _TOKEN.match(parameter) and _without_keys(decoded) == decoded:
             kept.append(parameter)
         elif not _NAMES_PAPER.search(url[0]):
             kept.append(f"digest={sha256(parameter.encode(errors='replace')).hexdigest()[:16]}")

@@ -1,0 +1,32 @@
+"""Compare the versions of the parser that an archive records for its files."""
+
+from __future__ import annotations
+
+import re
+
+_NUMBERS = re.compile(r"\d+")
+
+
+def is_older(version: str | None, than: str) -> bool:
+    """Return whether a stored result is outdated: its version is lower, or it is equal and only `than` has OCR.
+
+    Args:
+        version: The stored version; None for files that never reached a parser.
+        than: The current version, with "+ocr" if it uses OCR.
+    """
+    if version is None:
+        return False
+    before, after = version.split("+"), than.split("+")
+    if version_numbers(before[0]) != version_numbers(after[0]):
+        return version_numbers(before[0]) < version_numbers(after[0])
+    return has_ocr(than) and not has_ocr(version)
+
+
+def has_ocr(version: str | None) -> bool:
+    """Return whether a version stands for a run with OCR."""
+    return "ocr" in (version or "").split("+")
+
+
+def version_numbers(version: str) -> tuple[int, ...]:
+    """Return a key that sorts parser versions."""
+    return tuple(int(number) for number in _NUMBERS.findall(version))
