@@ -16,7 +16,10 @@ MAX_RATED_COLUMNS: Final = 200  # ten years of monthly ratings have 120
 
 # PDF
 MAX_PAGES: Final = 20_000
-MAX_STREAM_BYTES: Final = 64 * MB  # inflated; the largest maps in real packs have a tenth of it
+MAX_STREAM_BYTES: Final = 64 * MB  # inflated; the largest maps in real packs have a sixth of it
+MAX_DRAWING_STEPS: Final = 5_000_000  # with repeats; a page of text takes 20,000, and a detailed map 450,000
+MAX_DRAWING_DEPTH: Final = 100
+MAX_TREE_NODES: Final = 100_000  # with repeats
 MAX_PAGE_OBJECTS: Final = 60_000
 MAX_ANNOTATION_CHARACTERS: Final = 200_000
 MAX_OCR_PIXELS: Final = 20_000_000  # A3 at 300 dpi

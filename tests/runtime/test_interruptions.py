@@ -22,7 +22,7 @@ GUARDED = [
     LABEL_ITEM,
     "agendaparse.extractors.minutes.attendance.label._roster_of",
     "agendaparse.pipeline.check.check_minutes",
-    "agendaparse.readers.pdf.guard._contents",
+    "agendaparse.readers.pdf.guard.page_content",
     "agendaparse.readers.pdf.layers.layers_off",
     "agendaparse.readers.pdf.read_tags",
     "pdfplumber.pdf.PDFDocument",  # pdfplumber wraps the exception in its own

@@ -24,7 +24,7 @@ from agendaparse.models import AgendaPack, ItemPapers, Section
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.navigation import file_of, parsed_file
 from agendaparse.readers import PDF, papers_in
-from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.opening import open_structure, reason_of
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.arguments import checks_types
@@ -131,6 +131,7 @@ def save_each(
             numbers = {number for _, number in _pages_of(papers)}
             source = _source_of(name, pack, by_hash)
             originals[name] = stack.enter_context(_open(source, password))
+            Guard(originals[name]).require(sorted(numbers), source.called)
             with _reporting_damage():
                 pictures[name] = replace_by_pictures(originals[name], source, password, numbers)
         for path, sections in targets.items():

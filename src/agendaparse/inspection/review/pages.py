@@ -22,6 +22,7 @@ from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.coverage import RecordIndex
 from agendaparse.readers import FORMS
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
+from agendaparse.readers.pdf.guard import REFUSALS
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 from agendaparse.runtime.workers import WorkerPool
@@ -162,6 +163,7 @@ def page_images(
     Yields:
         The number of each page that can be rendered, and its image as a data URL.
     """
+    pages = [page for page in pages if page.problem not in REFUSALS]
     numbers = [page.number for page in pages]
     with opened_with_covers(source, password, numbers) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
         started: deque[tuple[int, Future[str]]] = deque()

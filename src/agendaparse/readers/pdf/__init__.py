@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Container, Iterator, Sequence
-from contextlib import ExitStack, suppress
-from itertools import repeat
+from contextlib import ExitStack
 from typing import Literal
 
 import pikepdf
@@ -24,15 +23,22 @@ from agendaparse.readers.invisible import count_words, invisible_words, remove_f
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
-from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
-from agendaparse.readers.pdf.layers import name_hidden_layers
+from agendaparse.readers.pdf.guard import REFUSALS, STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
 from agendaparse.readers.pdf.ocr_layers import drop_repeated_layers
-from agendaparse.readers.pdf.opening import encodable_password, open_structure, opened, reason_of, release_freed_memory
+from agendaparse.readers.pdf.opening import (
+    encodable_password,
+    open_forms,
+    open_structure,
+    opened,
+    reason_of,
+    release_freed_memory,
+)
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pdf.rendering import count_pages
+from agendaparse.readers.pdf.repairs import repaired
 from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
@@ -77,10 +83,9 @@ def read_pdf(
         structure = open_structure(source, password, notes)
         if structure is not None:
             stack.enter_context(structure)
-        shown, hidden_layers = name_hidden_layers(source, structure)
+        shown, hidden_layers = repaired(source, structure, notes)
         document = stack.enter_context(opened(shown, password, structure, notes))
-        with pdfium_lock(), suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
-            document.init_forms()  # pypdfium2 requires this before the pages are counted
+        open_forms(document, structure)
         page_count = count_pages(document)
         numbers = _page_numbers(pages, page_count, source.called)
         counter = PageCounter(progress, len(numbers), ocr)
@@ -165,18 +170,16 @@ def _read_pages(
     """Read the pages with PDFium. Other threads can use it between two pages."""
     with pdfium_lock():
         scanner = PageScanner(document, structure, hidden_layers)
-    guard = Guard(structure) if structure else None
-    checks = guard.check_pages(numbers) if guard else repeat((None, False))
-    for number, (problem, refused) in zip(numbers, checks, strict=False):
+    for number, (problem, patterned) in zip(numbers, Guard(structure, document).check_pages(numbers), strict=True):
         checkpoint()
-        patterned = guard is not None and number - 1 in guard.patterned
+        refused = problem in REFUSALS
         with pdfium_lock():
             try:
                 page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1, patterned)
             except ValueError as error:
                 reraise_interruption(error)
                 page = _unread_page(document.raw, number, str(error))
-            page.label = page_label(document.raw, number - 1)
+            page.label = None if structure is None else page_label(document.raw, number - 1)  # its tree is unchecked
         page.problem = page.problem or problem
         yield page
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager, nullcontext, suppress
 
 import pikepdf
@@ -11,23 +11,29 @@ from pypdfium2 import PdfDocument, PdfiumError
 from agendaparse.document import Page
 from agendaparse.readers.pdf.annotations import add_marks, has_fields
 from agendaparse.readers.pdf.flattening import flatten
-from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
-from agendaparse.readers.pdf.layers import name_hidden_layers
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
-from agendaparse.readers.pdf.opening import open_structure, opened
+from agendaparse.readers.pdf.opening import open_forms, open_structure, opened
+from agendaparse.readers.pdf.repairs import repaired
 from agendaparse.readers.source import Source
 from agendaparse.runtime.interruptions import suppress_failures
 
 
 @contextmanager
-def opened_with_covers(source: Source, password: str | None, numbers: Iterable[int]) -> Iterator[PdfDocument]:
-    """Open a PDF, and draw on some pages the covers that PDFium would omit, or put under a form field."""
+def opened_with_covers(source: Source, password: str | None, numbers: Collection[int]) -> Iterator[PdfDocument]:
+    """Open a PDF, and draw on some pages the covers that PDFium would omit, or put under a form field.
+
+    Only those pages may be drawn.
+
+    Raises:
+        TooLargeError: One of them passes a limit.
+    """
     structure = open_structure(source, password, [])
     with structure or nullcontext():
-        shown, _ = name_hidden_layers(source, structure)
+        shown, _ = repaired(source, structure, [])
         with opened(shown, password, structure, []) as document:
-            with pdfium_lock(), suppress(PdfiumError):
-                document.init_forms()
+            open_forms(document, structure)
+            Guard(structure, document).require(numbers, source.called)
             for number in numbers:
                 if _may_have_annotations(structure, number):
                     _draw_covers(document, structure, number)

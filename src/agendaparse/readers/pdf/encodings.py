@@ -8,8 +8,9 @@ from collections.abc import Sequence
 import pikepdf
 
 from agendaparse.document import Page, Run
+from agendaparse.readers.pdf.entries import fonts_of
 from agendaparse.readers.pdf.fonts import plain_name
-from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, fonts_of
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.ligatures import restore_ligatures
 from agendaparse.runtime.interruptions import reraise_interruption
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from agendaparse.document import Notice, Page
 from agendaparse.errors import DamagedError
-from agendaparse.readers.pdf.guard import TOO_LARGE
+from agendaparse.readers.pdf.guard import REFUSALS
 from agendaparse.readers.scan.selection import is_garbled, keeps_most_text
 from agendaparse.readers.source import Source
 from agendaparse.runtime.deadline import checkpoint
@@ -40,7 +40,7 @@ def reread_with_pdfplumber(
     indices = [
         index
         for index, page in enumerate(pages)
-        if page.problem != TOO_LARGE and (all_pages or page.number in garbled or (page.problem and not page.runs))
+        if page.problem not in REFUSALS and (all_pages or page.number in garbled or (page.problem and not page.runs))
     ]
     if not indices:
         return

@@ -3,40 +3,38 @@
 from __future__ import annotations
 
 import ctypes
-from io import BytesIO
 from typing import Any
 
 import pikepdf
 import pypdfium2.raw as c
 
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
-from agendaparse.readers.source import Source, from_bytes
 from agendaparse.runtime.interruptions import suppress_failures
 
-_HIDDEN_NAME = "agendaparse: hidden"
+HIDDEN_NAME = "agendaparse: hidden"
 _MAX_NAME_BYTES = 512
 _MAX_MARKS = 8  # marked-content sequences around one object
 
 
-def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[Source, frozenset[str]]:
-    """Return the file to read, and the names of its layers that are off when it is opened.
+def name_hidden_layers(structure: pikepdf.Pdf) -> frozenset[str] | None:
+    """Rename the layers that are off to `HIDDEN_NAME`, and return their old names; None if there are no such layers.
 
     PDFium tells only the name of the layer around an object. Names may be repeated, PDFium decodes them all as UTF-8,
     and it tells nothing about form XObjects and annotations. So a file with hidden layers is read from a copy in which
-    they have one known name, and in which those forms and annotations are blank. This changes `structure`.
+    they have one known name, and in which those forms and annotations are blank.
     """
-    names: frozenset[str] = frozenset()
+    names = None
     with suppress_failures(*STRUCTURE_ERRORS):
-        if structure is None or not (off := layers_off(structure)):
-            return source, names
-        names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}  # in case no copy can be made
+        if not (off := layers_off(structure)):
+            return None
+        names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}
         ids = {layer.objgen for layer in off}
+        for layer in off:
+            _mark(layer, ids)  # first, in case another object is damaged
         for pdf_object in structure.objects:
             if isinstance(pdf_object, pikepdf.Dictionary | pikepdf.Stream):
                 _mark(pdf_object, ids)
-        structure.save(copy := BytesIO(), encryption=False, compress_streams=False, fix_metadata_version=False)
-        return from_bytes(source.name, copy.getvalue()), frozenset({_HIDDEN_NAME})
-    return source, names
+    return names
 
 
 def layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
@@ -55,7 +53,7 @@ def layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
 def _mark(pdf_object: pikepdf.Object, off: set[tuple[int, int]]) -> None:
     """Rename an object if it is a hidden layer, and blank it if it is a form XObject or an annotation on one."""
     if _is_hidden(pdf_object, off):
-        pdf_object.Name = pikepdf.String(_HIDDEN_NAME)
+        pdf_object.Name = pikepdf.String(HIDDEN_NAME)
     elif _is_hidden(pdf_object.get("/OC"), off):
         if pdf_object.get("/Subtype") == "/Form":
             pdf_object.write(b"")

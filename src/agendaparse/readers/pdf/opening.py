@@ -90,6 +90,13 @@ def opened(
             document.close()
 
 
+def open_forms(document: pypdfium2.PdfDocument, structure: pikepdf.Pdf | None) -> None:
+    """Let PDFium read the form fields, unless their tree could not be checked. Do this before any other use."""
+    if structure is not None:
+        with pdfium_lock(), suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
+            document.init_forms()
+
+
 def _bytes_or_path(source: Source) -> bytes | Path:
     """The bytes of a small file, because PDFium would read it in thousands of small pieces."""
     if source.path is not None and source.path.stat().st_size > MAX_IN_MEMORY_BYTES:

@@ -13,6 +13,7 @@ import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page
 from agendaparse.readers.pdf.lock import pdfium_lock
+from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -27,8 +28,10 @@ def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, regi
     Raises:
         PdfiumError: PDFium cannot load the page.
     """
-    with pdfium_lock(), closing(document[number - 1]) as page:
-        return render_region(page, scale, region, "RGB")
+    with pdfium_lock():
+        reset_substitute_fonts()
+        with closing(document[number - 1]) as page:
+            return render_region(page, scale, region, "RGB")
 
 
 def render_region(page: pypdfium2.PdfPage, scale: float, region: Box | None, mode: Literal["RGB", "L"]) -> Image:

@@ -47,6 +47,7 @@ from agendaparse.readers.pdf.matrix import Matrix, page_matrix, rounded
 from agendaparse.readers.pdf.objects import ObjectReader, is_thin, marked_content_id
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
+from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 from agendaparse.readers.pdf.superscripts import split_superscripts
 from agendaparse.readers.pdf.suspects import Paint, find_suspects
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
@@ -132,6 +133,7 @@ class PageScanner:
         Raises:
             ValueError: PDFium cannot load the page.
         """
+        reset_substitute_fonts()
         handle = c.FPDF_LoadPage(self._document, index)
         if not handle:
             raise ValueError(f"page {index + 1} cannot be loaded")

@@ -12,7 +12,7 @@ import pypdfium2.raw as pdfium
 
 from agendaparse.document.source import MIN_OUTLINED_GLYPHS
 from agendaparse.errors import DamagedError
-from agendaparse.readers.pdf.guard import Guard
+from agendaparse.readers.pdf.guard import REFUSALS, Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.opening import encodable_password, open_structure, opened
 from agendaparse.readers.pdf.rendering import count_pages
@@ -48,9 +48,9 @@ def skim_pages(source: Source, password: str | None, numbers: range) -> list[Ski
         return None
     pages = []
     with structure, opened(source, password, structure, []) as document:
-        for number, (_, is_refused) in zip(numbers, Guard(structure).check_pages(numbers), strict=False):
+        for number, check in zip(numbers, Guard(structure, document).check_pages(numbers), strict=False):
             checkpoint()
-            page = None if is_refused else _skim(document, number)
+            page = None if check.problem in REFUSALS else _skim(document, number)
             if page is None:
                 return None
             pages.append(page)

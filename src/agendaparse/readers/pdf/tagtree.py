@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterator
 from typing import Any
 
 import pikepdf
 from pydantic_core import from_json  # three times as fast as `json`
 
 from agendaparse.document import Tag
+from agendaparse.readers.pdf.trees import TreeWalk
 
-MAX_DEPTH = 200
 MAX_ELEMENTS = 400_000
 MAX_ROWSPAN = 1000
 MAX_COLSPAN = 200
@@ -22,6 +22,9 @@ _CELLS = ("TD", "TH")
 Children = list[Tag | tuple[int, int]]
 Dictionary = dict[str, Any]
 """A PDF dictionary in qpdf's JSON: "/P" is a name, "12 0 R" a reference and "u:text" a string."""
+
+_Kid = tuple[Any, Children, int | None]
+"""A reference, dictionary or array in a /K entry, the list for what it holds, and the PDF page of its parent."""
 
 
 def read_tags(pdf: pikepdf.Pdf, pages: Container[int] | None = None) -> list[Tag]:
@@ -71,33 +74,38 @@ class _TreeReader:
         """Walk the tree through qpdf, from the /K entry of its root."""
         self._page_numbers = {"{} {} R".format(*page.objgen): number for number, page in enumerate(self._pdf.pages, 1)}
         children: Children = []
-        self._add_kids(children, kids, None, 0)
+        TreeWalk(self._add, _reference_of).walk(([kids], children, None))
         return children
 
-    def _add_kids(self, children: Children, kids: Any, page: int | None, depth: int) -> None:
-        """Add what a /K entry holds: a marked-content id, a dictionary, or an array of these."""
-        for entry in kids if isinstance(kids, list) else (kids,):
-            kid = self._resolve(entry) if isinstance(entry, str) else entry
-            if isinstance(kid, dict) and depth <= MAX_DEPTH and self._elements_left > 0:
-                self._elements_left -= 1
-                self._add_dictionary(children, kid, self._page_numbers.get(str(kid.get("/Pg")), page), depth)
-            elif isinstance(kid, int) and page is not None:
-                children.append((page, kid))
-            elif isinstance(kid, list):
-                self._add_kids(children, kid, page, depth)
+    def _add(self, kid: _Kid) -> Iterator[_Kid]:
+        """Add a structure element or a marked-content reference with its own ids, and yield its other kids."""
+        value, children, page = kid
+        value = self._resolve(value)
+        if isinstance(value, dict):
+            if self._elements_left <= 0:
+                return
+            self._elements_left -= 1
+            page = self._page_numbers.get(str(value.get("/Pg")), page)
+            if "/S" in value:
+                children = self._add_element(value, children)
+                value = value.get("/K")
+            else:
+                value = int(self._resolve(value["/MCID"])) if "/MCID" in value and "/Stm" not in value else None
+        for entry in value if isinstance(value, list) else (value,):
+            if not isinstance(entry, int):
+                yield entry, children, page
+            elif page is not None:
+                children.append((page, entry))
 
-    def _add_dictionary(self, children: Children, entries: Dictionary, page: int | None, depth: int) -> None:
-        """Add a structure element or a marked-content reference."""
-        if "/S" in entries:
-            role = self._roles.get(entries["/S"]) or self._standard_role(entries["/S"])
-            if role not in _TRANSPARENT:
-                spans = self._spans(entries.get("/A")) if role in _CELLS else (1, 1)
-                tag = Tag(role, [], *spans, self._alt(entries))
-                children.append(tag)
-                children = tag.children
-            self._add_kids(children, entries.get("/K"), page, depth + 1)
-        elif "/MCID" in entries and "/Stm" not in entries and page is not None:
-            children.append((page, int(self._resolve(entries["/MCID"]))))
+    def _add_element(self, entries: Dictionary, siblings: Children) -> Children:
+        """Add a structure element, and return the list for its children."""
+        role = self._roles.get(entries["/S"]) or self._standard_role(entries["/S"])
+        if role in _TRANSPARENT:
+            return siblings
+        spans = self._spans(entries.get("/A")) if role in _CELLS else (1, 1)
+        tag = Tag(role, [], *spans, self._alt(entries))
+        siblings.append(tag)
+        return tag.children
 
     def _resolve(self, value: Any) -> Any:
         """The object that a reference points to; any other value unchanged."""
@@ -132,6 +140,10 @@ class _TreeReader:
         if not isinstance(value, str):
             return ""
         return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")
+
+
+def _reference_of(kid: _Kid) -> str | None:
+    return kid[0] if isinstance(kid[0], str) else None
 
 
 def _to_json(value: pikepdf.Object) -> Any:

@@ -1,0 +1,86 @@
+"""A quick estimate of the steps to draw a page, from the lengths of its streams. It errs on the high side.
+
+To count the steps takes a fifth of the time of a parse, so that is left for the few pages whose estimate is high.
+"""
+
+from __future__ import annotations
+
+import re
+from math import inf
+
+from pikepdf import Array, Dictionary, Object, Stream
+
+from agendaparse.readers.pdf import drawing_steps
+from agendaparse.readers.pdf.drawing_steps import USE_STEPS, appearances_of, is_picture, picture_steps
+from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
+from agendaparse.readers.pdf.streams import StreamTooLargeError, check_size, decode
+from agendaparse.readers.pdf.trees import ObjectWalk
+from agendaparse.runtime.deadline import checkpoint
+
+_STEPS_PER_BYTE = 6  # the shortest instruction that paints has two bytes
+_DO = re.compile(rb"Do(?![A-Za-z])")
+_MAX_DEPTH = 8  # of forms inside each other
+_MAX_PLAIN_NODES = 16  # nested in one resource; a colour space has about three
+
+
+class Estimator:
+    """Estimates the pages of one file. What they share is looked at once."""
+
+    def __init__(self) -> None:
+        """Start with nothing known."""
+        self._nested = ObjectWalk(*drawing_steps.NESTED_KEYS)
+        self._plain: set[tuple[str, tuple[int, int]]] = set()
+        self._drawn: dict[tuple[int, int], float] = {}
+
+    def estimate(self, page: Object, content: bytes) -> float:
+        """The steps of a page with its decoded `content`. They are infinite if only a count can tell."""
+        resources = inherited(page, "/Resources")
+        try:
+            steps = self._content(content, resources, 0) + self._nested.size(entry(page, "/Group"))
+            for annotation in as_list(entry(page, "/Annots")):
+                if entry(annotation, "/Subtype") in drawing_steps.TYPED_ANNOTATIONS:
+                    return inf
+                steps += self._nested.size(annotation)
+                steps += sum(self._xobject(appearance, 0) for appearance in appearances_of(annotation))
+        except StreamTooLargeError:  # the page may not use it
+            return inf
+        return steps
+
+    def _content(self, content: bytes, resources: Object | None, depth: int) -> float:
+        """Each `Do` is taken to draw the largest XObject. Any other resource must add nothing to its uses."""
+        kinds = entries(resources)
+        xobjects = entries(kinds.pop("/XObject", None))
+        if not all(self._is_plain(kind, one) for kind, named in kinds.items() for one in entries(named).values()):
+            return inf
+        steps: float = _STEPS_PER_BYTE * len(content)
+        if uses := len(_DO.findall(content)):
+            steps += uses * max((self._xobject(one, depth + 1) for one in xobjects.values()), default=inf)
+        return steps
+
+    def _xobject(self, drawn: object, depth: int) -> float:
+        if not isinstance(drawn, Stream):
+            return 0
+        if (identity := drawn.objgen) not in self._drawn:
+            self._drawn[identity] = inf  # for a form that it draws
+            if is_picture(drawn):
+                self._drawn[identity] = self._nested.size(drawn) + picture_steps(drawn)
+            elif depth < _MAX_DEPTH:
+                checkpoint()
+                own = self._content(decode(drawn).data, entry(drawn, "/Resources"), depth)
+                self._drawn[identity] = self._nested.size(drawn) + USE_STEPS + own
+        return self._drawn[identity]
+
+    def _is_plain(self, kind: str, resource: object) -> bool:
+        """Whether a resource is no pattern, mask or Type 3 font, and is quick to load."""
+        if not isinstance(resource, (Dictionary, Array, Stream)) or (kind, resource.objgen) in self._plain:
+            return True
+        if kind == "/Font":
+            for stream in font_streams(resource):
+                check_size(stream)
+            is_plain = entry(resource, "/CharProcs") is None
+        else:
+            is_mask = entry(entry(resource, "/SMask"), "/G") is not None
+            is_plain = kind != "/Pattern" and not is_mask and self._nested.size(resource) <= _MAX_PLAIN_NODES
+        if is_plain and resource.is_indirect:
+            self._plain.add((kind, resource.objgen))
+        return is_plain
