@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from agendaparse.corrections import Change, Corrections, correct, judge, load_corrections
+from agendaparse.corrections import Change, Corrections, compare, correct, load_corrections
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Attendance, Minutes, Person, Resolution, Source
 from agendaparse.models.minutes import MinuteItem, Motion, Vote, VoteSide
@@ -193,8 +193,8 @@ def test_files_for_one_paper_are_merged(tmp_path: Path) -> None:
 
 def test_a_result_is_compared_with_a_correction() -> None:
     result = pack("Ann Hale").model_dump(mode="json")
-    assert judge(result, JUNE).state == "wrong"
-    assert judge(correct(pack("Ann Hale"), [JUNE]).model_dump(mode="json"), JUNE).state == "right"
+    assert compare(result, JUNE).state == "needed"
+    assert compare(correct(pack("Ann Hale"), [JUNE]).model_dump(mode="json"), JUNE).state == "agreed"
 
 
 def test_the_commands_apply_and_score(tmp_path: Path) -> None:

@@ -138,3 +138,55 @@ def test_the_details_of_a_declaration_are_corrected(name, value):
 def test_an_added_declaration_that_is_now_found_is_not_doubled(added, count):
     corrected = correct(pack(declarations=(m.Declaration(**ASH),)), [add("declarations", **ASH | added)])
     assert len(corrected.minutes[0].items[1].declarations) == count
+
+
+BENCH, PLAQUE = "that a bench be bought", "that a plaque be bought for the bench"
+
+
+@pytest.mark.parametrize(("seen", "kept"), [([BENCH], [BENCH, PLAQUE]), ([], [PLAQUE])])
+def test_an_added_decision_replaces_only_one_that_the_user_did_not_see(seen, kept):
+    added = change("add", f"{ITEM}.resolutions", record=POND, read=seen, value={"text": PLAQUE, "basis": "cue"})
+    assert [text for text, _ in decided(pack(narrative(BENCH)), added)] == kept
+
+
+@pytest.mark.parametrize(("seen", "count"), [([DRAIN, BENCH], 2), (None, 2), ([DRAIN], 1)])
+def test_a_lengthened_decision_replaces_only_one_that_the_user_did_not_see(seen, count):
+    saved = {"read": DRAIN, "record": {"text": DRAIN, "basis": "cue"}, "seen": seen}
+    made = change("correct", f"{ITEM}.resolutions[0].text", value=f"{DRAIN}, and {BENCH}", **saved)
+    assert len(decided(pack(m.Resolution(text=DRAIN), narrative(BENCH)), made)) == count
+
+
+@pytest.mark.parametrize(("seen", "count"), [([BENCH], 2), ([], 1)])
+def test_a_record_is_added_twice_only_by_a_user_who_saw_the_first(seen, count):
+    first = add("resolutions", text=BENCH)
+    assert len(decided(pack(), first, first.model_copy(update={"read": seen}))) == count
+
+
+IN_MAY = f"{DRAIN} in May"
+
+
+@pytest.mark.parametrize(
+    ("seen", "shown", "expected"),
+    [
+        ([NOTED, IN_MAY], IN_MAY, [(NOTED, None), (IN_MAY, 0)]),
+        ([NOTED, IN_MAY], NOTED, [(NOTED, 0), (IN_MAY, None)]),
+        ([NOTED, IN_MAY], DRAIN, [(NOTED, None), (IN_MAY, None), (DRAIN, 0)]),
+        ([NOTED, IN_MAY], None, [(NOTED, None), (IN_MAY, None)]),
+        ([NOTED], DRAIN, [(NOTED, None), (IN_MAY, 0)]),
+    ],
+)
+def test_an_added_motion_gets_the_decision_that_the_page_showed(seen, shown, expected):
+    made = change("add", f"{ITEM}.motions", record=POND, value=CARRIED, seen=seen, decision=shown)
+    assert decided(pack(narrative(NOTED), m.Resolution(text=IN_MAY)), made) == expected
+
+
+def test_a_decision_that_the_page_showed_without_a_motion_gets_none():
+    made = change("add", f"{ITEM}.resolutions", record=POND, value={"text": DRAIN, "basis": "cue"}, seen=[])
+    assert decided(pack(motions=(m.Motion(**CARRIED),)), made) == [(DRAIN, None)]
+
+
+def test_a_decision_may_be_linked_to_an_added_motion():
+    struck = change("strike", f"{ITEM}.motions[0]", record=CARRIED)
+    motion = add("motions", kind="original", outcome="carried")
+    decision = change("add", f"{ITEM}.resolutions", record=POND, value={"text": BENCH, "motion_index": 1}, seen=[])
+    assert decided(moved(), struck, decision, motion) == [(BENCH, 0)]

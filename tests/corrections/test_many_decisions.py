@@ -1,11 +1,13 @@
 """An added decision finds its motion in a minute of any length."""
 
-from agendaparse.corrections.decisions import follow_motions
+from agendaparse import models as m
+from agendaparse.corrections import correct
+from tests.corrections.changes import change
+from tests.corrections.decided_item import ITEM, POND, pack
 
 
 def test_an_added_decision_is_linked_after_many_others():
-    motion = {"kind": "original", "outcome": "carried", "text": "that the kiosk be sold"}
-    added = {"text": "that the kiosk be sold"}
-    item = {"motions": [motion], "resolutions": [*({"text": f"to let berth {n}"} for n in range(20)), added]}
-    follow_motions(item, [(motion, dict(motion))], {id(added): "add"})
-    assert [one.get("motion_index") for one in item["resolutions"]] == [None] * 20 + [0]
+    motion = m.Motion(outcome="carried", text="that the kiosk be sold")
+    parsed = pack(*(m.Resolution(text=f"to let berth {n}") for n in range(20)), motions=(motion,))
+    added = change("add", f"{ITEM}.resolutions", record=POND, value={"text": motion.text})
+    assert [one.motion_index for one in correct(parsed, [added]).minutes[0].decisions()] == [None] * 20 + [0]

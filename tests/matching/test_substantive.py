@@ -4,7 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.corrections import Change, correct
-from agendaparse.matching.substantive import with_substantive_wordings
+from agendaparse.matching.derived import History, with_derived_values
 from agendaparse.models import AgendaPack
 
 ORIGINAL = {"text": "as moved"}
@@ -56,7 +56,7 @@ def test_the_wording_of_the_last_motion(motions, basis, expected):
         decisions.append({"text": "as decided", "basis": basis, "motion_index": len(motions) - 1})
     items = [{"motions": motions, "resolutions": decisions}]
     pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": items}]})
-    assert with_substantive_wordings(pack).minutes[0].items[0].motions[-1].text == expected
+    assert with_derived_values(pack, History()).minutes[0].items[0].motions[-1].text == expected
 
 
 @pytest.fixture(scope="module")

@@ -26,6 +26,8 @@ from agendaparse.display.console import PageBar, escape_controls
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.model_options import ModelOptions
 
+_SCORES = {"agreed": "right", "needed": "wrong", "outdated": "otherwise", "unplaced": "lost"}  # of the parser
+
 
 @with_model_options
 def review(
@@ -97,8 +99,8 @@ def score(
       agendaparse score pack.pdf pack-corrections.json
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
-        from agendaparse.corrections import judge_all, load_corrections
-        from agendaparse.corrections.score import as_text
+        from agendaparse.corrections import compare_all, load_corrections
+        from agendaparse.corrections.comparison import as_text
         from agendaparse.corrections.suggest import as_toml, suggest_entries
         from agendaparse.profiles import Profile
 
@@ -111,19 +113,20 @@ def score(
                 f"{str(corrections)!r} has no corrections for {file!r}.",
                 remedy="Corrections apply only to a file with identical content. Review this file again.",
             )
-        verdicts = judge_all(pack.model_dump(mode="json"), saved.changes)
-        for verdict in verdicts:
-            typer.echo(escape_controls(f"{verdict.state:<10} {verdict.change.action:<8} {verdict.change.path}"))
-            if verdict.change.action == "correct" and verdict.state in ("wrong", "otherwise"):
-                now = as_text(verdict.now)
-                right = as_text(verdict.change.value)
+        comparisons = compare_all(pack.model_dump(mode="json"), saved.changes)
+        for comparison in comparisons:
+            change = comparison.change
+            typer.echo(escape_controls(f"{_SCORES[comparison.state]:<10} {change.action:<8} {change.path}"))
+            if change.action == "correct" and comparison.applies:
+                now = as_text(comparison.now)
+                right = as_text(change.value)
                 typer.echo(escape_controls(f"{'':<19} parsed {now!r}, expected {right!r}"))
-        count = sum(verdict.state == "right" for verdict in verdicts)
-        typer.echo(f"{count} of {len(verdicts)} parsed correctly")
+        count = sum(comparison.state == "agreed" for comparison in comparisons)
+        typer.echo(f"{count} of {len(comparisons)} parsed correctly")
 
         def parse_with(other: Profile) -> dict[str, Any]:
             return replace(options, profile=other).parse(file).model_dump(mode="json")
 
-        if file != "-" and (entries := suggest_entries(verdicts, options.profile or Profile(), parse_with)):
+        if file != "-" and (entries := suggest_entries(comparisons, options.profile or Profile(), parse_with)):
             typer.echo("\n# Add to a profile, to repair the same errors in other papers:")
             typer.echo(escape_controls(as_toml(entries)))

@@ -1,7 +1,16 @@
-"""Corrections saved from a review page: load them, apply them to a result, or score a result against them."""
+"""Corrections saved from a review page: load them, apply them to a result, or compare a result with them."""
 
 from agendaparse.corrections.apply import correct, with_corrections
+from agendaparse.corrections.comparison import Comparison, compare, compare_all
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
-from agendaparse.corrections.score import Verdict, judge, judge_all
 
-__all__ = ["Change", "Corrections", "Verdict", "correct", "judge", "judge_all", "load_corrections", "with_corrections"]
+__all__ = [
+    "Change",
+    "Comparison",
+    "Corrections",
+    "compare",
+    "compare_all",
+    "correct",
+    "load_corrections",
+    "with_corrections",
+]

@@ -50,13 +50,14 @@ def unseen_records(known: list[Found], parent: Found | None, change: Change) -> 
     if parent is None or not isinstance(change.read, list):
         return known
     own_list = (*parent.steps, *steps_of(change.path)[-1:])
-    listed = Counter(_main_words(record) for record in value_at(parent.record, own_list[-1:]) or ())
+    listed = Counter(main_words(record) for record in value_at(parent.record, own_list[-1:]) or ())
     gained = listed - Counter(map(str, change.read))
     has_moved = parent.where != saved_where(change)
-    return [one for one in known if (_main_words(one.record) in gained if one.steps[:-1] == own_list else has_moved)]
+    return [one for one in known if (main_words(one.record) in gained if one.steps[:-1] == own_list else has_moved)]
 
 
-def _main_words(record: Json) -> str:
+def main_words(record: Json) -> str:
+    """The words by which a file of corrections lists a record that the user saw."""
     return next(filter(None, (value_at(record, path) for path in _MAIN_WORDS)), "")
 
 

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
 from pathlib import Path
+from typing import Any, Final
 
 from pydantic import ValidationError
 
 from agendaparse.corrections.actions import put_cued_actions_first
-from agendaparse.corrections.decisions import drop_outdated_bullets, follow_motions
+from agendaparse.corrections.added import main_words
+from agendaparse.corrections.comparison import Comparison, as_text, compare_all, same_value
 from agendaparse.corrections.find import (
+    Found,
     Json,
+    Steps,
     insert_in_order,
     path_of,
     records_like,
@@ -20,19 +24,27 @@ from agendaparse.corrections.find import (
     steps_of,
     value_at,
 )
+from agendaparse.corrections.motions import ParsedMinute, follow_motions
 from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
-from agendaparse.corrections.score import Verdict, as_text, judge, judge_all, same_value
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
-from agendaparse.matching.deferrals import reads_as_deferred
-from agendaparse.matching.substantive import has_repeated_wording, source_of_wording
-from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
+from agendaparse.matching.derived import History, with_derived_values
+from agendaparse.models import AgendaPack, Correction, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.paths import expand_home
+
+_TRACKED: Final = (
+    "minutes[0].items[0]",
+    "minutes[0].items[0].motions[0]",
+    "minutes[0].items[0].resolutions[0]",
+    "minutes[0].items[0].resolutions[0].clauses[0]",
+    "reports[0].recommendations[0]",
+    "reports[0].recommendations[0].clauses[0]",
+)
 
 
 @checks_types("given")
@@ -79,82 +91,52 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         UsageError: A value is not valid for its field.
     """
     result = pack.model_dump(mode="json")
-    verdicts = judge_all(result, changes)  # before any of them is applied
-    items = [item for minutes in result["minutes"] for item in minutes["items"]]
-    motions = [[(motion, dict(motion)) for motion in item["motions"]] for item in items]
-    deferrals = {id(item): reads_as_deferred(record) for item, record in _minute_items(result, pack)}
-    unworded = _without_own_wording(result, pack)
-    positions = _minute_positions(result)
-    applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
-    notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
+    comparisons = compare_all(result, changes)  # before any of them is applied
+    parsed = {id(found.record): found for found in _tracked_records(result)}
+    minutes = [ParsedMinute(item) for paper in result["minutes"] for item in paper["items"]]
+    applied = _apply_all(result, [comparison for comparison in comparisons if comparison.applies])
     _validated(result)  # before the corrected values are relied on
-    written = {id(record): verdict.change.action for verdict, record in applied}
-    for verdict, record in applied:
-        if verdict.change.path.endswith(".text") and written.keys().isdisjoint(map(id, record.get("clauses", ()))):
-            drop_outdated_bullets(record)
-    for item, parsed in zip(items, motions, strict=True):
-        follow_motions(item, parsed, written)
-        put_cued_actions_first(item)
-    reworded = {id(record) for verdict, record in applied if verdict.change.path.endswith(".text")}
-    to_word_again = unworded - reworded
-    if applied and to_word_again:
-        _follow_wordings(result, to_word_again)
-    _follow_decisions(result, deferrals)
-    corrected = _validated(result)
-    moved = {positions[key]: position for key, position in _minute_positions(result).items() if key in positions}
+    written = {id(record): comparison.change for comparison, record in applied}
+    for minute in minutes:
+        follow_motions(minute, written)
+        put_cued_actions_first(minute.item)
+    origins = {now.steps: was.steps for now in _tracked_records(result) if (was := parsed.get(id(now.record)))}
+    history = History({steps: _record_at(pack, origin) for steps, origin in origins.items()})
+    corrected = with_derived_values(_validated(result), history)
+    moved = _moved_minutes(origins)
     remaining = remaining_diagnostics(pack, corrected, moved) if applied else pack.diagnostics
+    notes = (_diagnostic(comparison) for comparison in comparisons if comparison.state != "needed")
     update = {
         "diagnostics": (*remaining, *relinked(notes, moved)),
         "corrections": (
             *pack.corrections,
-            *(_correction_record(result, verdict, record) for verdict, record in applied),
+            *(_correction_record(result, comparison, record) for comparison, record in applied),
         ),
     }
     return reassessed(corrected.model_copy(update=update))
 
 
-def _minute_items(result: Json, pack: AgendaPack) -> Iterator[tuple[Json, MinuteItem]]:
-    """Each minute as JSON and as a record."""
-    for dumped, minutes in zip(result["minutes"], pack.minutes, strict=True):
-        yield from zip(dumped.get("items", ()), minutes.items, strict=True)
+def _tracked_records(result: Json) -> Iterator[Found]:
+    """The records whose earlier state is needed to renew the derived values."""
+    for path in _TRACKED:
+        yield from records_like(result, steps_of(path))
 
 
-def _minute_positions(result: Json) -> dict[int, MinutePosition]:
-    """The position of each minute, by its id. Adding or deleting one moves those after it."""
-    return {
-        id(item): (minutes_index, item_index)
-        for minutes_index, minutes in enumerate(result["minutes"])
-        for item_index, item in enumerate(minutes.get("items", ()))
-    }
+def _record_at(pack: AgendaPack, steps: Steps) -> object:
+    record: Any = pack
+    for step in steps:
+        record = record[step] if isinstance(step, int) else getattr(record, step)
+    return record
 
 
-def _without_own_wording(result: Json, pack: AgendaPack) -> set[int]:
-    """The ids of the motions that have no text, or that of another record."""
-    return {
-        id(motion)
-        for item, record in _minute_items(result, pack)
-        for index, motion in enumerate(item["motions"])
-        if not motion["text"] or has_repeated_wording(record, index)
-    }
-
-
-def _follow_wordings(result: Json, motions: Container[int]) -> None:
-    """Word some motions again, by their ids, because their original, amendments or decision may be corrected."""
-    for item, record in _minute_items(result, _validated(result)):
-        for index, motion in enumerate(item.get("motions", ())):  # a minute that a correction added may have none
-            if id(motion) in motions and motion["kind"] == "substantive":
-                source = source_of_wording(record, index)
-                motion["text"] = source.text if source else None
-
-
-def _follow_decisions(result: Json, before: Mapping[int, bool]) -> None:
-    """Set `deferred` where the corrections change what a minute reads as. `before` has that by the minute's id."""
-    for item, record in _minute_items(result, _validated(result)):
-        is_deferred = reads_as_deferred(record)
-        if id(item) not in before:
-            item["deferred"] = is_deferred if record.deferred is None else record.deferred
-        elif is_deferred != before[id(item)]:
-            item["deferred"] = is_deferred
+def _moved_minutes(origins: Mapping[Steps, Steps]) -> dict[MinutePosition, MinutePosition]:
+    """The new position of each minute that is still there. Adding or deleting one moves those after it."""
+    moved = {}
+    for steps, origin in origins.items():
+        match origin, steps:
+            case ("minutes", int(paper), "items", int(item)), (_, int(new_paper), _, int(new_item)):
+                moved[paper, item] = (new_paper, new_item)
+    return moved
 
 
 def _validated(result: Json) -> AgendaPack:
@@ -168,30 +150,36 @@ def _validated(result: Json) -> AgendaPack:
         ) from error
 
 
-def _apply_all(result: Json, verdicts: list[Verdict]) -> list[tuple[Verdict, Json]]:
-    """Change the result in place, and return the verdicts that changed it, each with its record."""
-    strikes = [verdict.found for verdict in verdicts if verdict.change.action == "strike" and verdict.found]
-    strikes += [found for verdict in verdicts for found in verdict.replaces]
+def _apply_all(result: Json, comparisons: list[Comparison]) -> list[tuple[Comparison, Json]]:
+    """Change the result in place, and return the comparisons that changed it, each with its record."""
+    strikes = [
+        comparison.found for comparison in comparisons if comparison.change.action == "strike" and comparison.found
+    ]
+    strikes += [found for comparison in comparisons for found in comparison.replaces]
     for found in sorted(strikes, key=lambda found: len(found.steps), reverse=True):  # inner lists first, so paths hold
         rows = value_at(result, found.steps[:-1])
         rows[:] = [row for row in rows if row is not found.record]
-    return [(verdict, _apply_change(verdict)) for verdict in verdicts if not _is_added(result, verdict.change)]
+    applied: list[tuple[Comparison, Json]] = []
+    for comparison in comparisons:
+        if not any(_adds_again(comparison.change, earlier.change) for earlier, _ in applied):
+            applied.append((comparison, _apply_change(comparison)))
+    return applied
 
 
-def _is_added(result: Json, change: Change) -> bool:
-    """Whether an earlier correction has already added the same record."""
-    if change.action != "add":
+def _adds_again(change: Change, earlier: Change) -> bool:
+    """Whether two files add the same record. A user who saw the first, and added another like it, meant both."""
+    if change.action != "add" or change.path != earlier.path or not isinstance(earlier.value, dict):
         return False
-    verdict = judge(result, change)
-    return verdict.state == "right" and verdict.found is not None and same_value(verdict.found.record, change.value)
+    was_seen = isinstance(change.read, list) and main_words(earlier.value) in change.read
+    return not was_seen and same_value(earlier.value, change.value)
 
 
-def _apply_change(verdict: Verdict) -> Json:
+def _apply_change(comparison: Comparison) -> Json:
     """Correct a field or add a record, and return the record."""
-    assert verdict.found is not None
-    record = verdict.found.record
-    change = verdict.change
-    value = deepcopy(verdict.value)
+    assert comparison.found is not None
+    record = comparison.found.record
+    change = comparison.change
+    value = deepcopy(comparison.value)
     if change.action == "correct":
         field = split_path(change.path)[1]
         if field == ("rows",) and record.get("colours") and width_of(value):
@@ -205,18 +193,18 @@ def _apply_change(verdict: Verdict) -> Json:
     return record
 
 
-def _correction_record(result: Json, verdict: Verdict, target: Json) -> Correction:
+def _correction_record(result: Json, comparison: Comparison, target: Json) -> Correction:
     """The `Correction` that records an applied change, with its path after all changes."""
-    assert verdict.found is not None
-    change = verdict.change
-    found = verdict.found
+    assert comparison.found is not None
+    change = comparison.change
+    found = comparison.found
     path = path_of(found.steps)
-    read = verdict.now
+    read = comparison.now
     if change.action == "strike":
         read = found.record
     else:
         if change.action == "add":
-            read = [replaced.record for replaced in verdict.replaces] or None
+            read = [replaced.record for replaced in comparison.replaces] or None
         kind = found.steps if change.action == "correct" else (*steps_of(change.path), 0)
         paths = (candidate.steps for candidate in records_like(result, kind) if candidate.record is target)
         now = next(paths, kind)  # there is none if the record was struck
@@ -225,27 +213,27 @@ def _correction_record(result: Json, verdict: Verdict, target: Json) -> Correcti
     return Correction(action=change.action, path=path, read=None if read is None else as_text(read), where=change.where)
 
 
-def _diagnostic(verdict: Verdict) -> Diagnostic:
-    change = verdict.change
-    if verdict.state == "right":
+def _diagnostic(comparison: Comparison) -> Diagnostic:
+    change = comparison.change
+    if comparison.state == "agreed":
         code = "correction-agreed"
         finding = "is now parsed as it was corrected"
-    elif change.action == "strike" and verdict.found is None:
+    elif change.action == "strike" and comparison.found is None:
         code = "correction-unplaced"
         finding = "was deleted, but a similar record is in the result and was kept"
-    elif change.action == "strike" and verdict.found is not None:
+    elif change.action == "strike" and comparison.found is not None:
         code = "correction-outdated"
-        finding = f"was deleted, although it is now parsed differently: {as_text(verdict.found.record)}"
-    elif verdict.state == "lost":
+        finding = f"was deleted, although it is now parsed differently: {as_text(comparison.found.record)}"
+    elif comparison.state == "unplaced":
         code = "correction-unplaced"
         finding = "was corrected, but its record was not found, or several records match"
     else:
         code = "correction-outdated"
         read = as_text(change.read)
         right = as_text(change.value)
-        finding = f"is now parsed as {as_text(verdict.now)!r}; {read!r} was corrected to {right!r}"
+        finding = f"is now parsed as {as_text(comparison.now)!r}; {read!r} was corrected to {right!r}"
     diagnostic = Diagnostic(code=code, message=f"{change.path} {finding}.", where=change.where)
-    match verdict.found and verdict.found.steps:
+    match comparison.found and comparison.found.steps:
         case ("minutes", int(minutes_index), "items", int(item_index), *_):
             return linked(diagnostic, (minutes_index, item_index))
     return diagnostic

@@ -6,6 +6,7 @@ import hashlib
 import os
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Final
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
@@ -16,6 +17,8 @@ from agendaparse.utils.encoding import as_saved
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.paths import expand_home
 
+_LATER_FIELDS: Final = ("within", "seen", "decision")  # of a change, which earlier files lack
+
 
 class Change(BaseModel):
     """One correction.
@@ -23,12 +26,16 @@ class Change(BaseModel):
     Attributes:
         action: "correct" a field, "add" a record to a list, or "strike" (delete) a record.
         path: The field, list or record in the reviewed result, such as "minutes[0].items[3].title".
-        read: The parsed value. For an addition, the main words of each record that the user kept in its list.
+        read: The parsed value. For an addition, the main words of each record that the user saw in its list.
         value: The correct value.
         record: The scalar fields of the enclosing record, used to find it in another result.
         where: The position of that record, or of the added one.
         within: The title, number, committee and date of each record that encloses that one, from its paper inwards.
             Versions before 0.8 did not save them.
+        seen: For a change to a motion, decision or action, the texts of the decisions and actions that the user saw
+            in its minute. Versions before 0.23 did not save them.
+        decision: For a change that makes a motion decide something, the text of the decision that the page showed
+            for it.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -40,6 +47,8 @@ class Change(BaseModel):
     record: dict[str, JsonValue] = Field(default_factory=dict)
     where: tuple[Where, ...] = ()
     within: tuple[dict[str, JsonValue], ...] | None = None
+    seen: tuple[str, ...] | None = None
+    decision: str | None = None
 
 
 class Corrections(BaseModel):
@@ -64,7 +73,10 @@ class Corrections(BaseModel):
     @property
     def mark(self) -> str:
         """A short hash of the changes."""
-        unsaved = {index: {"within"} for index, change in enumerate(self.changes) if change.within is None}
+        unsaved = {
+            index: {name for name in _LATER_FIELDS if getattr(change, name) is None}
+            for index, change in enumerate(self.changes)
+        }
         text = self.model_dump_json(include={"changes"}, exclude={"changes": unsaved})  # as earlier versions had it
         return hashlib.sha256(text.encode()).hexdigest()[:8]
 
@@ -96,7 +108,7 @@ def _merged(several: list[Corrections]) -> Corrections:
     followed = {earlier for corrections in several for earlier in corrections.follows if earlier}
     kept = [corrections for corrections in several if corrections.saved not in followed]
     changes = {
-        change.model_dump_json(exclude={"where", "within"}): change
+        change.model_dump_json(exclude={"where", *_LATER_FIELDS}): change
         for corrections in kept
         for change in corrections.changes
     }

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from itertools import groupby
 
+from agendaparse.corrections.comparison import Comparison, compare_all
 from agendaparse.corrections.find import Json, steps_of, value_at
-from agendaparse.corrections.score import Verdict, judge_all
 from agendaparse.errors import UsageError
 from agendaparse.profiles import Profile, ProfileEntry, RagStatuses, ReportLabels
 
@@ -19,35 +19,36 @@ _POST_OF_VALUE = {"chair": "chair", "officer": "paid", "also_present": "external
 
 
 def suggest_entries(
-    verdicts: Sequence[Verdict], profile: Profile, parse: Callable[[Profile], Json]
+    comparisons: Sequence[Comparison], profile: Profile, parse: Callable[[Profile], Json]
 ) -> list[ProfileEntry]:
     """Return the entries that each make the parser right about another correction, and wrong about none.
 
     Args:
-        verdicts: The verdicts on a paper's result under `profile`.
+        comparisons: How a paper's result under `profile` compares with each correction.
         profile: The profile so far.
         parse: Parses the paper with a profile.
     """
-    changes = [verdict.change for verdict in verdicts]
-    right = [verdict.change for verdict in verdicts if verdict.state == "right"]
+    changes = [comparison.change for comparison in comparisons]
+    agreed = [comparison.change for comparison in comparisons if comparison.state == "agreed"]
     found: list[ProfileEntry] = []
-    for verdict in verdicts:
-        for entry in (ProfileEntry(key, text) for key, text in _candidates(verdict) if text and isinstance(text, str)):
-            if verdict.change in right:
+    for comparison in comparisons:
+        entries = (ProfileEntry(key, text) for key, text in _candidates(comparison) if text and isinstance(text, str))
+        for entry in entries:
+            if comparison.change in agreed:
                 break
             with suppress(UsageError):  # the text is not valid under that key
-                tried = judge_all(parse(profile.edited(add=[*found, entry])), changes)
-                now = [retried.change for retried in tried if retried.state == "right"]
-                if all(change in now for change in (*right, verdict.change)):
+                tried = compare_all(parse(profile.edited(add=[*found, entry])), changes)
+                now = [retried.change for retried in tried if retried.state == "agreed"]
+                if all(change in now for change in (*agreed, comparison.change)):
                     found = [*found, entry]
-                    right = now
+                    agreed = now
     return found
 
 
-def _candidates(verdict: Verdict) -> Iterator[tuple[str, object]]:
+def _candidates(comparison: Comparison) -> Iterator[tuple[str, object]]:
     """The keys and texts that may repair one error."""
-    change = verdict.change
-    record = verdict.found.record if verdict.found else {}
+    change = comparison.change
+    record = comparison.found.record if comparison.found else {}
     *_, owner, field = ["", "", *(step for step in steps_of(change.path) if isinstance(step, str))]
     if change.action == "correct":
         yield from _for_field(owner, field, change.value, record)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping
+from typing import Final
 
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, position_of, relinked
@@ -12,11 +13,14 @@ from agendaparse.pipeline.checks.coverage import FEW_WORDS, Coverage, RecordInde
 from agendaparse.pipeline.checks.minutes import check_minutes
 from agendaparse.pipeline.checks.quality import sections_of
 
+# The other checks compare the records with the text, which the user has read and overruled.
+_CONTRADICTIONS: Final = {"vote-count-mismatch", "voter-on-two-sides", "vote-outcome-mismatch", "attendance-conflict"}
+
 
 def remaining_diagnostics(
     parsed: AgendaPack, corrected: AgendaPack, moved: Mapping[MinutePosition, MinutePosition]
 ) -> list[Diagnostic]:
-    """The diagnostics of a pack, without those that its corrections resolve.
+    """The diagnostics of a pack, without those that its corrections resolve, and with any that they cause.
 
     A warning may quote only the first of several lost records. If that one is supplied, it quotes the next.
     `moved` has the new position of each minute that is still there.
@@ -34,7 +38,7 @@ def remaining_diagnostics(
         key = diagnostic.code, diagnostic.message
         if times[key] == 1 and key in after and (position := position_of(after[key])):
             kept[index] = linked(diagnostic, position)
-    codes = {code for code, _ in resolved if code.endswith("-unclaimed")}
+    codes = _CONTRADICTIONS | {code for code, _ in resolved if code.endswith("-unclaimed")}
     return kept + [diagnostic for key, diagnostic in after.items() if key not in before and diagnostic.code in codes]
 
 

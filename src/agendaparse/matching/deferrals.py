@@ -22,22 +22,12 @@ from agendaparse.grammar.decisions.deferrals import (
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import first_sentence, has_subject_heading
 from agendaparse.matching.titles import is_procedural, terms_of, words_only
-from agendaparse.models import AgendaPack, MinuteItem, Minutes, Resolution
+from agendaparse.models import MinuteItem, Resolution
 
 MAX_PARAGRAPHS_OF_ONE_MATTER = 2  # under a standing title such as "Correspondence": the matter and its decision
 OPENING_CHARS = 8  # of a decision, enough to see that it follows its cue
 
 _WORDS_OF_ANY_DEFERRAL = terms_of("next future meeting agenda")
-
-
-def with_deferrals(pack: AgendaPack) -> AgendaPack:
-    """Set `deferred` on every minute of a pack."""
-    return pack.model_copy(update={"minutes": tuple(map(_with_deferrals, pack.minutes))})
-
-
-def _with_deferrals(minutes: Minutes) -> Minutes:
-    items = tuple(item.model_copy(update={"deferred": reads_as_deferred(item)}) for item in minutes.items)
-    return minutes.model_copy(update={"items": items})
 
 
 def are_deferred(minutes: Sequence[MinuteItem]) -> bool:

@@ -6,38 +6,9 @@ from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.grammar.debates.questions import says_amended
 from agendaparse.grammar.numbers.sums import have_other_sums
 from agendaparse.grammar.text import folded_words, letters_of
-from agendaparse.models import AgendaPack, MinuteItem, Minutes, Motion, Resolution
-from agendaparse.models.common import by_page
+from agendaparse.models import MinuteItem, Motion, Resolution
 from agendaparse.models.context.debates import printed_decisions
 from agendaparse.models.context.parents import WordingSource
-
-
-def with_substantive_wordings(pack: AgendaPack) -> AgendaPack:
-    """Give each substantive motion without a text its wording, and extend its evidence to where that is printed.
-
-    The movers stay on the original motion, so that nobody's motion counts twice.
-    """
-    minutes = tuple(map(_in_minutes, pack.minutes))
-    return pack if minutes == pack.minutes else pack.model_copy(update={"minutes": minutes})
-
-
-def _in_minutes(minutes: Minutes) -> Minutes:
-    items = tuple(map(_with_wordings, minutes.items))
-    return minutes if items == minutes.items else minutes.model_copy(update={"items": items})
-
-
-def _with_wordings(item: MinuteItem) -> MinuteItem:
-    motions = tuple(_worded(item, index) for index in range(len(item.motions)))
-    return item if motions == item.motions else item.model_copy(update={"motions": motions})
-
-
-def _worded(item: MinuteItem, index: int) -> Motion:
-    motion = item.motions[index]
-    source = None if motion.text else source_of_wording(item, index)
-    if source is None:
-        return motion
-    where = sorted(by_page(motion.where, source.where), key=lambda place: place.page or 0)
-    return motion.model_copy(update={"text": source.text, "where": tuple(where)})
 
 
 def source_of_wording(item: MinuteItem, index: int) -> Motion | Resolution | None:

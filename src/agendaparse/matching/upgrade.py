@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.matching.substantive import with_substantive_wordings
 from agendaparse.models import AgendaPack, Diagnostic
 
 # Before 0.15, these had their `value` only in the message. The patterns are the words of those versions.
@@ -22,8 +21,16 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
         pack = pack.model_copy(update={"diagnostics": diagnostics})
     motions = (motion for minutes in pack.minutes for item in minutes.items for motion in item.motions)
     is_unworded = any(motion.kind == "substantive" and not motion.text for motion in motions)  # as before 0.20
-    # A correction may have removed the wording.
-    return with_substantive_wordings(pack) if is_unworded and not pack.corrections else pack
+    if not is_unworded or pack.corrections:  # a correction may have removed the wording
+        return pack
+    from agendaparse.matching.derived import History, with_derived_values  # slow to import
+
+    items = {
+        ("minutes", paper, "items", index): item
+        for paper, minutes in enumerate(pack.minutes)
+        for index, item in enumerate(minutes.items)
+    }
+    return with_derived_values(pack, History(items))
 
 
 def _with_value(note: Diagnostic) -> Diagnostic:

@@ -47,18 +47,14 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
 
 
 def check_pack(stages: Stages) -> Stages:
-    """Apply the profile's names, mark what was called off, and run the checks, which give the pack its quality."""
+    """Apply the profile's names, mark what was called off, derive what follows, and run the checks."""
     ctx = context_of(stages.layout)
     pack = with_profile_names(stages.pack, ctx)
     pack = ctx.guarded(with_meeting_status, pack, stages.labelled, ctx.fresh()) or pack
     if pack.minutes:
-        from agendaparse.matching.deferrals import with_deferrals  # an agenda loads no rules for minutes
+        from agendaparse.matching.derived import History, with_derived_values  # an agenda loads no rules for minutes
 
-        pack = ctx.guarded(with_deferrals, pack) or pack
+        pack = ctx.guarded(with_derived_values, pack, History()) or pack
     source = stages.layout.source
     pack = checked(pack, stages.labelled, ctx, stages.reread, is_excerpt=source.is_excerpt)
-    if pack.minutes:  # after the checks, which count what the readers found
-        from agendaparse.matching.substantive import with_substantive_wordings
-
-        pack = ctx.guarded(with_substantive_wordings, pack) or pack
     return stages._replace(pack=with_typed_labels(pack, source.typed_labels))

@@ -15,7 +15,7 @@ from string import Template
 from typing import Unpack, cast
 
 from agendaparse import __version__
-from agendaparse.corrections import Corrections, judge_all, load_corrections
+from agendaparse.corrections import Corrections, compare_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
@@ -130,17 +130,19 @@ def _corrections_for(pack: AgendaPack, place: str | os.PathLike[str]) -> Correct
 def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
     """Sort saved corrections into those that still change something, at their current paths, and the rest."""
     saved = None if corrections is None else _corrections_for(pack, corrections)
-    verdicts = judge_all(pack.model_dump(mode="json"), saved.changes) if saved else []
-    resolved = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
+    comparisons = compare_all(pack.model_dump(mode="json"), saved.changes) if saved else []
+    resolved = [comparison.change.model_dump(mode="json") for comparison in comparisons if not comparison.applies]
     changes = []
-    for verdict in verdicts:
-        if verdict.state in ("wrong", "otherwise") and verdict.found is not None:
-            change = verdict.change
-            steps = verdict.found.steps
+    for comparison in comparisons:
+        if comparison.applies and comparison.found is not None:
+            change = comparison.change
+            steps = comparison.found.steps
             if change.action != "strike":
                 steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
-            changes.append({"action": change.action, "steps": steps, "value": verdict.value})
-            changes += [{"action": "strike", "steps": replaced.steps, "value": None} for replaced in verdict.replaces]
+            changes.append({"action": change.action, "steps": steps, "value": comparison.value})
+            changes += [
+                {"action": "strike", "steps": replaced.steps, "value": None} for replaced in comparison.replaces
+            ]
     follows = (*saved.follows, saved.saved) if saved else ()
     return {"changes": changes, "settled": resolved, "follows": follows}
 

@@ -1,4 +1,4 @@
-"""Compare a result with saved corrections."""
+"""Find the record of each saved correction in a result, and say whether the correction is still needed."""
 
 from __future__ import annotations
 
@@ -9,7 +9,13 @@ from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
 from agendaparse.corrections.actions import is_action, tasks_repeated_by
-from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record, unseen_records
+from agendaparse.corrections.added import (
+    find_added_record,
+    for_found_record,
+    is_another_record,
+    main_words,
+    unseen_records,
+)
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by, with_current_text
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
@@ -46,17 +52,18 @@ from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
 from agendaparse.grammar.text import normalise
 
-State = Literal["right", "wrong", "otherwise", "lost"]
-"""The value is the corrected one, the one from before, a third one, or its record cannot be identified."""
+State = Literal["agreed", "needed", "outdated", "unplaced"]
+"""The parser now gives the corrected value (`agreed`), the same as before (`needed`) or a third one (`outdated`), or
+the record cannot be identified (`unplaced`)."""
 
 _STATE_OF_STRIKE: Final[dict[Match, State]] = {
-    "same": "wrong", "changed": "otherwise", "uncertain": "lost", "gone": "right",
+    "same": "needed", "changed": "outdated", "uncertain": "unplaced", "gone": "agreed",
 }  # fmt: skip
 _INHERITED: Final = ("basis", "motion_index", "where")
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class Comparison:
     """How a result compares with one correction.
 
     Attributes:
@@ -74,6 +81,11 @@ class Verdict:
     replaces: tuple[Found, ...] = ()
 
     @property
+    def applies(self) -> bool:
+        """Whether the correction changes the result."""
+        return self.state in ("needed", "outdated")
+
+    @property
     def value(self) -> Any:
         """The value to write. An added record that replaces one parsed record inherits its basis, motion and place."""
         value = self.change.value
@@ -83,95 +95,117 @@ class Verdict:
         return value | {name: parsed[name] for name in _INHERITED if name in parsed and is_empty(value.get(name))}
 
 
-def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
+def compare_all(result: Json, changes: Iterable[Change]) -> list[Comparison]:
     """Compare a result with all the corrections of its paper.
 
     A record that is struck out does not count as one that was added, however alike they are. A correction of a
-    record that is now several has a verdict for each, and an added record that is now found has one for each field
+    record that is now several has a comparison for each, and an added record that is now found has one for each field
     that differs.
     """
     current = [with_current_path(result, change) for change in changes]
-    verdicts = [judge(result, part) for change in current for part in _for_parts(result, change) or [change]]
-    verdicts = _with_lost_judged_again(result, verdicts)
-    struck = [verdict.found.steps for verdict in verdicts if verdict.change.action == "strike" and verdict.found]
+    comparisons = [compare(result, part) for change in current for part in _for_parts(result, change) or [change]]
+    comparisons = _with_unplaced_compared_again(result, comparisons)
+    struck = [
+        comparison.found.steps
+        for comparison in comparisons
+        if comparison.change.action == "strike" and comparison.found
+    ]
 
     def is_struck(found: Found | None) -> bool:
         return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
 
-    verdicts = [
-        _missing(result, verdict.change) if verdict.change.action == "add" and is_struck(verdict.found) else verdict
-        for verdict in verdicts
+    comparisons = [
+        _missing(result, comparison.change)
+        if comparison.change.action == "add" and is_struck(comparison.found)
+        else comparison
+        for comparison in comparisons
     ]
-    verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
-    verdicts = _with_additions_found(result, verdicts, is_struck)
-    reviewed = {verdict.found.steps for verdict in verdicts if verdict.found}
+    comparisons = [part for comparison in comparisons for part in _for_fields(result, comparison) or [comparison]]
+    comparisons = _with_additions_found(result, comparisons, is_struck)
+    reviewed = {comparison.found.steps for comparison in comparisons if comparison.found}
     return [
         replace(
-            verdict,
-            replaces=tuple(decision for decision in _repeated(result, verdict) if decision.steps not in reviewed),
+            comparison,
+            replaces=tuple(decision for decision in _repeated(result, comparison) if decision.steps not in reviewed),
         )
-        for verdict in verdicts
+        for comparison in comparisons
     ]
 
 
-def _with_lost_judged_again(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
+def _with_unplaced_compared_again(result: Json, comparisons: list[Comparison]) -> list[Comparison]:
     """Use what the placed corrections show about the order of the papers to place the others."""
     unmoved = {
-        paper_of(verdict.found.steps)
-        for verdict in verdicts
-        if verdict.found
-        and verdict.change.within is None
-        and paper_of(verdict.found.steps) == paper_of(steps_of(verdict.change.path))
+        paper_of(comparison.found.steps)
+        for comparison in comparisons
+        if comparison.found
+        and comparison.change.within is None
+        and paper_of(comparison.found.steps) == paper_of(steps_of(comparison.change.path))
     }
-    unmoved.update(papers_corrected_alike(result, [verdict.change for verdict in verdicts if verdict.state == "lost"]))
+    unmoved.update(
+        papers_corrected_alike(
+            result, [comparison.change for comparison in comparisons if comparison.state == "unplaced"]
+        )
+    )
     return [
-        judge(result, with_confirmed_path(verdict.change, unmoved)) if verdict.state == "lost" else verdict
-        for verdict in verdicts
+        compare(result, with_confirmed_path(comparison.change, unmoved))
+        if comparison.state == "unplaced"
+        else comparison
+        for comparison in comparisons
     ]
 
 
-def _for_fields(result: Json, verdict: Verdict) -> list[Verdict]:
-    paper = find_added_paper([verdict.found], verdict.change) if verdict.found and verdict.state == "right" else None
-    return [judge(result, change) for change in for_found_record(verdict.change, paper)] if paper else []
+def _for_fields(result: Json, comparison: Comparison) -> list[Comparison]:
+    paper = (
+        find_added_paper([comparison.found], comparison.change)
+        if comparison.found and comparison.state == "agreed"
+        else None
+    )
+    return [compare(result, change) for change in for_found_record(comparison.change, paper)] if paper else []
 
 
-def _with_additions_found(result: Json, verdicts: list[Verdict], is_struck: Callable[[Found], bool]) -> list[Verdict]:
+def _with_additions_found(
+    result: Json, comparisons: list[Comparison], is_struck: Callable[[Found], bool]
+) -> list[Comparison]:
     """Turn each addition that the parser now finds into corrections of the fields that the user typed differently.
 
     A record that another correction changes or matches is not the added one, as when the user divided it in two.
     """
-    parsed = [_parsed_addition(result, verdict) for verdict in verdicts]
+    parsed = [_parsed_addition(result, comparison) for comparison in comparisons]
     claims = Counter(found.steps for found in parsed if found)
-    for verdict, found in zip(verdicts, parsed, strict=True):
-        if verdict.found and not found and (verdict.change.action != "add" or verdict.state == "right"):
-            claims[verdict.found.steps] += 1
-    judged = []
-    for verdict, found in zip(verdicts, parsed, strict=True):
+    for comparison, found in zip(comparisons, parsed, strict=True):
+        if comparison.found and not found and (comparison.change.action != "add" or comparison.state == "agreed"):
+            claims[comparison.found.steps] += 1
+    compared = []
+    for comparison, found in zip(comparisons, parsed, strict=True):
         if found is None or claims[found.steps] > 1 or is_struck(found):
-            judged.append(verdict)
+            compared.append(comparison)
             continue
-        fields = [_judge_found_field(change, found) for change in for_found_record(verdict.change, found)]
-        judged += fields or [Verdict(verdict.change, "right", found)]
-    return judged
+        fields = [_compare_found_field(change, found) for change in for_found_record(comparison.change, found)]
+        compared += fields or [Comparison(comparison.change, "agreed", found)]
+    return compared
 
 
-def _parsed_addition(result: Json, verdict: Verdict) -> Found | None:
+def _parsed_addition(result: Json, comparison: Comparison) -> Found | None:
     """The record below a paper that an addition describes, if the parser now finds it."""
-    change = verdict.change
-    if change.action != "add" or is_paper_list(change.path) or not (verdict.found and isinstance(change.value, dict)):
+    change = comparison.change
+    if (
+        change.action != "add"
+        or is_paper_list(change.path)
+        or not (comparison.found and isinstance(change.value, dict))
+    ):
         return None
-    is_matched = verdict.state == "right"
-    parent = _missing(result, change).found if is_matched else verdict.found
+    is_matched = comparison.state == "agreed"
+    parent = _missing(result, change).found if is_matched else comparison.found
     if parent is None:
         return None
     steps = (*parent.steps, *steps_of(change.path)[-1:], 0)
-    known = [verdict.found] if is_matched else unseen_records(records_like(result, steps), parent, change)
+    known = [comparison.found] if is_matched else unseen_records(records_like(result, steps), parent, change)
     return find_added_record(known, Found(steps, change.value))
 
 
-def _judge_found_field(change: Change, found: Found) -> Verdict:
+def _compare_found_field(change: Change, found: Found) -> Comparison:
     now = value_at(found.record, split_path(change.path)[1])
-    return Verdict(change, _state(now, change), found, now)
+    return Comparison(change, _state(now, change), found, now)
 
 
 def _for_parts(result: Json, change: Change) -> list[Change]:
@@ -180,11 +214,14 @@ def _for_parts(result: Json, change: Change) -> list[Change]:
     return [] if change.action == "add" else for_each_part(change, records_like(result, steps), saved)
 
 
-def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
-    """The parsed decisions or tasks that a correction repeats, by adding a record or by lengthening one."""
-    change = verdict.change
-    found = verdict.found
-    if found is None or verdict.state == "right":
+def _repeated(result: Json, comparison: Comparison) -> tuple[Found, ...]:
+    """The parsed decisions or tasks that a correction repeats, by adding a record or by lengthening one.
+
+    Only those count that a later parser has found. The user kept the others, however alike they are.
+    """
+    change = comparison.change
+    found = comparison.found
+    if found is None or comparison.state == "agreed":
         return ()
     steps = steps_of(change.path)
     record_steps = (*steps, 0) if change.action == "add" else steps[:-1]
@@ -192,15 +229,28 @@ def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
         return ()
     repeated = tasks_repeated_by if is_action(record_steps) else repeated_by
     if change.action == "add" and isinstance(change.value, dict):
-        return repeated(Found((*found.steps, steps[-1], 0), change.value), records_like(result, (*steps, 0)))
+        unseen = unseen_records(records_like(result, record_steps), found, change)
+        return repeated(Found((*found.steps, steps[-1], 0), change.value), unseen)
     if change.action == "correct" and steps[-1] == "text":
-        known = records_like(result, found.steps)
-        before, after = (repeated(Found(found.steps, {"text": text}), known) for text in (verdict.now, change.value))
+        unseen = _unseen_beside(records_like(result, found.steps), change)
+        before, after = (
+            repeated(Found(found.steps, {"text": text}), unseen) for text in (comparison.now, change.value)
+        )
         return tuple(decision for decision in after if decision not in before)
     return ()
 
 
-def judge(result: Json, change: Change) -> Verdict:
+def _unseen_beside(known: list[Found], change: Change) -> list[Found]:
+    """The decisions or tasks that the user did not see when they corrected one.
+
+    A file from before 0.23 does not list them. If it has a `basis`, its page showed those without a cue too.
+    """
+    if change.seen is None:
+        return [] if "basis" in change.record else known
+    return [found for found in known if main_words(found.record) not in change.seen]
+
+
+def compare(result: Json, change: Change) -> Comparison:
     """Compare a result with one correction.
 
     Args:
@@ -209,31 +259,31 @@ def judge(result: Json, change: Change) -> Verdict:
     """
     change = with_current_path(result, change)
     if change.action == "correct":
-        return _judge_field(result, change)
-    return _judge_strike(result, change) if change.action == "strike" else _judge_addition(result, change)
+        return _compare_field(result, change)
+    return _compare_strike(result, change) if change.action == "strike" else _compare_addition(result, change)
 
 
-def _judge_field(result: Json, change: Change) -> Verdict:
+def _compare_field(result: Json, change: Change) -> Comparison:
     steps, field = split_path(change.path)
     known, sought = _candidates_for_change(result, steps, change)
     found = find_record_or_paper(known, sought, field, change.value) if field else None
     if found is None or may_be_another(found, sought, known, change):
-        return Verdict(change, "lost")
+        return Comparison(change, "unplaced")
     holder = value_at(found.record, field[:-1])
     if not isinstance(holder, dict) or field[-1] not in holder:
-        return Verdict(change, "lost")
+        return Comparison(change, "unplaced")
     corrected = Found(sought.steps, with_field(sought.record, field, change.value))
     if has_other_wording(found, sought) and has_other_wording(found, corrected):
-        return Verdict(change, "lost")
+        return Comparison(change, "unplaced")
     now = value_at(found.record, field)
     if "colours" in found.record and field in (("rows",), ("columns",)):
         change = for_table(change, found.record)
         if now and change.read and width_of(now) not in (width_of(change.read), width_of(change.value)):
-            return Verdict(change, "lost")  # its cells would be under the wrong headers
-    return Verdict(change, _state(now, change), found, now)
+            return Comparison(change, "unplaced")  # its cells would be under the wrong headers
+    return Comparison(change, _state(now, change), found, now)
 
 
-def _judge_strike(result: Json, change: Change) -> Verdict:
+def _compare_strike(result: Json, change: Change) -> Comparison:
     known, sought = _candidates_for_change(result, steps_of(change.path), change)
     match, found = find_struck(known, sought)
     if found and (
@@ -242,15 +292,15 @@ def _judge_strike(result: Json, change: Change) -> Verdict:
         or was_joined(found, sought)
         or may_be_in_another_paper(result, found, sought, change)
     ):
-        return Verdict(change, "lost")
+        return Comparison(change, "unplaced")
     if found and paper_of(found.steps) not in (paper_of(sought.steps), found.steps):
         match = "changed"  # its paper has probably been renumbered, but the user should check
-    return Verdict(change, _STATE_OF_STRIKE[match], found)
+    return Comparison(change, _STATE_OF_STRIKE[match], found)
 
 
-def _judge_addition(result: Json, change: Change) -> Verdict:
+def _compare_addition(result: Json, change: Change) -> Comparison:
     if not isinstance(change.value, dict):
-        return Verdict(change, "lost")
+        return Comparison(change, "unplaced")
     missing = _missing(result, change)
     steps = steps_of(change.path)
     steps = (*missing.found.steps, *steps[-1:]) if missing.found else steps
@@ -259,7 +309,7 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
     alike = [other for other in unseen if not is_another_record(other, added)]
     same_interests = (other for other in alike if _is_same_interest(other, added))
     found = find_added_paper(unseen, change) or find_same(alike, added) or next(same_interests, None)
-    return Verdict(change, "right", found) if found else missing
+    return Comparison(change, "agreed", found) if found else missing
 
 
 def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], Found]:
@@ -287,15 +337,15 @@ def _is_same_interest(parsed: Found, added: Found) -> bool:
     return agrees and all(names) and names[0] == names[1] and len(shorter & longer) >= MIN_SIMILARITY * len(shorter)
 
 
-def _missing(result: Json, change: Change) -> Verdict:
-    """The verdict on an added record that the result lacks, with the record that it belongs in."""
+def _missing(result: Json, change: Change) -> Comparison:
+    """The comparison for an added record that the result lacks, with the record that it belongs in."""
     steps = steps_of(change.path)
     sought = Found(steps[:-1], _saved_record(change))
     known = on_saved_page(records_like(result, sought.steps), sought)
     found = find_record_or_paper(known, sought, steps[-1:], None)
     if found is None or may_be_another(found, sought, known, change):
-        return Verdict(change, "lost")
-    return Verdict(change, "wrong", found)
+        return Comparison(change, "unplaced")
+    return Comparison(change, "needed", found)
 
 
 def _saved_record(change: Change) -> Json:
@@ -304,11 +354,11 @@ def _saved_record(change: Change) -> Json:
 
 def _state(now: Any, change: Change) -> State:
     if now == change.read != change.value:
-        return "wrong"  # however slight the change, such as a hyphen or an emptied cell
+        return "needed"  # however slight the change, such as a hyphen or an emptied cell
     if same_value(now, change.value):
-        return "right"
+        return "agreed"
     is_repunctuated = isinstance(now, str) and list(words_of(now)) == list(words_of(change.read))  # "Ash; Elm"
-    return "wrong" if is_repunctuated or same_value(now, change.read) else "otherwise"
+    return "needed" if is_repunctuated or same_value(now, change.read) else "outdated"
 
 
 def same_value(now: Any, other: Any) -> bool:

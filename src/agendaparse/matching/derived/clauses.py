@@ -1,0 +1,101 @@
+"""Keep a decision or recommendation and its clauses in one wording, when either is corrected.
+
+The review page shows the same while the user types, so `inspection/review/clauses.js` has these rules too.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple, TypeVar
+
+from agendaparse.matching.derived.history import History
+from agendaparse.models import Clause, Recommendation, Resolution, ResolutionClause
+
+Worded = TypeVar("Worded", Resolution, Recommendation)
+AnyClause = Clause | ResolutionClause
+
+
+class _Span(NamedTuple):
+    start: int
+    end: int
+
+
+def with_one_wording(record: Worded, history: History) -> Worded:
+    """Give the clauses the words of a corrected text, or else the text the words of its corrected clauses."""
+    earlier = history.earlier(type(record))
+    if earlier is None or not earlier.clauses or earlier == record:
+        return record
+    kind = type(earlier.clauses[0])
+    origins = [history.at("clauses", index).earlier(kind) for index in range(len(record.clauses))]
+    if record.text == earlier.text:
+        return record.model_copy(update={"text": _text_for_clauses(earlier, record.clauses, origins)})
+    return record.model_copy(update={"clauses": _clauses_for_text(earlier, record, origins)})
+
+
+def _text_for_clauses(earlier: Worded, clauses: Sequence[AnyClause], origins: Sequence[AnyClause | None]) -> str:
+    """The text, with each corrected clause in the place of its earlier words. `origins` has each clause as it was."""
+    text = earlier.text
+    corrected = {id(origin): clause.text for clause, origin in zip(clauses, origins, strict=True)}
+    for origin, span in reversed(list(zip(earlier.clauses, _spans(earlier), strict=False))):
+        words = corrected.get(id(origin), origin.text)
+        was_cut_short = origin.text in words and words in earlier.text
+        if not was_cut_short:
+            text = text[: span.start] + words + text[span.end :]
+    return text
+
+
+def _clauses_for_text(earlier: Worded, record: Worded, origins: Sequence[AnyClause | None]) -> tuple[AnyClause, ...]:
+    """The clauses, cut from the corrected text. One that the user corrected or added keeps its words.
+
+    If the text cannot be cut and lacks the words of a clause, all go, because the others would pass for the whole.
+    """
+    if texts := _cut_at_labels(earlier, record.text):
+        cut = dict(zip(map(id, earlier.clauses), texts, strict=True))
+        return tuple(
+            clause.model_copy(update={"text": cut[id(origin)]}) if origin and origin.text == clause.text else clause
+            for clause, origin in zip(record.clauses, origins, strict=True)
+        )
+    is_by_user = any(clause != origin for clause, origin in zip(record.clauses, origins, strict=True))
+    return record.clauses if is_by_user or all(clause.text in record.text for clause in record.clauses) else ()
+
+
+def _spans(record: Worded) -> list[_Span]:
+    """Where each clause is in the text. There are none if any is not in it."""
+    spans = []
+    end = 0
+    for clause in record.clauses:
+        start = record.text.find(clause.text, end)
+        if start < 0:
+            return []
+        end = start + len(clause.text)
+        spans.append(_Span(start, end))
+    return spans
+
+
+def _cut_at_labels(earlier: Worded, text: str) -> list[str]:
+    """The words of each clause in a new text. There are none unless it has the same labels and closing words."""
+    spans = _spans(earlier)
+    if not spans or not text.endswith(closing := earlier.text[spans[-1].end :]):
+        return []
+    labels = []
+    start = earlier.text.rfind(" ", 0, max(spans[0].start - 1, 0)) + 1  # the opening words may be corrected too
+    for span in spans:
+        label = _find_again(earlier.text, _Span(start, span.start), text)
+        if label is None:
+            return []
+        labels.append(label)
+        start = span.end
+    stops = [*(label.start for label in labels[1:]), len(text) - len(closing)]
+    texts = [text[label.end : stop].strip() for label, stop in zip(labels, stops, strict=True)]
+    return texts if all(texts) else []
+
+
+def _find_again(old: str, span: _Span, new: str) -> _Span | None:
+    """Where a new text has what stood before a clause of the old one, such as " and (b) ", if it has it as often."""
+    if span.end == 0:  # the first bullet is not in the text
+        return span
+    label = old[span.start : span.end]
+    if not label.strip() or old.count(label) != new.count(label):
+        return None
+    start = len(label.join(new.split(label)[: old[: span.start].count(label) + 1]))
+    return _Span(start, start + len(label))

@@ -1,0 +1,114 @@
+"""The values that follow from a corrected one are renewed, and the checks run on the result."""
+
+import pytest
+
+from agendaparse import models as m
+from agendaparse.corrections import correct
+from tests.corrections.changes import change, codes
+from tests.corrections.decided_item import ITEM, POND, pack
+from tests.corrections.wordings import CLAUSES, CORRECTED_CLAUSES, CORRECTED_TEXTS, TEXT
+
+DECISION = f"{ITEM}.resolutions[0]"
+WORDED = {"text": TEXT, "clauses": CLAUSES}
+
+
+def corrected_item(parsed, *changes):
+    corrected = correct(parsed, changes)
+    assert not [code for code in codes(corrected) if code.startswith("correction-")]
+    return corrected.minutes[0].items[1]
+
+
+def field(path, record, name, value):
+    return change("correct", f"{path}.{name}", record=record, read=record.get(name), value=value)
+
+
+@pytest.mark.parametrize(("text", "clauses"), CORRECTED_TEXTS)
+def test_clauses_have_the_words_of_a_corrected_text(text, clauses):
+    item = corrected_item(pack(m.Resolution(**WORDED)), field(DECISION, {"text": TEXT}, "text", text))
+    assert [clause.text for clause in item.resolutions[0].clauses] == clauses
+
+
+@pytest.mark.parametrize(("index", "words", "text"), CORRECTED_CLAUSES)
+def test_a_text_has_the_words_of_a_corrected_clause(index, words, text):
+    made = field(f"{DECISION}.clauses[{index}]", CLAUSES[index], "text", words)
+    assert corrected_item(pack(m.Resolution(**WORDED)), made).resolutions[0].text == text
+
+
+def test_a_clause_that_is_corrected_beside_its_text_keeps_its_words():
+    text = field(DECISION, {"text": TEXT}, "text", TEXT.replace("pier", "quay"))
+    clause = field(f"{DECISION}.clauses[1]", CLAUSES[1], "text", "dues rise.")
+    (decision,) = corrected_item(pack(m.Resolution(**WORDED)), text, clause).resolutions
+    assert [clause.text for clause in decision.clauses] == ["the quay be let;", "dues rise."]
+
+
+@pytest.mark.parametrize(
+    ("text", "clauses", "corrected", "expected"),
+    [
+        ("Oil. • Let. • Go.", ["Oil.", "Let.", "Go."], "Tar. • Let. • No.", ["Tar.", "Let.", "No."]),
+        ("a) Oil it. b) Go. All agreed.", ["Oil it.", "Go."], "a) Oil it. b) No. All agreed.", ["Oil it.", "No."]),
+        ("a) Oil it. b) Go. All agreed.", ["Oil it.", "Go."], "a) Oil it. b) Go. Six agreed.", ["Oil it.", "Go."]),
+        ("Oil it. Go.", ["Oil it.", "Go."], "Oil this. Go.", []),
+        ("a) Oil it. b) Go.", ["Oil it.", "Stay."], "a) Tar it. b) Go.", []),
+    ],
+)
+def test_a_recommendation_is_cut_where_its_labels_show_how(text, clauses, corrected, expected):
+    recommendation = {"text": text, "clauses": [{"label": "•", "text": words} for words in clauses]}
+    parsed = m.AgendaPack(source=m.Source(sha256="0" * 64), reports=(m.Report(recommendations=[recommendation]),))
+    made = field("reports[0].recommendations[0]", {"text": text}, "text", corrected)
+    assert [clause.text for clause in correct(parsed, [made]).reports[0].recommendations[0].clauses] == expected
+
+
+ORIGINAL = {"kind": "original", "text": "that the pier be let"}
+SUBSTANTIVE = {"kind": "substantive", "text": ORIGINAL["text"], "outcome": "carried"}
+DEBATE = pack(
+    m.Resolution(text=ORIGINAL["text"], basis="motion", motion_index=1),
+    motions=(m.Motion(**ORIGINAL), m.Motion(**SUBSTANTIVE)),
+)
+
+
+def wordings(item):
+    return [record.text for record in (*item.motions, *item.resolutions)]
+
+
+def test_the_words_of_a_motion_reach_its_substantive_motion_and_its_decision():
+    made = field(f"{ITEM}.motions[0]", ORIGINAL, "text", "that the pier be sold")
+    assert wordings(corrected_item(DEBATE, made)) == ["that the pier be sold"] * 3
+
+
+@pytest.mark.parametrize(("text", "decided"), [("that it be sold", "that it be sold"), (None, ORIGINAL["text"])])
+def test_a_substantive_motion_keeps_the_wording_that_the_user_gave_it(text, decided):
+    made = field(f"{ITEM}.motions[1]", SUBSTANTIVE, "text", text)
+    assert wordings(corrected_item(DEBATE, made)) == [ORIGINAL["text"], text, decided]
+
+
+def test_a_decision_keeps_the_wording_that_the_user_gave_it():
+    motion = field(f"{ITEM}.motions[0]", ORIGINAL, "text", "that the pier be sold")
+    decision = field(DECISION, {"text": ORIGINAL["text"], "basis": "motion"}, "text", "to sell")
+    assert wordings(corrected_item(DEBATE, motion, decision))[-1] == "to sell"
+
+
+def test_a_corrected_deferral_is_not_derived_again():
+    decision = {"text": "that the pier be let."}
+    parsed = pack(m.Resolution(**decision), deferred=False)
+    reworded = field(DECISION, decision, "text", "that the item be deferred.")
+    emptied = change("correct", f"{ITEM}.deferred", record=POND, read=False, value=None)
+    assert corrected_item(parsed, reworded).deferred is True
+    assert corrected_item(parsed, reworded, emptied).deferred is None
+
+
+VOTE = {"ayes": {"count": 2, "people": [{"name": "Ash"}, {"name": "Elm"}]}, "noes": {"people": [{"name": "Oak"}]}}
+MOTION = f"{ITEM}.motions[0]"
+CARRIED = {"text": "that it be let", "outcome": "carried"}
+
+
+@pytest.mark.parametrize(
+    ("made", "code"),
+    [
+        (change("correct", f"{MOTION}.vote.ayes.count", record=CARRIED, read=2, value=20), "vote-count-mismatch"),
+        (field(f"{MOTION}.vote.noes.people[0]", {"name": "Oak"}, "name", "Ash"), "voter-on-two-sides"),
+        (field(MOTION, CARRIED, "outcome", "lost"), "vote-outcome-mismatch"),
+    ],
+)
+def test_a_correction_that_contradicts_its_vote_gets_the_usual_warning(made, code):
+    corrected = correct(pack(motions=(m.Motion(**CARRIED, vote=VOTE),)), [made])
+    assert [(warning.code, warning.item_index) for warning in corrected.diagnostics] == [(code, 1)]
