@@ -123,6 +123,30 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "font-size:0px", False),
         ("", "opacity:0", False),
         ("", "color:gray;background:#808080", False),
+        ("", "background:black none repeat scroll 0% 0%", False),
+        ("", "background:none 0 0 / auto repeat scroll padding-box border-box rgb(0, 0, 0)", False),
+        ("", "background-image:initial;background-clip:initial;background-color:black", False),
+        ("", "background:black;-webkit-text-stroke-width:0px;text-shadow:unset;color-scheme:light", False),
+        ("span { background: url(sea.png) }", "background:hsl(0 0% 0%)", False),
+        ("p { color: red }", "color:initial;background:#000", False),
+        ("p { color: red }", "color:windowtext;background:#000", False),
+        ("", "color:red;-webkit-text-fill-color:black;background:black", False),
+        ("p { background: black; color: white }", "color:black;background:inherit", False),
+        ("", "background:var(--bar, black)", False),
+        ("", "color:white;position:static", False),
+        ("", "font:0/0 serif", False),
+        ("", "opacity:0%;transition:none", False),
+        (EXTERNAL, "background:var(--bar, black)", True),
+        ("", "background:rgba(0, 0, 0, 0.1)", True),
+        ("", "background:black url(sea.png)", True),
+        ("span { background: black }", "background:none", True),
+        ("", "color:white;background:highlight", True),
+        ("", "color:transparent;background:linear-gradient(red, blue) text", True),
+        (":root { color-scheme: dark } span { background: #111 }", "", True),
+        ("", "font:700 12px/0 serif", True),
+        ("", "font-size:5%", True),
+        ("", "font-size:-1px", True),
+        ("", "left:-9999px;clip-path:inset(50% 0 0 0)", True),
         ("", "font-size:1px", False),
         ("", "background:currentColor", False),
         ("", "position:absolute;left:-9999px", False),
@@ -198,11 +222,32 @@ def test_web_page(rules, style, is_seen):
         ('<div style="font-size:0"><font size=3>Quigley</font></div>', True),
         ('<link rel=stylesheet href=a.css><div style="font-size:0"><div class=column>Quigley</div></div>', True),
         ("<style>#arrears { display: none }</style><a aria-controls=arrears>More</a><p id=arrears>Quigley</p>", True),
-        ('<a href="https://example.org/quigley">Mr <b style="background:black">Quigley</b></a>', False),
+        ('<p><font color="ffffff">Quigley</font></p>', False),
+        ("<table><tr><td bgcolor=000000>Quigley</td><td>Mill Lane</td></tr></table>", False),
+        ('<p style="color:white"><mark style="background:black">Quigley</mark></p>', False),
+        ('<p><span style="font-size:0"><b style="font:inherit">Quigley</b></span></p>', False),
+        ('<p><span style="font-size:0"><b style="font-size:100%">Quigley</b></span></p>', False),
+        ('<p><span style="font-size:0"><b style="font:bold 2em serif">Quigley</b></span></p>', False),
+        ('<p><span style="font-size:0"><b style="font-size:1rem">Quigley</b></span></p>', True),
+        ('<p><span style="font-size:1px"><b style="font-size:16em">Quigley</b></span></p>', True),
+        ('<p><span style="visibility:hidden"><b style="visibility:inherit">Quigley</b></span></p>', False),
+        ('<p><span style="visibility:hidden"><b style="visibility:visible">Quigley</b></span></p>', True),
+        ('<p><span style="background:black"><a href="staff.html">Quigley</a></span></p>', False),
+        ('<p style="color:white"><a href="staff.html">Quigley</a></p>', True),
+        ('<link rel=stylesheet href=a.css><div style="background:black">Quigley</div>', True),
+        ('<link rel=stylesheet href=a.css><p style="background:#fff;color:#fff">Quigley</p>', False),
+        ('<link rel=stylesheet href=a.css><div style="background:#fff;color:#fff"><p class=a>Quigley</p></div>', True),
     ],
 )
 def test_elements_of_a_web_page(markup, is_seen):
     assert_read(f"<html><body><p>One tenant has paid no rent.</p>{markup}</body></html>".encode(), is_seen)
+
+
+@pytest.mark.parametrize(("style", "links"), [("background:black", ()), ("", ("https://example.org/quigley",))])
+def test_a_link_on_a_web_page_goes_with_any_of_its_words(style, links):
+    link = f'<a href="https://example.org/quigley">Mr <b style="{style}">Quigley</b></a>'
+    (block,) = read(f"<html><body><p>{link}</p></body></html>".encode()).items
+    assert block.links == links
 
 
 def test_a_link_outlives_a_hint_for_screen_readers():

@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import pytest
 
 import agendaparse
-from agendaparse.readers.html import cascade
+from agendaparse.readers.html import selectors
 
 MANY = ", ".join(f"p:not(.other{number})" for number in range(100))
 
@@ -102,8 +102,8 @@ def test_the_style_of_an_element_beats_a_layer(importance):
 
 
 def test_a_long_list_is_not_compiled_for_each_nested_block(monkeypatch):
-    compiled = Mock(wraps=cascade.compile_selector_list)
-    monkeypatch.setattr(cascade, "compile_selector_list", compiled)
+    compiled = Mock(wraps=selectors.compile_selector_list)
+    monkeypatch.setattr(selectors, "compile_selector_list", compiled)
     assert is_read(page(f"{'p,' * 99}p {{ {'@media screen { color: red }' * 100} }}"))
     assert compiled.call_count <= 200
 

@@ -3,7 +3,8 @@
 import pytest
 
 import agendaparse
-from agendaparse.readers.html.styles import StyleSheet, parse_declarations, read_colour
+from agendaparse.readers.css import parse_declarations, read_colour
+from agendaparse.readers.html.styles import StyleSheet
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,9 @@ def test_only_rules_for_a_class_on_every_screen_are_read():
     assert [sheet.classes.get(name, {}) for name in "abc"] == [{"color": "red"}, {"color": "red"}, {}]
 
 
-@pytest.mark.parametrize("value", ["(" * 3000, "9" * 5000], ids=["brackets", "digits"])
+@pytest.mark.parametrize(
+    "value", ["(" * 3000, "9" * 5000, "0; transform: rotate(1e999deg)"], ids=["brackets", "digits", "angle"]
+)
 def test_unreadable_css_loses_no_text(value):
     page = f'<html><style>.a {{top: {value}}}</style><p class="a" style="top: {value}">Mend the pier</p></html>'
     assert "Mend the pier" in agendaparse.parse(page.encode()).sections[0].text

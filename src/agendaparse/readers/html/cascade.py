@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 import tinycss2
-from cssselect2 import ElementWrapper, Matcher, SelectorError, compile_selector_list
+from cssselect2 import ElementWrapper
 from tinycss2.ast import Node
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.styles import UNREADABLE, Declarations
+from agendaparse.readers.css import UNREADABLE, Declarations, attribute_colour, colour_of, parts_of
+from agendaparse.readers.html.selectors import Selectors
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -23,20 +24,31 @@ HIDING = ("none", "hidden", "collapse")
 MAX_NESTED_CHARS = 1000  # of the copies of its parents' selectors in a nested rule, which can double at each level
 MAX_PARENTS = 30  # selectors, each of which is compiled again for each nested block
 MAX_LAYER_DEPTH = 8  # of a name such as "theme.dark"
+MAX_VARIABLE_CHARS = 100  # a longer value is no colour or length, and would be copied for each use
 
 _SCREENS = frozenset({"", "all", "screen", "only screen"})
-_ATTRIBUTES = {"bgcolor": "background", "background": "background-image", "color": "color", "text": "color"}
-_SHORTHANDS = {"background-color": "background", "font": "font-size"}  # one name for both, so that the later wins
+_ATTRIBUTES = {"bgcolor": "background-color", "background": "background-image", "color": "color", "text": "color"}
+_MARK = {"background-color": "yellow", "color": "black"}  # the browser's own style of `mark`
+_BACKGROUND_WORDS = frozenset(
+    """none initial inherit unset revert repeat no-repeat repeat-x repeat-y space round scroll fixed local left right
+    top bottom center auto cover contain border-box padding-box content-box""".split()
+)
 _SHOWN_BY_NONE = ("clip-path", "transform", "max-height")
 _STATES = {":open": "[open]", ":popover-open": ":hover"}  # which cssselect2 lacks. Nothing matches the last
 _STATE = regex.compile(r"(?<![\\:]):(?:popover-)?open(?![\w-])")
 _FIRST_NAME = regex.compile(r"^[^.#(\[]*+[.#]([\w-]++)")
 _NAME = regex.compile(r"[\w-]++")
-_VARIABLE = regex.compile(r"var\(\s*+(--[\w-]++)[^()]*+\)")
+_VARIABLE = regex.compile(r"var\(\s*+(--[\w-]++)\s*+(?:,([^()]*+))?\)")  # with any default
 _OFFSET = regex.compile(r"(?<=(?:^|;) ?(?:top|left): ?)[\d.]++")  # hides nothing, and is read as 0 to share a parse
 _SOME_BROWSERS = regex.compile(r"(?<![\w:-])(?:not\b|-[a-z]++-)")  # in `@supports`: a negation, or a vendor's prefix
 
 _Rank = tuple[float, ...]  # of a declaration: whether it is important, then its layer. The highest wins
+
+
+class _Declaration(NamedTuple):
+    rank: _Rank
+    name: str
+    value: str
 
 
 class _Scope(NamedTuple):
@@ -75,11 +87,11 @@ class Cascade:
     """The rules of a page. A value is "unknown" if it depends on the screen, or on a variable with several values."""
 
     def __init__(self, root: HtmlElement) -> None:
-        """Read the style sheets in a tree. It `is_complete` without an external one. A button shows its `panels`."""
-        self.panels = set(root.xpath("//@aria-controls"))
+        """Read the style sheets in a tree. It `is_complete` without an external one."""
         self.is_complete = not root.xpath("//link[contains(@rel, 'tylesheet')] | //style[contains(., '@import')]")
         self.sheets: list[list[Node]] = []  # as tokens, which are slow to make
-        self._rules = Matcher()
+        self._rules: Selectors[_Declaration] = Selectors(root)
+        self.root = self._rules.root
         self._variables: Declarations = {}
         self._layers: dict[tuple[tuple[int, ...], str | int], int] = {}  # places, by the layer around and the name
         self._inline = cache(self._read_inline)
@@ -91,23 +103,37 @@ class Cascade:
                     self._add(tinycss2.parse_stylesheet(self.sheets[-1]), _Scope().on(media))
 
     def of(self, node: ElementWrapper) -> Declarations:
-        """The declarations of an element. What its columns, `::before` or `::after` paint may be behind its text."""
+        """The declarations of an element. What its columns, `::before` or `::after` paint may be behind its text.
+
+        Raises:
+            TooLargeError: The page's selectors have taken too many steps.
+        """
         element = node.etree_element
-        matches = self._rules.match(node)
-        found: list[tuple[_Rank, str, str]] = []
-        found += [((), name, value.lower()) for key, name in _ATTRIBUTES.items() if (value := element.get(key))]
-        found += [((), "background", "yellow")] if element.tag == "mark" else []
-        found += [((), "font-size", "unknown")] if element.get("size") else []
-        found += [one for *_, part, declarations in matches if not part for one in declarations]
-        with suppress(*UNREADABLE):
-            found += self._inline(_OFFSET.sub("0", element.get("style", "")))
-        declared = {name: self._resolved(value) for _, name, value in sorted(found, key=lambda one: one[0])}
-        behind = [name for *_, part, declarations in matches if part for _, name, _ in declarations]
+        found = [_Declaration((), name, value) for name, value in _presentation(element).items()]
+        behind: list[str] = []
+        for pseudo_element, declarations, is_certain in self._rules.matching(node):
+            if pseudo_element:
+                behind += [one.name for one in declarations]
+            else:
+                found += declarations if is_certain else _in_doubt(declarations)
+        found += self._style_of(element)
+        declared: Declarations = {}
+        for _, name, value in sorted(found, key=lambda one: one.rank):
+            declared |= _longhands(name, self._resolved(value))
         if element.tag in ("table", "colgroup"):
             columns = (child for child in node.iter_children() if child.local_name in ("col", "colgroup"))
             behind += [name for column in columns for name in self.of(column)]
         is_painted = any(name.startswith("background") for name in behind)
         return declared | {"background-image": "unknown"} if is_painted else declared
+
+    def own(self, element: HtmlElement) -> Declarations:
+        """The declarations of an element's `style` attribute."""
+        return {one.name: self._resolved(one.value) for one in self._style_of(element)}
+
+    def _style_of(self, element: HtmlElement) -> list[_Declaration]:
+        with suppress(*UNREADABLE):
+            return self._inline(_OFFSET.sub("0", element.get("style", "")))
+        return []
 
     def _add(self, block: Iterable[Node], scope: _Scope) -> None:
         """Add the declarations and the rules of a block, in their order."""
@@ -115,8 +141,7 @@ class Cascade:
             if are_declarations:
                 found = list(self._declarations(nodes, scope))
                 for selector in scope.selectors:
-                    with suppress(SelectorError, SyntaxError):  # it is compiled to Python, which limits brackets
-                        self._rules.add_selector(compile_selector_list(selector)[0], found)
+                    self._rules.add(selector, found)
                 continue
             scope = scope.affordable(1)
             for rule in nodes:
@@ -145,10 +170,10 @@ class Cascade:
             around = (*around, self._layers.setdefault((around, part or len(self._layers)), len(self._layers)))
         return around
 
-    def _read_inline(self, style: str) -> list[tuple[_Rank, str, str]]:
+    def _read_inline(self, style: str) -> list[_Declaration]:
         """The declarations of a `style` attribute, which beat all rules of the same importance."""
         found = self._declarations(tinycss2.parse_blocks_contents(style), _Scope())
-        return [((rank[0], math.inf), name, value) for rank, name, value in found]
+        return [one._replace(rank=(one.rank[0], math.inf)) for one in found]
 
     def _in_use(self, tokens: list[Node]) -> list[str]:
         """The selectors of a list, except those of a class or id that the page lacks. Compiling them is slow."""
@@ -157,18 +182,72 @@ class Cascade:
         used = (one for one in selectors if self._names.issuperset(_FIRST_NAME.findall(one)[:1]))
         return [_STATE.sub(lambda state: _STATES[state[0]], one) for one in used]
 
-    def _declarations(self, block: Iterable[Node], scope: _Scope) -> Iterator[tuple[_Rank, str, str]]:
-        """The rank, name and value of each declaration. Variables are noted."""
-        is_certain = scope.is_certain
-        for node in block:
-            if node.type == "declaration":
-                value = tinycss2.serialize(part for part in node.value if part.type != "comment").strip().lower()
-                if is_certain or value not in HIDING or node.lower_name in _SHOWN_BY_NONE:
-                    name, value = _SHORTHANDS.get(node.lower_name, node.lower_name), value if is_certain else "unknown"
-                    if name.startswith("--") and self._variables.setdefault(name, value) != value:
-                        self._variables[name] = "unknown"
-                    is_picture = name == "background" and "url(" in value  # which a later colour does not replace
-                    yield scope.rank(node.important), "background-image" if is_picture else name, value
+    def _declarations(self, block: Iterable[Node], scope: _Scope) -> list[_Declaration]:
+        """The declarations of a block. Variables are noted."""
+        nodes = (node for node in block if node.type == "declaration")
+        found = [_Declaration(scope.rank(node.important), node.lower_name, _value_of(node)) for node in nodes]
+        found = found if scope.is_certain else _in_doubt(found)
+        for _, name, value in found:
+            if name.startswith("--"):
+                is_settled = self._variables.get(name, value) == value and len(value) <= MAX_VARIABLE_CHARS
+                self._variables[name] = value if is_settled else "unknown"
+        return [one for one in found if not one.name.startswith("--")]
 
     def _resolved(self, value: str) -> str:
-        return _VARIABLE.sub(lambda variable: self._variables.get(variable[1], "unknown"), value)
+        """A value with its variables replaced. An external style sheet may set one that has a default."""
+
+        def replacement(use: regex.Match[str]) -> str:
+            default = use[2].strip() if use[2] and self.is_complete else "unknown"
+            return self._variables.get(use[1], default)
+
+        return _VARIABLE.sub(replacement, value) if "var(" in value else value
+
+
+def _value_of(declaration: Node) -> str:
+    text: str = tinycss2.serialize(part for part in declaration.value if part.type != "comment")
+    return text.strip().lower()
+
+
+def _in_doubt(declarations: list[_Declaration]) -> list[_Declaration]:
+    """The declarations of a rule that may or may not apply. They may show text, but hide none."""
+    showing = (one for one in declarations if one.value not in HIDING or one.name in _SHOWN_BY_NONE)
+    return [one._replace(value="unknown") for one in showing]
+
+
+def _presentation(element: HtmlElement) -> Declarations:
+    """What an element's tag and old attributes, such as `bgcolor`, say of its style."""
+    declared = {name: attribute_colour(value) for key, name in _ATTRIBUTES.items() if (value := element.get(key))}
+    if element.get("size"):
+        declared["font-size"] = "unknown"
+    return _MARK | declared if element.tag == "mark" else declared
+
+
+@lru_cache(maxsize=1024)
+def _longhands(name: str, value: str) -> Declarations:
+    """The properties that a declaration sets. Of the shorthands, only `background` and `font` can hide text."""
+    if name == "background":
+        return _background(value)
+    if name == "font":  # "bold 700 12px/1.5 Arial", where a number other than 0 is a weight
+        sizes = (
+            part.serialize()
+            for part in parts_of(value)
+            if part.type in ("dimension", "percentage") or (part.type == "number" and part.value == 0)
+        )
+        return {"font-size": "unknown" if "(" in value else next(sizes, value)}
+    return {name: value}
+
+
+def _background(value: str) -> Declarations:
+    """The colour and picture of a value such as "black none repeat scroll 0% 0%". It clears what it does not name."""
+    declared = {"background-color": "transparent", "background-image": "none"}
+    for part in parts_of(value):
+        word = part.value if part.type == "ident" else None
+        if word == "currentcolor" or colour_of(part) is not None:
+            declared["background-color"] = part.serialize()
+        elif part.type in ("url", "function"):
+            declared["background-image"] = "unknown"
+        elif word == "text":
+            declared["background-clip"] = word
+        elif word is not None and word not in _BACKGROUND_WORDS:  # "unknown", or a colour of the system
+            declared["background-color"] = "unknown"
+    return declared

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.css import style_of
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -16,15 +17,13 @@ BLOCK_TAGS = _SITE_TAGS | {
     "main", "body", "html", "center", "dl", "figure", "form", "fieldset", "details", "thead", "tbody", "tfoot", "tr",
     "td", "th",
 }  # fmt: skip
+ALL_BLOCK_TAGS = BLOCK_TAGS | {*HEADING_LEVELS, "li", "ul", "ol", "table"}
 SKIPPED_TAGS = frozenset({
     "script", "style", "noscript", "template", "head", "title", "meta", "link", "svg", "math", "object", "iframe",
     "button", "input", "select", "textarea", "label", "audio", "video", "canvas", "map", "datalist", "colgroup",
 })  # fmt: skip
 
 _PLAIN_TEXT = ".//text()[not(ancestor::*[self::a or self::h2 or self::h3 or self::h4 or self::script])]"
-_PAGE_BREAK_STYLE = regex.compile(
-    r"page-break-(?:before|after)\s*:\s*always|break-(?:before|after)\s*:\s*page", regex.IGNORECASE
-)
 _PAGE_BREAK_COMMENT = regex.compile(r"^\s*(?:new ?page|page[-_ ]?break|end (?:of )?page\b.*)\s*$", regex.IGNORECASE)
 _TOOL_LINK = regex.compile(r"\s*(?:view (?:directions|map)|print(?:er friendly| this page)?|back to top)\s*", regex.I)
 _SITE_CLASS = regex.compile(
@@ -76,7 +75,13 @@ def _is_article_header(element: HtmlElement) -> bool:
 
 def breaks_page_before(element: HtmlElement) -> bool:
     """Whether an element's style starts a new page with it."""
-    return "before" in (element.get("style") or "") and has_page_break(element)
+    return _breaks_page(element, "before")
+
+
+def _breaks_page(element: HtmlElement, side: str) -> bool:
+    """`page-break-after: always`, or `break-after: page`."""
+    style = style_of(element)
+    return any(style.get(f"{prefix}break-{side}", "").lower() in ("always", "page") for prefix in ("page-", ""))
 
 
 def has_page_break(element: HtmlElement) -> bool:
@@ -88,8 +93,7 @@ def marks_page_break(element: HtmlElement) -> bool:
     """Whether the source marks a page break at an element: by a comment, style or class."""
     if not isinstance(element.tag, str):
         return isinstance(element.text, str) and _PAGE_BREAK_COMMENT.match(element.text) is not None
-    style = element.get("style")
-    if style and _PAGE_BREAK_STYLE.search(style):
+    if _breaks_page(element, "before") or _breaks_page(element, "after"):
         return True
     names = (element.get("class") or "").lower() if element.tag in ("hr", "div") else ""
     return "page" in names and "break" in names

@@ -9,14 +9,13 @@ from typing import TYPE_CHECKING
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
+from agendaparse.readers.css import style_of, words_of
 from agendaparse.readers.numerals import BULLET, format_number
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
 _LIBREOFFICE = regex.compile(r"(?:Libre|Open)Office", regex.IGNORECASE)
-_FLOATS = regex.compile(r"float\s*+:\s*+left", regex.IGNORECASE)
-_LIST_STYLE = regex.compile(r"list-style(?:-type)?\s*+:\s*+([\w-]+)", regex.IGNORECASE)
 _STYLE_TYPES = {
     "lower-alpha": "a", "lower-latin": "a", "upper-alpha": "A", "upper-latin": "A", "lower-roman": "i",
     "upper-roman": "I", "none": "", "disc": "", "circle": "", "square": "",
@@ -80,13 +79,14 @@ def _list_type(element: HtmlElement) -> str:
     """How a list is numbered, by its style or else its `type` attribute."""
     if element.tag != "ol":
         return ""
-    style = _LIST_STYLE.search(element.get("style") or "")
-    return _STYLE_TYPES.get(style[1].lower() if style else "", element.get("type") or "1")
+    style = style_of(element)
+    words = words_of(style.get("list-style-type") or style.get("list-style", ""))
+    return _STYLE_TYPES.get(words[0] if words else "", element.get("type") or "1")
 
 
 def printed_label(element: HtmlElement) -> str | None:
     """The label that an element floats to the left of a list item's text; None for any other element."""
-    if _FLOATS.search(element.get("style") or "") is None:
+    if style_of(element).get("float", "").lower() != "left":
         return None
     label = normalise(element.text_content())
     return label if any(map(str.isalnum, label)) else BULLET

@@ -16,7 +16,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.grammar.values import parse_float
-from agendaparse.readers.html.styles import Declarations, HtmlStyle, StyleSheet, css_length, style_within
+from agendaparse.readers.css import Declarations
+from agendaparse.readers.html.styles import HtmlStyle, StyleSheet, css_length, style_within
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement

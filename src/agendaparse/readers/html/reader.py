@@ -11,6 +11,7 @@ from agendaparse.document import Document, ItemLink
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
+from agendaparse.readers.css import attribute_colour, read_colour
 from agendaparse.readers.html.cascade import Cascade
 from agendaparse.readers.html.elements import mark_menus_after_items
 from agendaparse.readers.html.flow import HtmlFlow
@@ -23,11 +24,11 @@ from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
 from agendaparse.readers.html.tables import check_table_sizes
-from agendaparse.readers.invisible import report_invisible
+from agendaparse.readers.invisible import WHITE, report_invisible
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
-_BODY_COLOUR = regex.compile(r"""<body\s[^<>]*?\bbgcolor=["']?+(?!white|#?fff)""", regex.IGNORECASE)
+_BODY_COLOUR = regex.compile(r"""<body\s[^<>]*?\bbgcolor=["']?+([^"'\s<>]++)""", regex.IGNORECASE)
 _TOO_DEEP = f"boolean({'/*' * MAX_DEPTH})"
 _TITLE_SEPARATOR = regex.compile(r"\s+[-–|:>»›]\s+")
 MIN_CONTENT_WORDS = 20
@@ -118,7 +119,8 @@ def tree_of(text: str) -> lxml_html.HtmlElement | None:
     root = _parsed(text)
     root = _parsed(flatten(text)) if root is not None and root.xpath(_TOO_DEEP) else root
     body = None if root is None else root.find("body")
-    if body is not None and not body.attrib and _BODY_COLOUR.search(text) is not None:
+    colours = (read_colour(attribute_colour(match[1])) for match in _BODY_COLOUR.finditer(text))
+    if body is not None and not body.attrib and any(colour != WHITE for colour in colours):
         body.set("bgcolor", "unknown")  # the parser drops the colours if a stray element in the head has begun the body
     return root
 

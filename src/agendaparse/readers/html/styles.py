@@ -6,20 +6,26 @@ import math
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 import tinycss2
 from tinycss2.ast import Node
-from tinycss2.color4 import Color, parse_color
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import parse_float
+from agendaparse.readers.css import (
+    UNREADABLE,
+    Declarations,
+    attribute_colour,
+    declarations_in,
+    parts_of,
+    quantities_in,
+    quantity_of,
+    read_colour,
+    style_of,
+)
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
-
-Declarations = dict[str, str]
 
 STYLE_PROPERTIES = (
     "font-size",
@@ -34,20 +40,16 @@ STYLE_PROPERTIES = (
 """The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
 
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
-_PLAIN = regex.compile(r"[A-Za-z0-9 :;.,#%-]*+")  # without brackets, quotes, escapes, comments or "!important"
-_LENGTH = regex.compile(r"(-?\d*\.?\d+)\s*(px|pt|)(?![\w%.])", regex.IGNORECASE)
-_MATRIX = regex.compile(r"(?:^|\s)matrix\(([^)]*)\)")
-_DEGREES = regex.compile(r"(?:^|\s)rotate\(\s*(-?\d+(?:\.\d+)?)deg")
 _SUBSET = regex.compile(r"^['\"]?[A-Z]{6}\+")
 _BOLD_FACE = regex.compile(r"bold|black|heavy|demi", regex.IGNORECASE)
 _ITALIC = regex.compile(r"ital|obli", regex.IGNORECASE)
 _BOLD_WEIGHT = regex.compile(r"bold|[6-9]00", regex.IGNORECASE)
+_PIXELS = {"": 1.0, "px": 1.0, "pt": 1.5}
+_TRANSFORMS = ("transform", "-webkit-transform", "-moz-transform")
 _ELEMENT_STYLES = {
     "b": "bold", "strong": "bold", "i": "italic", "em": "italic", "u": "underlined", "ins": "underlined",
     "s": "struck", "strike": "struck", "del": "struck", "sup": "raised",
 }  # fmt: skip
-UNREADABLE = (RecursionError, ValueError)  # from tinycss2, for very deep brackets, endless numbers and "color()"
-_RGB_SPACES = ("srgb", "hsl", "hwb")  # which tinycss2 can convert to RGB
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +79,7 @@ def style_within(element: HtmlElement, style: HtmlStyle, declarations: Declarati
         style: The style of the text around it.
         declarations: Its CSS declarations; by default those of its `style` attribute.
     """
-    declarations = parse_declarations(element.get("style") or "") if declarations is None else declarations
+    declarations = style_of(element) if declarations is None else declarations
     changes: dict[str, Any] = {}
     if element.tag in _ELEMENT_STYLES:
         changes[_ELEMENT_STYLES[element.tag]] = True
@@ -92,9 +94,9 @@ def style_within(element: HtmlElement, style: HtmlStyle, declarations: Declarati
 
 def background_of(element: HtmlElement) -> str:
     """The background that an element declares; empty if it has none."""
-    declarations = parse_declarations(element.get("style") or "")
+    declarations = style_of(element)
     declared = declarations.get("background-color") or declarations.get("background")
-    return (declared or element.get("bgcolor") or "").lower()
+    return (declared or attribute_colour(element.get("bgcolor", ""))).lower()
 
 
 def _style_changes(declarations: Declarations, style: HtmlStyle) -> dict[str, Any]:
@@ -136,7 +138,7 @@ class StyleSheet:
         with suppress(*UNREADABLE):
             for rule in tinycss2.parse_stylesheet(sheet, skip_comments=True):
                 names = _CLASS.findall(tinycss2.serialize(rule.prelude)) if rule.type == "qualified-rule" else []
-                declarations = _declarations_in(rule.content) if names else {}
+                declarations = declarations_in(rule.content) if names else {}
                 for name in names:
                     self.classes[name] = self.classes.get(name, {}) | declarations
 
@@ -145,8 +147,7 @@ class StyleSheet:
         declarations: Declarations = {}
         for name in (element.get("class") or "").split():
             declarations |= self.classes.get(name, {})
-        own = element.get("style")
-        return declarations | parse_declarations(own) if own else declarations
+        return declarations | style_of(element)
 
 
 def inline_class_styles(root: HtmlElement, sheets: Iterable[list[Node]]) -> None:
@@ -164,67 +165,21 @@ def inline_class_styles(root: HtmlElement, sheets: Iterable[list[Node]]) -> None
                 element.set("style", f"{style}; {element.get('style') or ''}")
 
 
-@lru_cache(maxsize=1024)
-def parse_declarations(text: str) -> Declarations:
-    """Parse "name: value; name: value". The result is shared, so it must not be changed."""
-    if _PLAIN.fullmatch(text):  # as on each positioned line, where the tokenizer would take a third of the time
-        pairs = (part.partition(":") for part in text.split(";"))
-        return {name.strip().lower(): value.strip() for name, colon, value in pairs if colon}
-    with suppress(*UNREADABLE):
-        return _declarations_in(text)
-    return {}
-
-
-def _declarations_in(block: str | list[Node]) -> Declarations:
-    """The declarations in the block of a rule."""
-    found = [node for node in tinycss2.parse_blocks_contents(block, skip_comments=True) if node.type == "declaration"]
-    found.sort(key=lambda node: node.important)  # the last one wins
-    return {node.lower_name: tinycss2.serialize(node.value).strip() for node in found}
-
-
 def css_length(declarations: Declarations, name: str) -> float | None:
     """A length in pixels, counting three pixels to two points; None if it is missing or relative."""
-    match = _LENGTH.match(declarations.get(name, ""))
-    if match is None:
-        return None
-    value = parse_float(match.group(1))
-    return None if value is None else value * (1.5 if match.group(2).lower() == "pt" else 1.0)
+    length = quantity_of(declarations.get(name, ""))
+    return length.number * _PIXELS[length.unit] if length is not None and length.unit in _PIXELS else None
 
 
 def parse_transform(declarations: Declarations) -> tuple[float, int]:
     """The scale and rotation (0, 90, 180 or 270 degrees clockwise) of a CSS transform."""
-    text = next(
-        (declarations[name] for name in ("transform", "-webkit-transform", "-moz-transform") if name in declarations),
-        "",
-    )
-    scale = 1.0
-    degrees = 0.0
-    matrix = _MATRIX.search(text)
-    if matrix is not None:
-        a, b = (parse_float(number) for number in [*matrix.group(1).split(","), ""][:2])
-        if a is None or b is None:
-            return 1.0, 0
-        scale = math.hypot(a, b) or 1.0
-        degrees = math.degrees(math.atan2(b, a))
-    elif (rotate := _DEGREES.search(text)) is not None:
-        degrees = parse_float(rotate.group(1)) or 0.0
+    value = next((declarations[name] for name in _TRANSFORMS if name in declarations), "")
+    functions = {one.lower_name: quantities_in(one.arguments) for one in parts_of(value) if one.type == "function"}
+    scale, degrees = 1.0, 0.0
+    match functions:
+        case {"matrix": [across, down, *_]}:
+            scale = math.hypot(across.number, down.number) or 1.0
+            degrees = math.degrees(math.atan2(down.number, across.number))
+        case {"rotate": [angle]} if angle.unit == "deg":
+            degrees = angle.number
     return scale, round(degrees / 90) * 90 % 360
-
-
-@lru_cache(maxsize=256)
-def read_colour(text: str) -> int | None:
-    """The first colour in a CSS value such as "#c00" or "firebrick url(a.png)", as 0xRRGGBB; None if there is none."""
-    with suppress(*UNREADABLE):
-        return _first_colour(tinycss2.parse_component_value_list(text))
-    return None
-
-
-def _first_colour(tokens: Iterable[Node]) -> int | None:
-    for token in tokens:
-        colour = parse_color(token)
-        if isinstance(colour, Color) and colour.alpha and colour.space in _RGB_SPACES:
-            red, green, blue = (round(255 * min(max(part or 0, 0), 1)) for part in colour.to("srgb").coordinates)
-            return red << 16 | green << 8 | blue
-        if token.type == "function" and (inner := _first_colour(token.arguments)) is not None:  # as in a gradient
-            return inner
-    return None

@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Box, Cell, Given, Shape, Spans, Table
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.limits import check_table_size
-from agendaparse.readers.html.styles import background_of, read_colour
+from agendaparse.readers.css import read_colour, style_of, words_of
+from agendaparse.readers.html.styles import background_of
 from agendaparse.readers.invisible import WHITE
 
 if TYPE_CHECKING:
@@ -19,7 +19,7 @@ MAX_SPAN = 200
 
 BlocksOf = Callable[["HtmlElement"], list[Block]]
 
-_BORDER = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
+_LINE_STYLES = frozenset({"solid", "double", "dotted", "dashed"})
 _GIVEN: dict[str | None, Given] = {"start": "start", "continuation": "continuation"}  # marks of `readers.grids`
 _CELL_COUNT = "count(tr/*) + count(thead/tr/*) + count(tbody/tr/*) + count(tfoot/tr/*)"
 
@@ -119,9 +119,14 @@ def _span(cell: HtmlElement, name: str) -> int:
 
 def _is_ruled(element: HtmlElement) -> bool:
     """Whether its cells have borders. A converter's tables do not say, and are assumed to have them."""
-    if any(_BORDER.search(cell.get("style") or "") for cell in cells_in_order(element)):
+    if any(map(_has_border, cells_in_order(element))):
         return True
-    return element.get("border") != "0" and "border:none" not in (element.get("style") or "").replace(" ", "").lower()
+    return element.get("border") != "0" and "none" not in words_of(style_of(element).get("border", ""))
+
+
+def _has_border(cell: HtmlElement) -> bool:
+    borders = (value for name, value in style_of(cell).items() if "border" in name)  # also Word's `mso-border-alt`
+    return any(not _LINE_STYLES.isdisjoint(words_of(border)) for border in borders)
 
 
 def read_icon(svg: HtmlElement) -> Shape:

@@ -1,0 +1,83 @@
+"""What a click or an animation shows on a web page is read. A block that only its own markup hides is not."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+from agendaparse.readers import read
+
+WORDS = "<p>The tenant is Quigley.</p>"
+NONE = 'style="display:none"'
+
+
+def closed(rule: str, markup: str = f'<div class="part">{WORDS}</div>') -> str:
+    return f"<style>.part {{ {rule} }}</style>{markup}"
+
+
+PUBLISHED = [
+    closed("display: none"),
+    closed("visibility: hidden"),
+    closed("opacity: 0"),
+    closed("max-height: 0; overflow: hidden"),
+    closed("transform: scaleY(0)"),
+    closed("display: none", '<ul><li class="part">Quigley</li></ul>'),
+    closed("display: none", f'<site-block class="part">{WORDS}</site-block>'),
+    closed("display: none !important", '<p class="part" style="display:flex">Quigley</p>'),
+    f'<a href="#rents">Rents</a><div id="rents" {NONE}>{WORDS}</div>',
+    f'<button data-bs-target="#rents">Rents</button><div id="rents" aria-hidden="true">{WORDS}</div>',
+    f"""<p><b onclick="show('rents')">More</b> <span id="rents" {NONE}>Quigley</span></p>""",
+    f'<a aria-controls="fees rents">More</a><div id="rents" hidden>{WORDS}</div>',
+    f'<a href="#rents">Rents</a><div id="rents" style="position:absolute;left:-9999px">{WORDS}</div>',
+    f'<a href="#rents">Rents</a><div id="rents" style="visibility:hidden">{WORDS}</div>',
+    f'<div role="tabpanel" hidden>{WORDS}</div>',
+    f'<div hidden="until-found">{WORDS}</div>',
+    f'<div class="toggle_content" {NONE}>{WORDS}</div>',
+    f'<div id="accordion"><h3>Rents</h3><div {NONE}>{WORDS}</div></div>',
+    f'<h3 class="collapsible">Rents</h3><div {NONE}>{WORDS}</div>',
+    f'<div style="opacity:0;transform:translateY(2em)">{WORDS}</div>',
+    f'<div style="opacity:0" data-step="1">{WORDS}</div>',
+    f'<div style="visibility:hidden;animation-name:none">{WORDS}</div>',
+    f"<details><summary>Rents</summary>{WORDS}</details>",
+]
+HIDDEN = [
+    f"<div {NONE}>{WORDS}</div>",
+    f"<div hidden>{WORDS}</div>",
+    f'<div style="opacity:0">{WORDS}</div>',
+    f'<div style="visibility:hidden">{WORDS}</div>',
+    f'<div style="display:none;opacity:0" data-step="1">{WORDS}</div>',
+    f'<div style="height:0;overflow:hidden" data-step="1">{WORDS}</div>',
+    f'<h3>Rents</h3><div class="timetable" {NONE}>{WORDS}</div>',
+    f'<div class="accordion"><p>Rents</p><div {NONE}>{WORDS}</div></div>',
+    f'<div class="accordion"><h3>Rents</h3><p {NONE}>Quigley</p></div>',
+    f'<a href="https://example.org/rents">Rents</a><div id="rents" {NONE}>{WORDS}</div>',
+    closed("display: none", '<div role="tabpanel"><p>The tenant is <b class="part">Quigley</b>.</p></div>'),
+    closed("position: absolute; clip: rect(0 0 0 0)"),
+    closed("color: white"),
+]
+
+
+def page(markup: str) -> bytes:
+    return f"<html><body><p>One tenant has paid no rent.</p>{markup}</body></html>".encode()
+
+
+@pytest.mark.parametrize("markup", PUBLISHED + HIDDEN)
+def test_a_closed_block(markup):
+    pack = agendaparse.parse(page(markup))
+    assert ("Quigley" in pack.to_json()) == (markup in PUBLISHED)
+    assert any(one.code == "invisible-text-removed" for one in pack.diagnostics) == (markup in HIDDEN)
+
+
+@pytest.mark.parametrize(
+    ("control", "is_read"),
+    [
+        ("<h2><button>Moorings</button></h2>", True),
+        ('<button class="accordion">Moorings</button>', True),
+        ('<input type="checkbox"><label class="tab-label">Moorings</label>', True),
+        ("<button>Moorings</button>", False),
+        ('<button class="toggle">Moorings</button><hr>', False),
+    ],
+)
+def test_the_title_of_a_panel_is_read_and_another_button_is_not(control, is_read):
+    texts = [block.text for block in read(page(f'{control}<div class="panel">{WORDS}</div>')).items]
+    assert ("Moorings" in texts) == is_read
