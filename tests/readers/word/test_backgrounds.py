@@ -37,6 +37,10 @@ def box(fill: str, colour: str = "FFFFFF", style: str = "") -> str:
     return p(floating(shape(fill, name(colour), style=style), PLACE))
 
 
+def not_drawn(markup: str) -> str:
+    return markup.replace("<wp:docPr", '<wp:docPr hidden="1"')
+
+
 def old_box(attributes: str, colour: str = "FFFFFF", fill: str = "") -> str:
     return p(
         old_shape(PLACE, attributes, f"{fill}<v:textbox><w:txbxContent>{name(colour)}</w:txbxContent></v:textbox>")
@@ -80,6 +84,15 @@ HIDDEN = {
     "box in the system's white": file_of(box('<a:solidFill><a:sysClr val="window" lastClr="FFFFFF"/></a:solidFill>')),
     "line behind": file_of(p(floating(shape(outline="line"), PLACE, behind=1)) + name()),
     "no page colour to display": on_page("", "FFFFFF"),
+    "box that is not drawn": file_of(not_drawn(box(solid(NAVY)))),
+    "member of a group that is not drawn": file_of(
+        box(solid(NAVY)).replace("<wps:wsp>", '<wps:wsp><wps:cNvPr id="3" name="Box" hidden="1"/>')
+    ),
+    "old box that is not drawn": file_of(old_box('fillcolor="navy"').replace("z-index", "visibility:hidden;z-index")),
+    "shape behind that is not drawn": file_of(not_drawn(p(floating(shape(), PLACE, behind=1))) + name()),
+    "old frame behind": file_of(p(old_shape(PLACE, 'filled="f"', style="z-index:-1")) + name()),
+    "old logo in a header": file_of(name(), header=p(old_shape((0, 0, 60, 60), 'fillcolor="black"'))),
+    "navy on a box in the name of that colour": file_of(old_box('fillcolor="navy"', "000080")),
     "old box": file_of(old_box("")),
     "navy on an old navy box": file_of(old_box(f'fillcolor="#{NAVY} [1604]"', NAVY)),
     "old box of LibreOffice": file_of(old_box("", fill='<v:fill type="solid"/>')),

@@ -27,6 +27,10 @@ LABEL = p("Redacted")
 OLD_LABEL = f"<v:textbox><w:txbxContent>{LABEL}</w:txbxContent></v:textbox>"
 BOX = floating(shape(solid("FFFFFF"), p(WORDS)), (200, 0, 200, 38))
 SYSTEM_BLACK = '<a:solidFill><a:sysClr val="windowText" lastClr="000000"/></a:solidFill>'
+LIGHTER = '<a:lumMod val="{}"/><a:lumOff val="{}"/>'
+HSL = '<a:solidFill><a:hslClr hue="0" sat="0" lum="{}"/></a:solidFill>'
+STOP = '<a:gs pos="{}"><a:srgbClr val="{}"/></a:gs>'
+GRADIENT = f"<a:gradFill><a:gsLst>{STOP.format(0, '000000')}{STOP.format(100000, '{}')}</a:gsLst></a:gradFill>"
 OLD_BLACK = 'fillcolor="black"'
 ROOM = p("", '<w:spacing w:line="1200" w:lineRule="exact"/>')  # 60 points in Word, but one line in our layout
 
@@ -48,6 +52,21 @@ COVERED = {
     "bar with an empty text": over(floating(shape(text=p(" ")), NAME)),
     "bar in the system's black": over(floating(shape(SYSTEM_BLACK), NAME)),
     "bar in a named black": over(floating(shape('<a:solidFill><a:prstClr val="black"/></a:solidFill>'), NAME)),
+    "bar in a lighter black": over(floating(shape(solid("000000", LIGHTER.format(95000, 5000))), NAME)),
+    "bar in a darkened white": over(floating(shape(solid("FFFFFF", '<a:lumMod val="5%"/>')), NAME)),
+    "opaque bar": over(floating(shape(solid("000000", '<a:alpha val="100000"/>')), NAME)),
+    "bar in linear channels": over(floating(shape('<a:solidFill><a:scrgbClr r="0" g="0" b="0"/></a:solidFill>'), NAME)),
+    "bar without lightness": over(floating(shape(HSL.format(0)), NAME)),
+    "bar that shades from black to black": over(floating(shape(GRADIENT.format("000000")), NAME)),
+    "bar upside down": over(floating(shape(turn=180), NAME)),
+    "bar that is askew": over(floating(shape(turn=359), NAME)),
+    "bar on its side": over(floating(shape(turn=90), (79.5, -14.5, 13, 42))),
+    "bar from the left margin": over(floating(shape(), (137, 0, 42, 13), origin="leftMargin paragraph")),
+    "bar at the left": over(BAR.replace("<wp:posOffset>825500</wp:posOffset>", "<wp:align>left</wp:align>")),
+    "old bar in short digits": over(old_shape(NAME, 'fillcolor="#000"')),
+    "old opaque bar": over(old_shape(NAME, OLD_BLACK, '<v:fill opacity="65536f"/>')),
+    "old bar upside down": over(old_shape(NAME, OLD_BLACK, style="rotation:11796480fd")),
+    "old bar in pixels": over(old_shape(NAME, OLD_BLACK, style="WIDTH: 56px")),
     "rounded bar": over(floating(shape(outline="roundRect"), NAME)),
     "bar from the paragraph above": p(floating(shape(), NEXT_NAME)) + p(WORDS),
     "bar from the paragraph below": p(WORDS) + p(floating(shape(), (65, -13, 42, 13))),
@@ -68,6 +87,15 @@ COVERED = {
 SEEN = {
     "frame": over(floating(shape(NO_FILL), NAME)),
     "tint": over(floating(shape(solid("000000", '<a:alpha val="40000"/>')), NAME)),
+    "grey bar": over(floating(shape(solid("000000", LIGHTER.format(50000, 50000))), NAME)),
+    "bar with much lightness": over(floating(shape(HSL.format(80000)), NAME)),
+    "bar in a tint of black": over(floating(shape(solid("000000", '<a:tint val="20000"/>')), NAME)),
+    "bar that shades to white": over(floating(shape(GRADIENT.format("FFFFFF")), NAME)),
+    "slanting bar": over(floating(shape(turn=30), NAME)),
+    "bar that is not drawn": over(BAR.replace("<wp:docPr", '<wp:docPr hidden="1"')),
+    "old bar that is not drawn": over(old_shape(NAME, OLD_BLACK, style="visibility:hidden")),
+    "old bar at the top of the page": over(old_shape(NAME, OLD_BLACK, style="mso-position-vertical-relative:page")),
+    "old bar that is centred": over(old_shape(NAME, OLD_BLACK, style="mso-position-vertical:center")),
     "shape behind": over(floating(shape(), NAME, behind=1)),
     "shape that text wraps around": over(floating(shape(), NAME, wrap="TopAndBottom")),
     "line": over(floating(shape(outline="line"), NAME)),

@@ -8,19 +8,17 @@ from typing import TYPE_CHECKING
 
 from agendaparse.readers.invisible import UNKNOWN, WHITE
 from agendaparse.readers.word.fills import fill_of
-from agendaparse.readers.word.markup import MC, ON, W, attribute_of, child_value, is_on, parse_number, vml_style
+from agendaparse.readers.word.markup import MC, W, attribute_of, child_value, is_on
 from agendaparse.readers.word.package import Package
+from agendaparse.readers.word.shapes import VML_SHAPES, floating, is_hidden
 from agendaparse.readers.word.styles import Styles, backdrop_of, colour
 from agendaparse.readers.word.table_styles import style_shadings
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-MAX_LOGO_EMU = 2_700_000  # 75 mm; a smaller picture in a header is not behind the body
+MAX_LOGO_PT = 212.0  # 75 mm; a smaller picture in a header is not behind the body
 
-_VML_SHAPES = ("{*}shape", "{*}rect", "{*}roundrect", "{*}oval", "{*}group")
-_VML_STROKES = ("#_x0000_t32", "#_x0000_t136")  # a line, and the letters of a watermark
-_LINES = ("line", "straightConnector1")
 _PICTURES = ("{*}pic", "{*}chart", "{*}relIds")  # the last is SmartArt
 
 
@@ -48,7 +46,7 @@ class Backgrounds:
 
     def _fill(self, holder: Element) -> int | None:
         if holder.tag == f"{W}txbxContent":
-            shape = next(holder.iterancestors("{*}wsp", *_VML_SHAPES), None)
+            shape = next(holder.iterancestors("{*}wsp", *VML_SHAPES), None)
             fill = UNKNOWN if shape is None else fill_of(shape, self._styles.theme_colours)
             return UNKNOWN if fill is None and not self._is_blank else fill  # a clear box may lie on anything
         own = holder.iterchildren(f"{W}tcPr", f"{W}tblPrEx", f"{W}tblPr")
@@ -88,23 +86,25 @@ class Backgrounds:
         return (part for part in parts if part is not None)
 
     def _paints_nothing(self, element: Element) -> bool:
-        fills = (fill_of(shape, self._styles.theme_colours) for shape in element.iter("{*}wsp", *_VML_SHAPES))
+        fills = (fill_of(shape, self._styles.theme_colours) for shape in element.iter("{*}wsp", *VML_SHAPES))
         return next(element.iter(*_PICTURES), None) is None and all(fill in (None, WHITE) for fill in fills)
 
     def _has_shape_behind(self, root: Element, *, is_header: bool = False) -> bool:
         """Whether a part has a shape that text can lie on. All of a header is behind the body."""
-        min_size = MAX_LOGO_EMU if is_header else 0
-        for anchor in root.iterfind(".//{*}anchor[{*}wrapNone]"):
-            sides = (parse_number(side, min_size) or 0 for side in anchor.xpath("*[local-name() = 'extent']/@*"))
-            is_behind = is_header or anchor.get("behindDoc") in ON
-            if is_behind and max(sides, default=0) >= min_size and not self._is_outline(anchor):
-                return True
-        pictures = (one for one in root.iter(f"{W}pict") if one.getparent().tag != f"{MC}Fallback")  # a copy
-        shapes = (shape for picture in pictures for shape in picture.iterchildren(*_VML_SHAPES))
-        styles = (vml_style(shape) for shape in shapes if shape.get("type") not in _VML_STROKES)
-        depths = (parse_number(style.get("z-index")) or 0 for style in styles if style.get("position") == "absolute")
-        return any(is_header or depth <= 0 for depth in depths)
+        drawings = (one for one in root.iter(f"{W}drawing", f"{W}pict") if not _is_copy(one) and not is_hidden(one))
+        return any(self._is_under_text(drawing, is_header=is_header) for drawing in drawings)
 
-    def _is_outline(self, anchor: Element) -> bool:
-        outlines = [outline.get("prst") for outline in anchor.iter("{*}prstGeom")]
-        return len(outlines) == 1 and (outlines[0] in _LINES or self._paints_nothing(anchor))
+    def _is_under_text(self, drawing: Element, *, is_header: bool) -> bool:
+        """Whether a drawing floats behind text, and is no line, logo or empty frame. One of unknown size may be."""
+        found = floating(drawing)
+        if found is None or found.outline == "stroke" or not (found.is_behind or is_header):
+            return False
+        size = max(found.width, found.height)
+        is_logo = is_header and size < MAX_LOGO_PT
+        is_frame = found.shape is not None and self._paints_nothing(found.shape)
+        return size == 0 or not (is_logo or is_frame)
+
+
+def _is_copy(drawing: Element) -> bool:
+    """Whether a drawing repeats another, for old versions of Word."""
+    return bool(drawing.getparent().tag == f"{MC}Fallback")

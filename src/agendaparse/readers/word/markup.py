@@ -50,12 +50,6 @@ def parse_number(text: str | None, limit: int = 100_000) -> int | None:
         return None
 
 
-def vml_style(shape: Element) -> dict[str, str]:
-    """The properties in the `style` attribute of an old shape."""
-    pairs = (pair.partition(":") for pair in shape.get("style", "").split(";"))
-    return {name.strip(): value.strip() for name, _, value in pairs}
-
-
 def children_of(element: Element) -> Iterator[Element]:
     """Yield the children of an element, looking through content controls, custom XML and alternate content."""
     for child in element:

@@ -9,12 +9,12 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.readers.icon_pixels import Outline
-from agendaparse.readers.word.drawings import takes_room
 from agendaparse.readers.word.embedded import DIAGRAM, from_diagram
 from agendaparse.readers.word.icons import Icon, icon_of, read_picture
 from agendaparse.readers.word.markup import MC, R, W, attribute_of, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import Numbering
 from agendaparse.readers.word.package import Package
+from agendaparse.readers.word.shapes import VML_SHAPES, is_hidden, takes_room
 from agendaparse.readers.word.styles import RunFormat, Styles
 from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 
@@ -27,6 +27,7 @@ PAGE = "\f"
 ICON = "\ufffc"  # the placeholder for a drawing
 MAX_FIELD_DEPTH = 40
 
+_GROUP_MEMBERS = ("}wsp", "}grpSp", *VML_SHAPES)
 _BOX = f"{W}txbxContent"
 _NOTE_REFERENCES = {f"{W}footnoteReference": "footnote", f"{W}endnoteReference": "endnote"}
 _NOTE_NUMBERS = (f"{W}footnoteRef", f"{W}endnoteRef")  # at the start of the note itself
@@ -164,7 +165,10 @@ class RunReader:
 
     def _read_drawing(self, drawing: Element, run_format: RunFormat, struck: bool) -> Iterator[FormattedText]:
         """Record the text boxes of a drawing, or yield it as an icon if it has none."""
-        boxes = [] if struck or run_format.hidden else [*_text_boxes(drawing), *self._diagrams(drawing)]
+        if is_hidden(drawing):
+            self._leave_out(drawing)
+            return
+        boxes = [] if struck or run_format.hidden else [*self._text_boxes(drawing), *self._diagrams(drawing)]
         self._report_objects(drawing)
         self.boxes += boxes
         icon = None if boxes or struck else icon_of(drawing, self._picture)
@@ -172,6 +176,22 @@ class RunReader:
             self.drawings.append(drawing)
         if icon is not None:
             yield FormattedText(ICON, run_format, icon=icon)
+
+    def _text_boxes(self, element: Element) -> Iterator[Element]:
+        """Yield the text boxes of a drawing, without nested ones and the fallback copies for old readers."""
+        for child in element.iterchildren("*"):
+            if child.tag == _BOX:
+                yield child
+            elif child.tag == f"{MC}AlternateContent":
+                found = [box for choice in child.findall(f"{MC}Choice") for box in self._text_boxes(choice)]
+                yield from found or [box for old in child.findall(f"{MC}Fallback") for box in self._text_boxes(old)]
+            elif child.tag.endswith(_GROUP_MEMBERS) and is_hidden(child):
+                self._leave_out(child)
+            else:
+                yield from self._text_boxes(child)
+
+    def _leave_out(self, shape: Element) -> None:
+        self.package.budget.invisible += ("".join(line.itertext(f"{W}t")) for line in shape.iter(f"{W}p"))
 
     def _picture(self, relation: str | None) -> tuple[int | None, Outline]:
         if (name := self._target(relation)) not in self._pictures:
@@ -263,18 +283,6 @@ def _symbol(element: Element, run_format: RunFormat) -> tuple[str, RunFormat]:
         return decode_symbol(code, font), run_format
     private = 0xF020 <= code <= 0xF0FF
     return chr(code & 0xFF if private else min(code, 0xFFFF)), run_format
-
-
-def _text_boxes(element: Element) -> Iterator[Element]:
-    """Yield the text boxes of a drawing, without nested ones and the fallback copies for old readers."""
-    for child in element:
-        if child.tag == _BOX:
-            yield child
-        elif child.tag == f"{MC}AlternateContent":
-            found = [box for choice in child.findall(f"{MC}Choice") for box in _text_boxes(choice)]
-            yield from found or [box for other in child.findall(f"{MC}Fallback") for box in _text_boxes(other)]
-        elif isinstance(child.tag, str):
-            yield from _text_boxes(child)
 
 
 def _form_value(form: Element) -> str:

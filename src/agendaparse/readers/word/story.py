@@ -11,11 +11,12 @@ from agendaparse.errors import TooLargeError
 from agendaparse.readers.invisible import MAX_SPECK_PT, UNKNOWN, blends_in
 from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.covers import covered_tags
-from agendaparse.readers.word.drawings import cover_of, takes_room
+from agendaparse.readers.word.drawings import cover_of
 from agendaparse.readers.word.lines import PageStrip, moved_down, set_paragraph, top_of
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
+from agendaparse.readers.word.shapes import takes_room
 from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting
 from agendaparse.readers.word.tables import TableOutline, TableSetter, only_cell, outline_of
 from agendaparse.runtime.deadline import checkpoint
@@ -283,8 +284,13 @@ def _without_bars(spans: list[FormattedText], covers: Sequence[Box]) -> list[For
     """Drop the icons that are bars over a paragraph with words. In the line they would push those words aside."""
     if not any(span.text.strip() for span in spans if not span.icon):
         return spans
-    bars = {(round(box.width), round(box.height)) for box in covers}
-    return [span for span in spans if not span.icon or (round(span.icon.width), round(span.icon.height)) not in bars]
+    bars = {_sides(box.width, box.height) for box in covers}
+    return [span for span in spans if not span.icon or _sides(span.icon.width, span.icon.height) not in bars]
+
+
+def _sides(width: float, height: float) -> frozenset[int]:
+    """The size of a rectangle, whichever way up it is."""
+    return frozenset((round(width), round(height)))
 
 
 def _runs_on(paragraph: Element, spans: Sequence[FormattedText]) -> bool:
