@@ -26,6 +26,11 @@ def is_black(colour: int) -> bool:
     return max(colour >> 16, colour >> 8 & 0xFF, colour & 0xFF) <= MAX_BLACK_CHANNEL
 
 
+def has_hue(colour: int) -> bool:
+    """Whether a colour is neither black, grey nor white."""
+    return colour % 0x010101 != 0 and not is_black(colour)
+
+
 @lru_cache(maxsize=1024)
 def is_same_colour(colour: int, other: int) -> bool:
     """Whether text in one colour cannot be read on the other."""
@@ -40,8 +45,7 @@ def blends_in(text: str, colour: int, fill: int) -> bool:
 
 def names_its_fill(text: str, fill: int) -> bool:
     """Whether text in the colour of its fill only says what that colour shows, as in many a status cell."""
-    is_grey = fill % 0x010101 == 0 or is_black(fill)
-    return not is_grey and (len(text.strip()) <= MAX_GRADE_CHARS or is_status(text.strip()))
+    return has_hue(fill) and (len(text.strip()) <= MAX_GRADE_CHARS or is_status(text.strip()))
 
 
 def remove_from_titles(document: Document, invisible: Iterable[str], visible: Iterable[str]) -> None:

@@ -161,7 +161,7 @@ def test_white_letters_with_a_dark_outline_show_their_transparent_copy_on_a_blan
 def test_text_on_top_of_a_map_is_judged_by_its_own_pixels():
     page = page_of(PAGE_PICTURE + LINE, picture=SCAN)
     (suspect,) = find_suspects(page.runs, [1], [Paint("drawing", page.runs[0].box, 0, handle=1)], page)
-    assert not suspect.copies
+    assert not suspect.stand_ins
 
 
 @pytest.mark.parametrize(

@@ -99,8 +99,10 @@ def strips_of(page: Page, traits: SourceTraits) -> Iterator[MarginStrip]:
 
 
 def _is_tagged(page: Page) -> bool:
-    marked = sum([len(run.text) for run in page.runs if run.mcid is not None])
-    return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in page.runs])
+    """Whether most of a page's text is marked content. Covered words count, so that a cover changes no other word."""
+    runs = page.runs + page.invisible
+    marked = sum([len(run.text) for run in runs if run.mcid is not None])
+    return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in runs])
 
 
 def _upright_runs(page: Page, traits: SourceTraits) -> list[Run]:

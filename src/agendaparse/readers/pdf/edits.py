@@ -14,7 +14,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
-from agendaparse.readers.invisible import is_black
+from agendaparse.readers.invisible import has_hue, is_black
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.textpage import TextPage, clean
@@ -61,7 +61,7 @@ def apply_edits(
 
 def _is_grey(colour: int | None) -> bool:
     """Whether a line has the colour of a map's, whose ends under a label are no marks of an editor."""
-    return colour is not None and not is_black(colour) and colour % 0x010101 == 0
+    return colour is not None and not is_black(colour) and not has_hue(colour)
 
 
 def _carets_by_run(insertions: Sequence[Insertion], runs: Sequence[Run]) -> dict[int, list[Insertion]]:

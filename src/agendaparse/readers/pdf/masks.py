@@ -2,18 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 
 from PIL import Image, ImageChops, ImageFilter
 
 from agendaparse.document import Box
 from agendaparse.readers.invisible import MAX_BLACK_CHANNEL, SAME_COLOUR
+from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.rendering import Raster
 
 MIN_LEGIBLE_SHARE = 0.5  # of the pixels of letters, between the strokes of a pen
 LETTER_RADIUS_PX = 5
 
 _ONE_BLACK = bytes(max(value, MAX_BLACK_CHANNEL) for value in range(256))
+
+
+@contextmanager
+def switched_off(objects: Collection[int]) -> Iterator[None]:
+    """Leave some page objects out of what is rendered meanwhile. The handle 0, of an annotation, is ignored."""
+    try:
+        for address in filter(None, objects):
+            bindings.set_active(address, False)
+        yield
+    finally:
+        for address in filter(None, objects):
+            bindings.set_active(address, True)
+
+
+class Rendering:
+    """A rendered region as a picture, in which all dark colours are one black.
+
+    Attributes:
+        raster: Its place and scale.
+        picture: Its pixels in RGB.
+    """
+
+    def __init__(self, raster: Raster) -> None:
+        """Convert a raster that has pixels."""
+        self.raster = raster
+        pixels = raster.pixels.translate(_ONE_BLACK)
+        self.picture = Image.frombytes("RGB", (raster.width, raster.height), pixels, "raw", "BGRX")
 
 
 class Mask:
@@ -25,21 +54,21 @@ class Mask:
         self._pixels = pixels
 
     @classmethod
-    def of_difference(cls, shown: Raster, other: Raster) -> Mask:
+    def of_difference(cls, shown: Rendering, other: Rendering) -> Mask:
         """Where two renderings of a region differ to the eye."""
-        return cls(shown, _difference(_picture(shown), _picture(other), SAME_COLOUR))
+        return cls(shown.raster, _difference(shown.picture, other.picture, SAME_COLOUR))
 
     @classmethod
-    def of_strokes(cls, shown: Raster, is_sideways: bool, contrast: int, blur: float = 0.0) -> Mask:
+    def of_strokes(cls, shown: Rendering, is_sideways: bool, contrast: int, blur: float = 0.0) -> Mask:
         """Where the colour changes between two pixels along a line. A picture shows no word where it is flat."""
-        picture = _picture(shown).filter(ImageFilter.GaussianBlur(blur))
+        picture = shown.picture.filter(ImageFilter.GaussianBlur(blur)) if blur else shown.picture
         shifted = ImageChops.offset(picture, 0, 1) if is_sideways else ImageChops.offset(picture, 1, 0)
-        return cls(shown, _difference(picture, shifted, contrast))
+        return cls(shown.raster, _difference(picture, shifted, contrast))
 
     @classmethod
-    def of_black(cls, shown: Raster) -> Mask:
+    def of_black(cls, shown: Rendering) -> Mask:
         """Where a rendering is black."""
-        return cls(shown, _picture(shown).convert("L").point(lambda grey: 255 * (grey <= MAX_BLACK_CHANNEL)))
+        return cls(shown.raster, shown.picture.convert("L").point(lambda grey: 255 * (grey <= MAX_BLACK_CHANNEL)))
 
     def __and__(self, other: Mask) -> Mask:
         """The pixels that are in both."""
@@ -85,10 +114,6 @@ class Mask:
         left, top = max(left, 0), max(top, 0)
         right, bottom = min(right, self._pixels.width), min(bottom, self._pixels.height)
         return left, top, self._pixels.crop((left, top, right, bottom)) if left < right and top < bottom else None
-
-
-def _picture(raster: Raster) -> Image.Image:
-    return Image.frombytes("RGB", (raster.width, raster.height), raster.pixels.translate(_ONE_BLACK), "raw", "BGRX")
 
 
 def _difference(picture: Image.Image, other: Image.Image, contrast: int) -> Image.Image:

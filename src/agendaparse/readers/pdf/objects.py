@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
-from math import hypot
+from math import hypot, isclose
 
 import pypdfium2.raw as c
 
@@ -20,6 +20,7 @@ MAX_CORNERS = 6  # a rectangle may repeat its first point
 MAX_RULE_THICKNESS_PT = 2.6  # a thicker bar is an area
 MAX_SLANT_PT = 0.6  # between the ends of a horizontal or vertical line
 MAX_ICON_SIZE_PT = 60.0  # larger drawings keep no corner points
+SAME_SIZE_SHARE = 0.001  # by which rounding makes the sides of two copies differ
 
 Point = tuple[float, float]
 
@@ -65,6 +66,15 @@ class ObjectReader:
         """The bounding box on the page."""
         bindings.get_bounds(handle, *self._rect_addresses)
         return box_of(container, self._rect)
+
+    def have_same_size(self, handle: int, other: int) -> bool:
+        """Whether two objects of one container are equally wide and equally high."""
+        sizes = []
+        for one in (handle, other):
+            bindings.get_bounds(one, *self._rect_addresses)
+            left, bottom, right, top = self._rect
+            sizes.append((right - left, top - bottom))
+        return all(isclose(side, same, rel_tol=SAME_SIZE_SHARE) for side, same in zip(*sizes, strict=True))
 
     def font_size(self, handle: int) -> float:
         """The font size of a text object, before its matrix is applied."""

@@ -10,8 +10,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
-from agendaparse.readers.pdf.masks import Mask
-from agendaparse.readers.pdf.rendering import Raster
+from agendaparse.readers.pdf.masks import Mask, Rendering
 from agendaparse.readers.pdf.suspects import SIDEWAYS, length_along, middle_of
 
 SAMPLE_RUNS = 80
@@ -37,7 +36,7 @@ class Scan:
         is_sideways: Whether most of that text runs up or down.
     """
 
-    def __init__(self, shown: Raster, layer: Sequence[Run]) -> None:
+    def __init__(self, shown: Rendering, layer: Sequence[Run]) -> None:
         """The rendering must include the `surroundings` of each run."""
         self._shown = shown
         self._layer = layer

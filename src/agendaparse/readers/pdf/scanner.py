@@ -50,7 +50,7 @@ from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 from agendaparse.readers.pdf.superscripts import split_superscripts
 from agendaparse.readers.pdf.suspects import Paint, find_suspects
-from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
+from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 
 BLOCKS = "█■ "  # which may be typed over words to hide them
@@ -60,7 +60,8 @@ MAX_ICON_POINTS = 100_000  # on one page; only the arrows of a table need their 
 # Some producers make text bold by drawing it again: more than SAME_PT and less than MAX_COPY_OFFSET ems away.
 SAME_PT = 0.01
 MAX_COPY_OFFSET = 0.15
-COPIES = 4  # text objects that may be drawn before their copies
+MAX_SHADOW_OFFSET = 1.5  # ems between text and its shadow
+COPIES = 5  # text objects that may be drawn before their copies
 
 DrawnText = tuple[Part, bool]
 """Text as it is drawn, and whether it may have gaps to split at."""
@@ -200,7 +201,7 @@ class PageScanner:
                 continue
             raw, start = page.characters.text_of(handle)
             if not raw:  # PDFium lists no characters for a copy of a word, or for a space on its own
-                self._note_copy(page, handle, self._objects.matrix(handle, container), recent)
+                self._note_copy(page, handle, container, recent)
                 after_space = True
             elif not raw.isspace():
                 if after_space:
@@ -319,14 +320,18 @@ class PageScanner:
         return self._appearances[state]
 
     def _note_copy(
-        self, page: OpenPage, copy: int, matrix: Matrix, recent: Iterable[tuple[int, Matrix, list[DrawnText]]]
+        self, page: OpenPage, copy: int, container: Matrix, recent: Iterable[tuple[int, Matrix, list[DrawnText]]]
     ) -> None:
-        """Note the recent text that is drawn again in its place, or make it bold if the copy is just beside it."""
+        """Note the recent text that is drawn again at about its place. A copy just beside it makes it bold."""
+        matrix = self._objects.matrix(copy, container)
         for original, place, texts in recent:
-            offset = abs(matrix[4] - place[4]) + abs(matrix[5] - place[5])
-            if offset <= SAME_PT:
-                page.characters.originals[copy] = original
-            elif texts and offset < MAX_COPY_OFFSET * texts[0][0][0].style.size:
+            right, down = matrix[4] - place[4], matrix[5] - place[5]
+            offset = abs(right) + abs(down)
+            size = texts[0][0][0].style.size if texts else 0.0
+            is_near = offset < MAX_SHADOW_OFFSET * size
+            if offset <= SAME_PT or (is_near and self._objects.have_same_size(copy, original)):
+                page.characters.copies.setdefault(original, []).append(Copy(copy, right, down))
+            if SAME_PT < offset < MAX_COPY_OFFSET * size:
                 for (run, _, _), _ in texts:
                     run.style = self._intern(run.style._replace(bold=True))
 

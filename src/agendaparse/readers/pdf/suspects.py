@@ -18,8 +18,6 @@ MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, a
 MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
 MAX_COMPARISONS = 500_000  # of paint with text on one page
 
-_COPYING = ("drawing", "picture")
-
 
 class Paint(NamedTuple):
     """Something that is drawn and is large enough to hide text.
@@ -37,21 +35,28 @@ class Paint(NamedTuple):
     colour: int | None = None
     handle: int = 0
 
+    @property
+    def can_show_letters(self) -> bool:
+        """Whether it may be a picture or the outlines of some words."""
+        return self.kind in ("drawing", "picture")
+
 
 class Suspect(NamedTuple):
     """A run that may be invisible.
 
     Attributes:
         position: Its index among the runs.
-        covers: What is over it.
-        copies: The pictures and drawings that may show its words in its stead, as a scan does for its text layer.
+        paints: All that is drawn at its place.
+        covers: Those of them that are over it.
+        stand_ins: The pictures and drawings whose strokes count as its own, as a scan's do for its text layer.
         is_layer: Whether it may be the text of a scan, whose words need not line up with its own.
         is_overprinted: Whether another suspect is printed on its cover.
     """
 
     position: int
+    paints: list[Paint]
     covers: list[Paint]
-    copies: frozenset[int]
+    stand_ins: frozenset[int]
     is_layer: bool
     is_overprinted: bool = False
 
@@ -80,31 +85,61 @@ def find_suspects(
 def _suspects(
     runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
 ) -> Iterator[Suspect]:
+    """Ask the three rules below about each run that has paint at its place, or is not black."""
     is_map = sum([paint.kind == "scribble" for paint in paints]) > MAX_SCRIBBLES
     boxes = [(at, paint.box) for at, paint in enumerate(paints) if not (is_map and paint.kind == "scribble")]
     crossing = group_pairs(_crossings(runs, boxes))
     is_scan = bool(crossing) and (page.mostly_images or 2 * sum([run.hidden for run in runs]) > len(runs))
     for index in sorted({index for index, run in enumerate(runs) if run.style.colour}.union(crossing)):
         run = runs[index]
-        order = crossing.get(index, [])
-        place = drawn = paints_before[index]
-        if not (run.hidden or (order and order[-1] >= drawn) or _may_blend(run, map(paints.__getitem__, order[::-1]))):
-            continue
-        pictures = [at for at in order if paints[at].kind == "picture"]
-        if run.hidden and pictures:  # a text layer is seen in its scan, whichever of them is drawn first
-            place = pictures[0] + 1
-        over = [paints[at] for at in order if at >= place]
-        if run.hidden and not (is_scan and (over or pictures)):
-            continue
-        if not (run.hidden or over or any(map(is_letter, run.text))):
-            continue
-        is_layer = run.hidden or any(_is_picture_of_page(paint, page) for paint in over)
-        if run.hidden and place <= drawn:  # a small picture after both the scan and its layer was pasted on
-            order = [at for at in order if at < drawn or _is_picture_of_page(paints[at], page)]
-        # Text with effects is printed as a picture or as outlines, with a transparent copy for searching.
-        may_be_copied = is_layer or (is_scan and over) or run.style.colour == WHITE
-        copies = frozenset(paints[at].handle for at in order if may_be_copied and paints[at].kind in _COPYING)
-        yield Suspect(index, over, copies, is_layer)
+        under = [paints[at] for at in crossing.get(index, ()) if at < paints_before[index]]
+        over = [paints[at] for at in crossing.get(index, ()) if at >= paints_before[index]]
+        if run.hidden:
+            if is_scan and (over or any(paint.kind == "picture" for paint in under)):
+                yield _word_of_scan(index, under, over, page)
+        elif over:
+            yield _painted_over(index, run, under, over, page, is_scan=is_scan)
+        elif _may_blend(run, reversed(under)) and any(map(is_letter, run.text)):
+            yield _in_colour_of_background(index, run, under)
+
+
+def _word_of_scan(index: int, under: list[Paint], over: list[Paint], page: Page) -> Suspect:
+    """A word of a hidden text layer is seen in its scan, which is the first picture at its place.
+
+    Example: a name under a box that was drawn on a scan, whether before or after its layer.
+    """
+    paints = under + over
+    scan = next((at for at, paint in enumerate(paints) if paint.kind == "picture"), None)
+    covers = over if scan is None else paints[scan + 1 :]
+    if scan is not None and scan >= len(under):  # a scanner may draw its layer first, and then many patches
+        return Suspect(index, paints, covers, _drawn_in(paints), is_layer=True)
+    not_pasted_on = [paint for paint in over if _is_picture_of_page(paint, page)]
+    return Suspect(index, paints, covers, _drawn_in(under + not_pasted_on), is_layer=True)
+
+
+def _painted_over(index: int, run: Run, under: list[Paint], over: list[Paint], page: Page, *, is_scan: bool) -> Suspect:
+    """Typed text may be hidden by anything that is drawn after it.
+
+    Example: a name under a black box. Some scanners put ordinary text under their picture, which then stands in for it.
+    """
+    paints = under + over
+    is_layer = any(_is_picture_of_page(paint, page) for paint in over)
+    has_stand_ins = is_layer or is_scan or run.style.colour == WHITE
+    return Suspect(index, paints, over, _drawn_in(paints if has_stand_ins else ()), is_layer)
+
+
+def _in_colour_of_background(index: int, run: Run, under: list[Paint]) -> Suspect:
+    """Typed text may be lost in what is drawn before it.
+
+    Example: black on black. Text with effects is printed as a picture or as outlines, which stand in for a transparent
+    copy that is there for searching. Transparent text counts as white.
+    """
+    return Suspect(index, under, [], _drawn_in(under if run.style.colour == WHITE else ()), is_layer=False)
+
+
+def _drawn_in(paints: Iterable[Paint]) -> frozenset[int]:
+    """The page objects of those paints that can have letters in them."""
+    return frozenset(paint.handle for paint in paints if paint.can_show_letters)
 
 
 def is_letter(character: str) -> bool:

@@ -10,7 +10,7 @@ import re
 from bisect import bisect_left
 from functools import cached_property
 from itertools import compress, groupby, repeat
-from typing import Self
+from typing import NamedTuple, Self
 
 import pypdfium2.raw as c
 
@@ -36,6 +36,19 @@ _LEFT, _BOTTOM, _RIGHT, _TOP = map(bindings.pointer, _DOUBLE_ADDRESSES)
 _FIRST_FLOAT = bindings.pointer(_FLOAT_ADDRESSES[0])
 
 
+class Copy(NamedTuple):
+    """A text object that repeats a recent one at nearly its place, as on its shadow. PDFium omits its characters.
+
+    Attributes:
+        handle: The page object.
+        right: How far it is from the original, in points, as is `down`.
+    """
+
+    handle: int
+    right: float
+    down: float
+
+
 class TextPage:
     """The characters of one open page; a context manager that closes what it opened.
 
@@ -44,7 +57,7 @@ class TextPage:
         chars: All characters, each at its PDFium index.
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
-        originals: For each text object that PDFium omits as a copy, the one in whose place it is drawn.
+        copies: The copies of each text object that has any.
     """
 
     def __init__(self, page: c.FPDF_PAGE) -> None:
@@ -52,7 +65,7 @@ class TextPage:
         self._handle = c.FPDFText_LoadPage(page)
         self.address = bindings.pointer(bindings.address_of(self._handle))
         self.after_space: set[int] = set()
-        self.originals: dict[int, int] = {}
+        self.copies: dict[int, list[Copy]] = {}
         count = c.FPDFText_CountChars(self._handle) if self._handle else 0
         self.chars = self._characters(count) if count > 0 else ""
 
@@ -67,6 +80,11 @@ class TextPage:
     def text_of(self, address: int) -> tuple[str, int]:
         """The characters of the text object at `address`, with any space after it, and the index of the first."""
         return self._texts.get(address, ("", 0))
+
+    @property
+    def objects(self) -> set[int]:
+        """The addresses of the text objects that have characters, and of their copies."""
+        return {*self._texts, *(copy.handle for copies in self.copies.values() for copy in copies)}
 
     def box(self, index: int) -> Rect | None:
         """The box around the ink of a character."""

@@ -1,7 +1,8 @@
 """Test which words a reader sees: those whose pixels change if the page is rendered without them.
 
-This one test holds for any cover and any background, whatever its shape, colour and opacity. Only the region around the
-`suspects` is rendered, so most pages never are.
+This one test holds for any cover and any background, whatever its shape, colour and opacity. A word that fails it is
+still seen if the finished page has its `likeness` at its place. Only the region around the `suspects` is rendered, so
+most pages never are.
 """
 
 from __future__ import annotations
@@ -9,19 +10,20 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from itertools import groupby
 
 from agendaparse.document import Box, Run
 from agendaparse.readers.invisible import SAME_COLOUR
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
-from agendaparse.readers.pdf.masks import Mask
+from agendaparse.readers.pdf.likeness import Likeness
+from agendaparse.readers.pdf.masks import Mask, Rendering, switched_off
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.scan_text import MIN_BLANK, Scan, surroundings
 from agendaparse.readers.pdf.suspects import SIDEWAYS, Suspect, along, is_letter, length_along, middle_of
-from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
+from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.utils.grouping import group_pairs
 
 MIN_COVERED_LETTERS = 4  # fewer in a long word are under the stroke of a stamp, and the word can be read
@@ -31,6 +33,9 @@ Stretches = tuple[list[Part], list[Part]]
 
 Render = Callable[..., Raster]
 """Takes a region, and whether to draw `annotations`."""
+
+_RenderWithout = Callable[..., Rendering]
+"""Takes the page objects to leave out, and whether to draw `annotations`."""
 
 _Suspected = tuple[Suspect, Part]
 
@@ -49,64 +54,103 @@ def split_by_visibility(
         to_page: Transformation from user space to the page as it is read.
     """
     layer = [run for suspect, (run, _, _) in suspects if suspect.is_layer]
-    region = Box.around([*(run.box for _, (run, _, _) in suspects), *map(surroundings, layer)])
-    shown = render(region, annotations=True)
-    if not shown.pixels:
+    region = Box.around([*(_with_margin(run) for _, (run, _, _) in suspects), *map(surroundings, layer)])
+    raster = render(region, annotations=True)
+    if not raster.pixels:
         return
+    shown = Rendering(raster)
+    render_without = partial(_render_without, render, region)
     scan = Scan(shown, layer)
     suspects = _with_photographs_as_covers(suspects, scan)
-    groups = group_pairs(((bool(one.copies), one.is_overprinted), (one, part)) for one, part in suspects)
-    for (is_copied, is_overprinted), group in groups.items():
+    likeness = cache(partial(_likeness, suspects, render_without, characters))
+    groups = group_pairs(((bool(one.stand_ins), one.is_overprinted), (one, part)) for one, part in suspects)
+    for (has_stand_ins, is_overprinted), group in groups.items():
         removed = group if is_overprinted else suspects  # the text on a cover must not pass for that under it
-        texts = {bindings.character_owner(characters.address, start) for _, (_, _, start) in removed}
-        texts |= {copy for copy, original in characters.originals.items() if original in texts}
-        seen = _seen_pixels([suspect for suspect, _ in group], texts, shown, render)
-        if is_copied:
+        seen = _seen_pixels([one for one, _ in group], _text_objects(removed, characters), shown, render_without)
+        if has_stand_ins:
             seen &= Mask.of_strokes(shown, scan.is_sideways, SAME_COLOUR)
         for suspect, part in group:
-            if is_copied and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
+            if has_stand_ins and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
                 continue
             boxes = dict(_character_boxes(part, characters, to_page))
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
+            for copy in characters.copies.get(_text_object(part, characters), ()):
+                unseen &= _unseen_characters(suspect, *_moved(part, boxes, copy), seen, scan)
+            if _lost_characters(suspect, part, boxes, unseen) and _may_be_redrawn(suspect, part[0]):
+                unseen -= likeness().redrawn({offset: box for offset, box in boxes.items() if offset in unseen})
             if lost := _lost_characters(suspect, part, boxes, unseen):
                 yield suspect.position, _split(part, boxes, lost)
 
 
+def _with_margin(run: Run) -> Box:
+    """The place of a run, and of any copy that overlaps it."""
+    x0, top, x1, bottom = run.box
+    return Box(x0 - run.style.size, top - run.style.size, x1 + run.style.size, bottom + run.style.size)
+
+
 def _with_photographs_as_covers(suspects: Sequence[_Suspected], scan: Scan) -> list[_Suspected]:
-    """Settle whether each picture over a text layer is a copy of its words, or a cover."""
+    """Settle whether each picture over a text layer stands in for its words, or is a cover."""
     layer = [(suspect, run) for suspect, (run, _, _) in suspects if suspect.is_layer]
     under = group_pairs((paint.handle, run) for one, run in layer for paint in one.covers if paint.kind == "picture")
     photographs = {picture for picture, runs in under.items() if not scan.shows_print(runs)}
     settled = []
     for suspect, part in suspects:
-        copies = suspect.copies - photographs
-        covers = [paint for paint in suspect.covers if paint.kind != "picture" or paint.handle not in copies]
-        settled.append((suspect._replace(copies=copies, covers=covers), part))
+        stand_ins = suspect.stand_ins - photographs
+        covers = [paint for paint in suspect.covers if paint.kind != "picture" or paint.handle not in stand_ins]
+        settled.append((suspect._replace(stand_ins=stand_ins, covers=covers), part))
     return settled
 
 
-def _seen_pixels(group: Sequence[Suspect], texts: set[int], shown: Raster, render: Render) -> Mask:
-    """The pixels that a reader sees of some text objects, or of their copies."""
+def _text_object(part: Part, characters: TextPage) -> int:
+    owner: int = bindings.character_owner(characters.address, part[2])
+    return owner
+
+
+def _text_objects(suspects: Sequence[_Suspected], characters: TextPage) -> set[int]:
+    """The page objects that draw some suspects, with their copies."""
+    originals = {_text_object(part, characters) for _, part in suspects}
+    return originals | {copy.handle for original in originals for copy in characters.copies.get(original, ())}
+
+
+def _seen_pixels(group: Sequence[Suspect], texts: set[int], shown: Rendering, render_without: _RenderWithout) -> Mask:
+    """The pixels that a reader sees of some text objects, or of their stand-ins."""
     scribbles = {paint.handle for suspect in group for paint in suspect.covers if paint.kind == "scribble"}
-    copies = set[int]().union(*(suspect.copies for suspect in group)) - scribbles
-    render_without = partial(_render_without, render, shown.region)
-    seen = Mask.of_difference(shown, render_without(texts | copies, annotations=True))
+    stand_ins = set[int]().union(*(suspect.stand_ins for suspect in group)) - scribbles
+    seen = Mask.of_difference(shown, render_without(texts | stand_ins, annotations=True))
     if scribbles:
         uncovered = render_without(scribbles, annotations=False)
-        blank = render_without(scribbles | texts | copies, annotations=False)
+        blank = render_without(scribbles | texts | stand_ins, annotations=False)
         seen = seen.without_specks_of(Mask.of_difference(uncovered, blank))
     return seen
 
 
-def _render_without(render: Render, region: Box, objects: Collection[int], *, annotations: bool) -> Raster:
+def _may_be_redrawn(suspect: Suspect, run: Run) -> bool:
+    """Whether a run has letters to compare, and a picture or drawing at its place that may show them."""
+    return not run.hidden and any(paint.can_show_letters for paint in suspect.paints)
+
+
+def _likeness(suspects: Sequence[_Suspected], render_without: _RenderWithout, characters: TextPage) -> Likeness:
+    """Render the letters of the suspects on their own, and the finished page without any of its text."""
+    paints = {paint.handle for suspect, _ in suspects for paint in suspect.paints}
+    letters = render_without(paints, annotations=False)
+    blank = render_without(paints | _text_objects(suspects, characters), annotations=False)
+    return Likeness(letters, blank, render_without(characters.objects, annotations=True))
+
+
+def _render_without(render: Render, region: Box, objects: Collection[int], *, annotations: bool) -> Rendering:
     """A region of a page as it would be without some of its objects."""
-    try:
-        for address in filter(None, objects):
-            bindings.set_active(address, False)
-        return render(region, annotations=annotations)
-    finally:
-        for address in filter(None, objects):
-            bindings.set_active(address, True)
+    with switched_off(objects):
+        return Rendering(render(region, annotations=annotations))
+
+
+def _moved(part: Part, boxes: dict[int, Box], copy: Copy) -> tuple[Part, dict[int, Box]]:
+    """A part and the boxes of its characters, at the place of its copy."""
+
+    def move(box: Box) -> Box:
+        return Box(box.x0 + copy.right, box.top + copy.down, box.x1 + copy.right, box.bottom + copy.down)
+
+    run, raw, start = part
+    return (replace(run, box=move(run.box)), raw, start), {offset: move(box) for offset, box in boxes.items()}
 
 
 def _has_blank(run: Run, seen: Mask) -> bool:
@@ -146,7 +190,7 @@ def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], unseen
     for _, group in groupby(boxes, key=(unseen | illegible).__contains__):
         offsets = list(group)
         is_short = length_along(run, Box.around(boxes[offset] for offset in offsets)) < MIN_BLANK * run.style.size
-        if not illegible.isdisjoint(offsets) and not (suspect.copies and is_short):
+        if not illegible.isdisjoint(offsets) and not (suspect.stand_ins and is_short):
             lost.update(offsets)
     return lost
 
