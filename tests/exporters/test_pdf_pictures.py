@@ -86,29 +86,34 @@ def test_the_picture_looks_like_the_page_and_is_read_like_it(rotate, save):
 
 
 HIDING_A_PICTURE = {
-    "box on a scan without text": pdf_of(f"{PAGE_PICTURE} {TITLE} {BOX} f", picture=SCAN),
-    "band across a scan": pdf_of(f"{PAGE_PICTURE} {TITLE} 1 g 0 650 600 80 re f", picture=SCAN),
-    "box over a signature": pdf_of(f"{TITLE} q 120 0 0 30 100 300 cm /P Do Q 98 298 124 34 re f", picture=SCAN),
-    "clipped": pdf_of(f"{TITLE} q 50 250 300 200 re W n {SCREENSHOT} Q", picture=SCAN),
     "mark for redaction": with_annotations(
         pdf_of(f"{TITLE} q 40 0 0 14 149 696 cm /P Do Q", picture=SCAN), {"Subtype": Name.Redact, "Rect": NAME}
     ),
-    "thick line": pdf_of(f"{TITLE} {SCREENSHOT} 12 w 100 400 m 200 400 l S", picture=SCAN),
-    "box with a label": pdf_of(f"{TITLE} {SCREENSHOT} 99 395 80 20 re f 1 g {text('Redacted', y=400)}", picture=SCAN),
-    "picture on it": pdf_of(f"{TITLE} {SCREENSHOT} q 60 0 0 12 99 400 cm /P Do Q", picture=SCAN),
-    "annotation": with_annotations(pdf_of(TITLE + SCREENSHOT, picture=SCAN), BLACK_BOX | {"Rect": [99, 400, 160, 412]}),
-    "cropped by the page": pdf_of(f"{TITLE} q 300 0 0 400 50 -200 cm /P Do Q", picture=SCAN),
     "hidden layer": on_hidden_layer(SCREENSHOT, picture=SCAN),
 }
 
 
 @pytest.mark.parametrize("case", HIDING_A_PICTURE)
-def test_a_picture_that_is_partly_hidden_is_not_copied(case, save):
+def test_a_picture_that_is_withheld_is_not_copied(case, save):
     pictured, saved = save(HIDING_A_PICTURE[case])
     with pikepdf.open(BytesIO(saved)) as pdf:
         sizes = [(one.Width, one.Height) for one in pdf.objects if isinstance(one, pikepdf.Stream) and "/Width" in one]
     assert (pictured, len(sizes)) == ((1,), 1)
     assert SCAN.size not in sizes
+
+
+@pytest.mark.parametrize("letters", ["ŷŵ", "é£’", "".join(map(chr, range(0x410, 0x450))) + "ŷŵ≤"])
+def test_a_picture_keeps_the_letters_of_any_alphabet(letters, save):
+    codes = range(0xB0, 0xB0 + len(letters))
+    words = text("T" + "".join(f"\\{code:o}" for code in codes), 20, 600, "/B 8 Tf")
+    with pikepdf.open(BytesIO(pdf_of(f"{LINE} {words} {BOX} f"))) as pdf:
+        meanings = " ".join(f"<{code:x}> <{ord(letter):04x}>" for code, letter in zip(codes, letters, strict=True))
+        font = pdf.pages[0].Resources.Font.B
+        font.Encoding = Name.WinAnsiEncoding
+        font.ToUnicode = pdf.make_stream(f"begincmap {len(letters)} beginbfchar {meanings} endbfchar endcmap".encode())
+        pdf.save(file := BytesIO())
+    pictured, saved = save(file.getvalue())
+    assert (pictured, stored_words(saved)) == ((1,), f"{WITHOUT_NAME} T{letters}")
 
 
 def test_a_hidden_layer_stays_hidden(save):

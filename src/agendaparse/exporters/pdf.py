@@ -17,6 +17,7 @@ from agendaparse.document import Notice
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import is_stream, writing_output
+from agendaparse.exporters.pdf_blanking import blank_unseen_parts
 from agendaparse.exporters.pdf_pages import copy_pages
 from agendaparse.exporters.pdf_pictures import replace_by_pictures
 from agendaparse.grammar import lazy_regex as regex
@@ -47,7 +48,7 @@ class SavedPdf(Displayed):
         path: The new file.
         pages: The PDF pages of the original that it has, from 1.
         shared_pages: Those of them that also show a part of another paper.
-        picture_pages: Those of them that were saved as pictures, because they hold more than they show.
+        picture_pages: Those of them that were saved as pictures, because they hide words.
     """
 
     path: Path
@@ -66,7 +67,7 @@ def save_pdf(
     password: str | None = None,
     overwrite: bool = False,
 ) -> SavedPdf:
-    """Save the pages of a section, or of an item's papers, as one PDF without other pages or covered words.
+    """Save the pages of a section, or of an item's papers, as one PDF without other pages or what they hide.
 
     Args:
         source: The PDF or e-mail that was parsed, or the files of a merged pack.
@@ -190,6 +191,7 @@ def _pdf_of(pages: Sequence[_Page], originals: Mapping[str | None, pikepdf.Pdf])
     with _reporting_damage(), pikepdf.new() as pdf:
         for file, run in groupby(pages, lambda page: page[0]):
             copy_pages(originals[file], [number for _, number in run], pdf)
+        blank_unseen_parts(pdf)
         pdf.save(content, min_version=max(original.pdf_version for original in originals.values()))
     return content.getvalue()
 

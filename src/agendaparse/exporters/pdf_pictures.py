@@ -1,4 +1,4 @@
-"""Replace the pages of a PDF that hold more than they show by pictures, so that a copy passes no secret on."""
+"""Replace the pages of a PDF that hide words by pictures, so that a copy passes no secret on."""
 
 from __future__ import annotations
 
@@ -9,29 +9,24 @@ from typing import Final
 from pikepdf import Array, Dictionary, Name, Object, Pdf, Stream, String
 from pypdfium2 import PdfDocument
 
-from agendaparse.document import Box, Link, Page, Run
-from agendaparse.document.source import STAMP_MARGIN, STAMP_WORDS
+from agendaparse.document import Link, Page, Run
+from agendaparse.document.source import STAMP_MARGIN
 from agendaparse.exporters.pdf_annotations import annotations_of
-from agendaparse.grammar.text_widths import length_of
+from agendaparse.exporters.pdf_text_layer import text_layer
 from agendaparse.readers.pdf import read_pdf
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.layers import layers_off
 from agendaparse.readers.pdf.rendering import render_page, scale_within
-from agendaparse.readers.pdf.text_pictures import joined_strips
 from agendaparse.readers.source import Source
 
 PIXELS_PER_POINT: Final = 200 / 72
 MAX_PIXELS: Final = 16_000_000
 MAX_SIDE_PX: Final = 65_000  # of a JPEG file
 JPEG_QUALITY: Final = 85
-MIN_PICTURE_WIDTH_PT: Final = 45.0
-
-_FONT: Final = "Helvetica"
-_INVISIBLE: Final = 3  # a text rendering mode
 
 
 def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers: Collection[int]) -> set[int]:
-    """Replace those of some pages that hide something, and return their numbers.
+    """Replace those of some pages that hide words, and return their numbers.
 
     Args:
         pdf: The open source, which is changed in memory.
@@ -44,10 +39,7 @@ def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers:
     hiding = [
         page
         for page in pages
-        if _hides_words(page)
-        or _hides_value(page, pdf)
-        or _hides_part_of_picture(page)
-        or _has_layer(pdf.pages[page.number - 1].obj, off)
+        if _hides_words(page) or _hides_value(page, pdf) or _has_layer(pdf.pages[page.number - 1].obj, off)
     ]
     if hiding:
         with opened_with_covers(source, password, [page.number for page in hiding]) as document:
@@ -68,24 +60,6 @@ def _hides_value(page: Page, pdf: Pdf) -> bool:
     """Whether a form field stores another text than it shows."""
     values = (annotation.get("/V") for annotation in annotations_of(pdf.pages[page.number - 1].obj, pdf))
     return not _shows_all(page, [str(value) for value in values if isinstance(value, String)])
-
-
-def _hides_part_of_picture(page: Page) -> bool:
-    """Whether a picture that may show words is cropped or painted over. Icons, crests and backgrounds show none."""
-    typed = [run for run in page.runs if not run.hidden and _is_in_body(run, page)]
-    return any(
-        picture.width >= MIN_PICTURE_WIDTH_PT
-        and picture.mid_y > STAMP_MARGIN * page.height
-        and not _is_background(picture, typed)
-        for picture in joined_strips(page.partly_hidden)
-    )
-
-
-def _is_background(picture: Box, typed: Sequence[Run]) -> bool:
-    """Whether a picture has more typed text than a label, or lines that run across it as across a watermark."""
-    on_it = [run for run in typed if picture.overlap(run.box)]
-    is_crossed = any(2 * picture.overlap_x(run.box) < run.box.width for run in on_it)
-    return is_crossed or sum(len(run.text.split()) for run in on_it) > STAMP_WORDS
 
 
 def _is_in_body(run: Run, page: Page) -> bool:
@@ -125,16 +99,14 @@ def _replace(page: Page, document: PdfDocument, pdf: Pdf) -> None:
     picture.save(jpeg := BytesIO(), "JPEG", quality=JPEG_QUALITY)
     image = pdf.make_stream(jpeg.getvalue(), Subtype=Name.Image, Filter=Name.DCTDecode, ColorSpace=Name.DeviceRGB)
     image.Width, image.Height, image.BitsPerComponent = picture.width, picture.height, 8
-    font = Dictionary(Type=Name.Font, Subtype=Name.Type1, BaseFont=Name(f"/{_FONT}"), Encoding=Name.WinAnsiEncoding)
-    content = [f"q {page.width:f} 0 0 {page.height:f} 0 0 cm /Picture Do Q {_INVISIBLE} Tr".encode()]
-    content += [_invisible_copy(run, page) for run in page.shown_runs if run.text.strip() and not run.askew]
+    words, fonts = text_layer(page, pdf)
 
     target = pdf.pages[page.number - 1].obj
     for key in target.keys() - {"/Type", "/Parent"}:
         del target[key]
     target.MediaBox = [0, 0, page.width, page.height]
-    target.Resources = Dictionary(XObject=Dictionary(Picture=image), Font=Dictionary(Text=font))
-    target.Contents = pdf.make_stream(b"\n".join(content))
+    target.Resources = Dictionary(XObject=Dictionary(Picture=image), Font=fonts)
+    target.Contents = pdf.make_stream(f"q {page.width:f} 0 0 {page.height:f} 0 0 cm /Picture Do Q\n".encode() + words)
     target.Annots = [_link(link, page) for link in page.links if link.uri]
 
 
@@ -142,20 +114,3 @@ def _link(link: Link, page: Page) -> Dictionary:
     x0, top, x1, bottom = link.box
     area = [x0, page.height - bottom, x1, page.height - top]
     return Dictionary(Subtype=Name.Link, Rect=area, Border=[0, 0, 0], A=Dictionary(S=Name.URI, URI=link.uri))
-
-
-def _invisible_copy(run: Run, page: Page) -> bytes:
-    """The operators that put the text of a run in its place."""
-    box = run.box
-    x, y, along_x, along_y, length = {
-        0: (box.x0, run.baseline, 1, 0, box.width),
-        90: (run.baseline, box.top, 0, -1, box.height),
-        180: (box.x1, run.baseline, -1, 0, box.width),
-        270: (run.baseline, box.bottom, 0, 1, box.height),
-    }[run.rotation]
-    size = max(run.style.size, 1.0)
-    stretch = 100 * length / (size * length_of(run.text.strip(), _FONT, False))
-    matrix = f"{along_x} {along_y} {-along_y} {along_x} {x:f} {page.height - y:f}"
-    words = f"{run.text.strip()} " if run.text[-1].isspace() else run.text.strip()
-    string = words.encode("cp1252", "replace").hex()
-    return f"BT /Text {size:f} Tf {stretch:f} Tz {matrix} Tm <{string}> Tj ET".encode()
