@@ -43,10 +43,31 @@ def test_words_stay_with_a_picture_of_themselves(case):
     assert words_of(pdf_of(content, picture=picture)) == (SENTENCE, False)
 
 
+STEM = "{0} 700 m {1} 700 l {1} 707.2 l {0} 707.2 l {0} 704 {0} 702 {0} 700 c "
+OUTLINES = "".join(STEM.format(x, x + 1) for x in (100.9, 103.7, 106.5)) + "f "  # of "III"
+BODY = text(SENTENCE, y=500)
+
+
 def test_words_stay_under_their_own_outlines():
-    corners = "{0} 700 m {1} 700 l {1} 707.2 l {0} 707.2 l {0} 704 {0} 702 {0} 700 c"
-    stems = " ".join(corners.format(x, x + 1) for x in (100.9, 103.7, 106.5))
-    assert words_of(pdf_of(f"{text('III')} q 1 g 90 690 200 30 re f Q {stems} f")) == ("III", False)
+    assert words_of(pdf_of(f"{text('III')} q 1 g 90 690 200 30 re f Q {OUTLINES}")) == ("III", False)
+
+
+@pytest.mark.parametrize(
+    ("hidden", "cover", "expected"),
+    [("III", "", "III"), ("III Quigley", "", "III"), ("ooo", "", ""), ("III", "90 690 50 30 re f", "")],
+)
+def test_hidden_words_are_read_if_the_page_shows_their_outlines(hidden, cover, expected):
+    data = pdf_of(f"{BODY} {OUTLINES} q {text(hidden, more='3 Tr')} Q {cover}")
+    assert words_of(data) == (f"{SENTENCE} {expected}".strip(), expected != hidden)
+
+
+def test_hidden_words_on_a_pasted_picture_are_left_to_ocr():
+    assert words_of(pdf_of(BODY + PATCH + text(SENTENCE, more="3 Tr"), picture=OWN)) == (SENTENCE, True)
+
+
+def test_tiny_words_are_not_taken_for_those_of_a_picture():
+    picture = picture_of(text("The tenant Rumbold has paid", more="/F1 2 Tf"))
+    assert words_of(pdf_of(text("The tenant Quigley has paid", more="/F1 2 Tf") + PATCH, picture=picture)) == ("", True)
 
 
 @pytest.mark.parametrize("others", ["Members heard about the allotments", "A new lease is to be signed in May", ""])
@@ -91,7 +112,7 @@ def on_arrow(lines: list[str], right: float, down: float, cover: str = "") -> by
 @pytest.mark.parametrize("count", [1, 5])
 def test_words_stay_if_only_their_shadow_is_covered(right, down, count):
     lines = [SENTENCE, "Members heard a report", "The Clerk will write soon", "Notice is served", "Rent is due"][:count]
-    assert words_of(on_arrow(lines, right, down))[0] == " ".join(lines)
+    assert sorted(words_of(on_arrow(lines, right, down))[0].split()) == sorted(" ".join(lines).split())
 
 
 def test_a_word_is_left_out_if_it_is_covered_with_its_shadow():

@@ -19,6 +19,7 @@ from agendaparse.readers.pdf.masks import Rendering
 # Correlations between letters and the page. The same words have about 0.9, and others in the same font about 0.5.
 MIN_LINE_SIMILARITY = 0.75  # the mean of a line, because a short word may be like anything by chance
 MIN_WORD_SIMILARITY = 0.65
+MIN_SIZE_PX = 5  # smaller words all look alike
 BLUR_PX = 0.6  # which evens out the ways in which two programs smooth a letter
 
 _SHIFTS_PX = tuple(product((0, -1, 1), repeat=2))  # letters and pictures are each moved to whole pixels
@@ -39,8 +40,10 @@ class Likeness:
         self._ink = _smooth_grey(ImageChops.difference(letters.picture, blank.picture))
         self._finished = _smooth_grey(finished.picture)
 
-    def redrawn(self, boxes: Mapping[int, Box]) -> set[int]:
+    def redrawn(self, boxes: Mapping[int, Box], size: float) -> set[int]:
         """The offsets of those characters of a line whose word the page shows. `boxes` has no spaces."""
+        if size * self._raster.scale < MIN_SIZE_PX:
+            return set()
         neighbours = groupby(enumerate(boxes), key=lambda pair: pair[1] - pair[0])
         words = [tuple(offset for _, offset in word) for _, word in neighbours]
         scores = {word: self._best_similarity(Box.around(boxes[offset] for offset in word)) for word in words}

@@ -39,10 +39,10 @@ class Rendering:
     """
 
     def __init__(self, raster: Raster) -> None:
-        """Convert a raster that has pixels."""
+        """Convert a raster. One without pixels gives an empty picture."""
         self.raster = raster
-        pixels = raster.pixels.translate(_ONE_BLACK)
-        self.picture = Image.frombytes("RGB", (raster.width, raster.height), pixels, "raw", "BGRX")
+        size = (raster.width, raster.height) if raster.pixels else (0, 0)
+        self.picture = Image.frombytes("RGB", size, raster.pixels.translate(_ONE_BLACK), "raw", "BGRX")
 
 
 class Mask:

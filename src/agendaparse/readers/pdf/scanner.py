@@ -37,7 +37,6 @@ from agendaparse.readers.pdf.gaps import (
 )
 from agendaparse.readers.pdf.geometry import is_askew, is_slanted, merge, rotation_of, text_box, vertical_edges
 from agendaparse.readers.pdf.gradients import colour_gradients
-from agendaparse.readers.pdf.hidden_pictures import is_cropped, painted_over
 from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
 from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
@@ -49,7 +48,7 @@ from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 from agendaparse.readers.pdf.superscripts import split_superscripts
-from agendaparse.readers.pdf.suspects import Paint, find_suspects
+from agendaparse.readers.pdf.suspects import Paint, Stretches, find_outlined, find_suspects
 from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 
@@ -166,7 +165,6 @@ class PageScanner:
         texts = self._read_objects(page)
         insertions = add_marks(page.handle, to_page, page.result, self._structure)
         page.paints += covering_paints(page.handle, to_page)
-        page.result.partly_hidden += painted_over(page.paints)
         texts = _without_invisible(texts, page, self._forms)
         edges = vertical_edges(page.result.shapes)
         parts: list[Part] = []
@@ -256,10 +254,6 @@ class PageScanner:
             image = Image(self._objects.bounds(handle, container), mcid=mcid)
             if is_icon_sized(image.box):
                 image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
-            if is_cropped(
-                image.box, lambda strip: self._objects.is_clipped_away(handle, strip, container, page.result)
-            ):
-                page.result.partly_hidden.append(image.box)
             page.result.images.append(image)
             page.paints.append(Paint("picture", image.box, handle=handle))
 
@@ -350,15 +344,27 @@ class PageScanner:
 
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:
-    """Move the text that nobody can see to the page's `invisible`."""
-    found = find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result)
-    if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
-        return texts
-    from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
-
-    kept = [[text] for text in texts]
+    """Move the text that nobody can see to the page's `invisible`, and show hidden text that is printed as outlines."""
     render = partial(Raster, page.handle, page.result, forms)
-    for at, (visible, invisible) in split_by_visibility(suspects, render, page.characters, page.to_page):
+    if found := find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result):
+        from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
+
+        suspects = [(suspect, texts[suspect.position][0]) for suspect in found]
+        texts = _visible_stretches(texts, split_by_visibility(suspects, render, page.characters, page.to_page), page)
+    if found := find_outlined([part[0] for part, _ in texts], page.paints, page.result):
+        from agendaparse.readers.pdf.visibility import split_by_outlines
+
+        suspects = [(suspect, texts[suspect.position][0]) for suspect in found]
+        texts = _visible_stretches(texts, split_by_outlines(suspects, render, page.characters, page.to_page), page)
+    return texts
+
+
+def _visible_stretches(
+    texts: list[DrawnText], splits: Iterable[tuple[int, Stretches]], page: OpenPage
+) -> list[DrawnText]:
+    """Replace the text at each position by its visible stretches, and add the others to the page's `invisible`."""
+    kept = [[text] for text in texts]
+    for at, (visible, invisible) in splits:
         kept[at] = [(part, texts[at][1]) for part in visible]
         page.result.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Literal, NamedTuple
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.document.source import MIN_IMAGE_SHARE
 from agendaparse.readers.invisible import WHITE, is_same_colour, names_its_fill
+from agendaparse.readers.pdf.gaps import Part
 from agendaparse.utils.grouping import group_pairs
 
 SIDEWAYS = (90, 270)
@@ -17,6 +19,9 @@ MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
 MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
 MAX_COMPARISONS = 500_000  # of paint with text on one page
+
+Stretches = tuple[list[Part], list[Part]]
+"""The visible and the invisible stretches of a part."""
 
 
 class Paint(NamedTuple):
@@ -80,6 +85,23 @@ def find_suspects(
     boxes = list(enumerate(run.box for run in texts))
     overprinted = {low for low, high in _crossings(texts, boxes) if places[low] < places[high]}
     return [suspect._replace(is_overprinted=at in overprinted) for at, suspect in enumerate(suspects)]
+
+
+def find_outlined(runs: Sequence[Run], paints: Sequence[Paint], page: Page) -> list[Suspect]:
+    """The hidden runs that are no scan's, and have a drawing at their place which may be the outlines of their letters.
+
+    Example: a drawing program prints the labels of a plan as shapes, with an invisible copy for searching.
+    """
+    hidden = [index for index, run in enumerate(runs) if run.hidden]
+    if not hidden or replace(page, runs=list(runs)).has_text_layer:
+        return []
+    boxes = [(at, paint.box) for at, paint in enumerate(paints) if paint.kind != "scribble"]
+    crossing = group_pairs((hidden[at], paints[paint]) for at, paint in _crossings([runs[at] for at in hidden], boxes))
+    return [
+        Suspect(index, here, [], frozenset(), is_layer=False)
+        for index, here in crossing.items()
+        if any(paint.kind == "drawing" for paint in here)
+    ]
 
 
 def _suspects(
