@@ -563,7 +563,7 @@ def test_a_meeting_without_a_body_is_suggested_by_its_id(tmp_path):
     assert eval(call, {"archive": archive}).date == dt.date(2030, 5, 7)
 
 
-def test_an_agenda_is_shown_in_order_and_counts_what_it_leaves_out(tmp_path, monkeypatch):
+def test_an_agenda_whose_result_is_missing_is_shown_in_order_and_counts_what_it_leaves_out(tmp_path, monkeypatch):
     monkeypatch.setattr("agendaparse.archive.displays.meeting.MAX_ROWS", 2)
     heading = {
         "council": "Elmbury District Council",
@@ -573,7 +573,12 @@ def test_an_agenda_is_shown_in_order_and_counts_what_it_leaves_out(tmp_path, mon
     }
     agenda = [{"number": "1", "title": "Pier"}, {"number": "2", "title": ""}, {"number": "3", "title": "Lido"}]
     pack = m.AgendaPack(source={"sha256": "0" * 64}, meeting=heading, agenda=agenda)
-    shown = words(archive_of_packs(tmp_path, pack).meeting(), in_sight=True)
+    archive = archive_of_packs(tmp_path, pack)
+    assert has_in_order(words(archive.meeting()), "Town Hall", "3 items", "1 Pier", "2 No title was read", "3 Lido")
+    for name in archive.tables.json_names.values():
+        (archive.store.local / name).unlink()
+    shown = words(archive.meeting(), in_sight=True)
+    assert "Its papers cannot be shown." in shown
     assert has_in_order(shown, "Town Hall", "3 items", "1 Pier", "2 No title was read", "1 more item not shown", "0.md")
     assert "Lido" not in shown
 

@@ -32,11 +32,14 @@ def test_folded_paragraphs_are_shortened_before_recommendations():
     assert "30 more paragraphs not shown. For all of them, use pack.reports[3]." in page
 
 
-def test_a_pack_shows_thirty_papers():
-    pack = AgendaPack(source=SOURCE, reports=[Report(title=f"Pier {number}.") for number in range(32)])
-    for text in (shown(pack), str(pack)):
-        assert ("Pier 29." in text, "Pier 30." in text) == (True, False)
-        assert "2 more papers not shown. For all of them, use pack.reports[30:]." in text
+def test_a_pack_briefs_on_all_its_reports_and_has_the_text_of_thirty():
+    reports = [Report(title=f"Pier {n}.", reason_for_recommendation=f"Leak {n}.") for n in range(32)]
+    pack = AgendaPack(source=SOURCE, reports=reports)
+    page = shown(pack)
+    assert ("Pier 31." in page, "Pier 31." in str(pack)) == (True, True)
+    assert ("Leak 29." in page, "Leak 30." in page) == (True, False)
+    assert "2 more papers not shown. For all of them, use pack.reports[30:]." in page
+    assert "Leak 31." in pack.to_html()
 
 
 def test_a_long_text_is_cut_only_if_it_does_not_fit_beside_the_html():

@@ -94,11 +94,9 @@ def test_the_parts_of_a_pack_are_in_order_and_only_its_agenda_is_open():
     assert [(part.find("summary").text, "open" in part.attrib) for part in parts] == [
         ("Members (1)", False),
         ("Agenda", True),
-        ("Applications on the agenda (1)", False),
         ("Applications in the minutes (1)", False),
-        ("Applications in the reports (1)", False),
         ("Draft minutes · Finance Committee · 4 Mar 2031 · 1 item", False),
-        ("Report: Budget", False),
+        ("Full text of the reports", False),
         ("RAG table: Action plan · Quarter 2", False),
         ("Work plan · as at 1 Mar 2031", False),
         ("Sections (1)", False),
@@ -106,10 +104,12 @@ def test_the_parts_of_a_pack_are_in_order_and_only_its_agenda_is_open():
     ]
 
 
-def test_of_the_papers_of_an_item_only_the_first_is_open():
+def test_the_papers_of_an_item_are_folded_below_what_they_ask():
     papers = example.pack().papers_for(7)
     assert lines(papers)[:2] == ["Item 7 · Budget · pp. 7-36", "To set it."]
-    assert ("The law asks for it." in in_sight(papers), "Plant trees" in in_sight(papers)) == (True, False)
+    assert papers.reports[0].recommendations[0].clauses[0].text in in_sight(papers)
+    assert ("The law asks for it." in in_sight(papers), "Plant trees" in in_sight(papers)) == (False, False)
+    assert "The law asks for it." in page(papers).text_content()
 
 
 @pytest.mark.parametrize(

@@ -43,9 +43,12 @@ if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName
 
 
-_EXTENSIONS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt"}
+_EXTENSIONS = {
+    "json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt",
+    "html": ".html",
+}  # fmt: skip
 """The formats of `parse`, and their file extensions."""
-_FORMAT_OF_SUFFIX = {".md": "markdown", ".jsonl": "jsonl"}
+_FORMAT_OF_SUFFIX = {".md": "markdown", ".jsonl": "jsonl", ".html": "html"}
 _OTHER_FORMATS = "See --format, or use `agendaparse export` for Excel, CSV and SQLite."
 
 
@@ -58,7 +61,7 @@ def parse(
             "--format",
             "-f",
             metavar=f"[{'|'.join(_EXTENSIONS)}]",
-            help="Output format. [default: from -o FILE.md or .jsonl, else json for one file, jsonl for several]",
+            help="Output format. [default: from -o FILE.md, .html or .jsonl; else json, or jsonl for several files]",
         ),
     ] = None,
     max_chars: MaxCharsOption = None,
@@ -85,6 +88,7 @@ def parse(
     Examples:
       agendaparse parse pack.pdf                        JSON on standard output
       agendaparse parse pack.pdf --format summary       a readable summary
+      agendaparse parse pack.pdf -o briefing.html       the same as a page to send or print
       agendaparse parse pack.pdf --format markdown      all the text
       agendaparse parse pack.pdf --format chunks        JSON Lines for search and retrieval
       agendaparse parse pack.pdf -o pack.json           JSON into a file
@@ -114,6 +118,11 @@ def parse(
         )
         output_format = format or ("json" if len(files) == 1 or merge or is_folder(output) else "jsonl")
         target = Output(output, output_format, [*files, corrections, profile], advice=_OTHER_FORMATS)
+        if output_format == "html" and len(files) > 1 and not merge and not target.folder:
+            raise UsageError(
+                "A page shows one pack.",
+                remedy="Add --merge if the files are of one meeting, or give -o FOLDER/ for a page each.",
+            )
         if merge and len(files) > 1:
             text = _render(options.parse(files), output_format, max_chars, terminal=target.on_terminal)
             target.write(text, target.paths_for(files[:1], _EXTENSIONS[output_format])[0] if target.folder else None)
@@ -209,6 +218,8 @@ def _render(pack: AgendaPack, output_format: str, max_chars: int | None, *, term
         return render_text(lambda console: print_summary(pack, console), terminal=terminal)
     if output_format == "markdown":
         text = pack.to_markdown() + "\n"  # an empty line separates it from the next file's
+    elif output_format == "html":
+        text = pack.to_html() + "\n"
     elif output_format == "chunks":
         chunks = pack.chunks() if max_chars is None else pack.chunks(max_chars)
         text = "".join(f"{chunk.to_json()}\n" for chunk in chunks)

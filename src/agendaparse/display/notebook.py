@@ -66,7 +66,12 @@ E = ElementMaker(typemap={str: _add_text, dict: _add_attributes}, makeelement=ht
 
 def to_html(view: DisplayPart) -> str:
     """Render a view together with the style sheet. All its text is escaped."""
-    return str(html.tostring(E.div({"class": _CLASSES}, E.style(STYLE), _part(view)), encoding="unicode"))
+    return str(html.tostring(to_element(view), encoding="unicode"))
+
+
+def to_element(view: DisplayPart) -> HtmlElement:
+    """The same as an element, for a page to hold."""
+    return E.div({"class": _CLASSES}, E.style(STYLE), _part(view))
 
 
 def _classes(*names: str | bool) -> dict[str, str]:

@@ -24,6 +24,7 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import citation_line, cited, joined
 from agendaparse.models import (
+    AgendaItem,
     MinuteItem,
     Minutes,
     Motion,
@@ -36,7 +37,7 @@ from agendaparse.models import (
     WorkPlan,
 )
 from agendaparse.models.citation import Citation
-from agendaparse.models.context.parents import InMinute
+from agendaparse.models.context.parents import InMinute, origin_of
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
@@ -55,6 +56,10 @@ def view_of(result: object) -> DisplayPart:
         return DisplayPart(
             "Profile", [labelled((key, _cell(None, setting, MAX_FIELD_CHARS)) for key, setting in entries.items())]
         )
+    if isinstance(result, AgendaItem) and result.number and origin_of(result).is_in_pack:
+        view = fields_view(result)
+        pointer = Line("For its reports and what they ask, call papers_for(item) on its pack or meeting.", "faint")
+        return view._replace(body=[*view.body, pointer])
     return part_of(result) or fields_view(result)
 
 

@@ -19,7 +19,7 @@ from agendaparse.models import (
 from agendaparse.models.citation import Citation
 from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of, warning_codes
-from agendaparse.models.navigation import file_of
+from agendaparse.models.navigation import file_name
 from agendaparse.utils.plurals import plural
 
 ATTENDED: dict[AttendanceStatus, str] = {
@@ -79,8 +79,12 @@ def meeting_of(record: object) -> str:
 
 def source_line(record: Record) -> Line:
     """The name of the file that a record is from, if that is known."""
-    origin = origin_of(record)
-    return Line(file_of(record) or origin.file or "", "faint")
+    return Line(file_name(record) or "", "faint")
+
+
+def file_and_page(record: Record) -> str:
+    """Where a record starts: "pack.pdf, p. 7"."""
+    return ", ".join(filter(None, (file_name(record), cited(record.where))))
 
 
 def meeting_status(meeting: Meeting) -> str | None:

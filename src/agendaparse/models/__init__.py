@@ -25,6 +25,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.correction import Correction, CorrectionAction
 from agendaparse.models.diagnostic import Diagnostic, DiagnosticCode
+from agendaparse.models.item_papers import EarlierDecision, ItemPapers
 from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeldReason
 from agendaparse.models.minutes import (
     Action,
@@ -47,7 +48,6 @@ from agendaparse.models.minutes import (
     Vote,
     VoteSide,
 )
-from agendaparse.models.navigation import ItemPapers
 from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, PartName, Source, TextLayer
 from agendaparse.models.people import Person
 from agendaparse.models.quality import Quality
@@ -89,6 +89,7 @@ __all__ = [
     "Diagnostic",
     "DiagnosticCode",
     "Direction",
+    "EarlierDecision",
     "EqualityAnswer",
     "Evidence",
     "FrozenMap",

@@ -18,6 +18,7 @@ _FUNCTIONS: Final = {
     "context_of": ("agendaparse.tabular.meeting_context", "context_of"),
     "plot": ("agendaparse.display.plots", "plot_rag_bars"),
     "bundle": ("agendaparse.display.bundle", "mime_bundle"),
+    "page": ("agendaparse.display.page", "to_page"),
     "cut_text": ("agendaparse.display.bundle", "cut_text"),
     "frame": ("agendaparse.archive.pack_methods", "frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),

@@ -1,16 +1,14 @@
-"""Follow the links between the parts of a pack: from an item to its papers, from a record to its section."""
+"""Follow the links between the parts of a pack: from a record to its section and its file."""
 
 from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from agendaparse.models.agenda import AgendaItem, full_numbers
-from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, line_span, number_key
-from agendaparse.models.lists import EMPTY, Records, RecordTuple, Result
+from agendaparse.models.common import Record, Where, layout_page, line_span
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -22,65 +20,6 @@ if TYPE_CHECKING:
     from agendaparse.models.pack import AgendaPack, Source
 
 Paper = Minutes | Report | RagTable | WorkPlan
-
-
-@dataclass(frozen=True, slots=True)
-class ItemPapers(MarkdownMixin, Result):
-    """Everything that a pack holds for one agenda item and its sub-items.
-
-    `to_markdown` gives the agenda entry followed by the full text of the sections.
-
-    Attributes:
-        item: The agenda item.
-        sections: Its sections, in printed order.
-        reports: Its reports.
-        minutes: The minutes of earlier meetings that it presents.
-        rag_tables: The RAG tables in its reports and appendices.
-        work_plans: Its work programmes and forward plans.
-    """
-
-    item: AgendaItem
-    sections: Records[Section] = EMPTY
-    reports: Records[Report] = EMPTY
-    minutes: Records[Minutes] = EMPTY
-    rag_tables: Records[RagTable] = EMPTY
-    work_plans: Records[WorkPlan] = EMPTY
-
-    @property
-    def appendices(self) -> RecordTuple[Section]:
-        """The sections that are appendices."""
-        return RecordTuple.of(Section, (section for section in self.sections if section.kind == "appendix"))
-
-    @property
-    def pages(self) -> tuple[int, ...]:
-        """The PDF pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
-        file_pages = dict.fromkeys((file_of(section), page) for section in self.sections for page in section.pages)
-        return tuple(page for _, page in file_pages)
-
-
-def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
-    """Collect the papers of an agenda item; see `AgendaPack.papers_for`."""
-    numbers = _numbers_under(pack.agenda, item)
-    sections = SectionIndex(pack)
-
-    def belongs(record: Section | Minutes | Report | RagTable | None) -> bool:
-        return record is not None and record.agenda_item is not None and number_key(record.agenda_item) in numbers
-
-    return ItemPapers(
-        item,
-        sections=RecordTuple(filter(belongs, pack.sections)),
-        reports=RecordTuple(filter(belongs, pack.reports)),
-        minutes=RecordTuple(filter(belongs, pack.minutes)),
-        rag_tables=RecordTuple(filter(belongs, pack.rag_tables)),
-        work_plans=RecordTuple(plan for plan in pack.work_plans if belongs(sections.section_of(plan))),
-    )
-
-
-def _numbers_under(agenda: Sequence[AgendaItem], item: AgendaItem) -> set[str]:
-    """The numbers of an item and of its sub-items, as `number_key` gives them."""
-    first = agenda.index(item)
-    end = next((index for index in range(first + 1, len(agenda)) if agenda[index].level <= item.level), len(agenda))
-    return {number_key(number) for number in full_numbers(agenda)[first:end] if number}
 
 
 class SectionIndex:
@@ -235,6 +174,11 @@ def meeting_date(pack: AgendaPack) -> dt.date | None:
 def file_of(record: Record) -> str | None:
     """The file that a record of a merged pack is from; None in a pack of one file."""
     return record.where[0].file if record.where else None
+
+
+def file_name(record: Record) -> str | None:
+    """The name of the file that a record is from, in any pack; None if that is not known."""
+    return file_of(record) or origin_of(record).file
 
 
 def parsed_file(pack: AgendaPack, name: str | None) -> Source:

@@ -122,8 +122,11 @@ def _history(history: RagHistory) -> DisplayPart:
 
 def _points_table(points: Sequence[RagPoint]) -> DisplayTable:
     rows = [
-        (str(point.date or ""), point.period, status_cell(cast("RagStatus | None", point.status)), point.actual,
-         point.target, [Line(shortened(point.commentary)), citation_line(point.citation)])
+        (
+            str(point.date or ""), point.period, status_cell(cast("RagStatus | None", point.status)),
+            status_cell(cast("RagStatus", point.previous_status)) if point.previous_status else None,
+            point.actual, point.target, [Line(shortened(point.commentary)), citation_line(point.citation)],
+        )
         for point in points
     ]  # fmt: skip
-    return DisplayTable(("date", "period", "status", "actual", "target", ""), rows)
+    return DisplayTable(("date", "period", "status", "was", "actual", "target", ""), rows)

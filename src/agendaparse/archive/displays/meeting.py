@@ -1,10 +1,12 @@
-"""The view of a meeting in an archive: its minutes or else its agenda, and its papers."""
+"""The view of a meeting in an archive: its minutes or else its briefing, and its papers."""
 
 from __future__ import annotations
 
 from agendaparse.archive.displays.motions import parties_of
 from agendaparse.archive.query.meetings import ArchivedMeeting
+from agendaparse.archive.query.rows import Row
 from agendaparse.display import minutes_views
+from agendaparse.display.briefing import briefing
 from agendaparse.display.view import (
     MAX_PARTS,
     MAX_ROWS,
@@ -23,24 +25,30 @@ from agendaparse.errors import SourceError
 
 
 def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
-    """The view of a meeting. Only the results that have its minutes are opened."""
+    """The view of a meeting. If it has minutes, only the results that have them are opened."""
     try:
-        body: list[Content] = [
-            minutes_views.meeting_view(
-                minutes, council=meeting.council, committee=meeting.committee, date=meeting.date,
-                footer=[citation_line(source)],
-            )._replace(title="")
-            for minutes, source in meeting._sets_of_minutes
-        ] or _agenda(meeting, Line("No minutes of this meeting were read.", "faint"))  # fmt: skip
-        parties = parties_of(meeting.tables["people"])
-        body = [_with_parties(part, parties) for part in body]
+        body = _minutes(meeting) or _briefing(meeting)
     except SourceError as error:
-        body = _agenda(meeting, Line(f"Its minutes cannot be shown. {error}", "flagged"))
+        missing = "minutes" if len(meeting.tables["minutes"]) else "papers"
+        body = _titles(meeting, Line(f"Its {missing} cannot be shown. {error}", "flagged"))
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
     conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
     return DisplayPart(title, [*body, *conflicts, _papers(meeting)], call="meeting.tables")
+
+
+def _minutes(meeting: ArchivedMeeting) -> list[Content]:
+    """A part for each set of its minutes."""
+    parts = [
+        minutes_views.meeting_view(
+            minutes, council=meeting.council, committee=meeting.committee, date=meeting.date,
+            footer=[citation_line(source)],
+        )._replace(title="")
+        for minutes, source in meeting._sets_of_minutes
+    ]  # fmt: skip
+    parties = parties_of(meeting.tables["people"])
+    return [_with_parties(part, parties) for part in parts]
 
 
 def _with_parties(content: Content, parties: dict[str, str]) -> Content:
@@ -52,18 +60,17 @@ def _with_parties(content: Content, parties: dict[str, str]) -> Content:
     return content._replace(parties=parties) if isinstance(content, Tally) else content
 
 
-def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:
-    """The heading and the items of a meeting whose minutes are not at hand."""
-    rows = meeting.tables["all_meetings"].rows("time", "venue", "not_held", "moved_to")
-    own = next(iter(meeting.tables["meetings"].rows("time", "venue")), None) or next(iter(rows), {})
-    items = meeting.tables["items"].rows("pack", "position", "number", "title", "page", "label", "first_line")
-    items = [row for row in items if row["pack"] not in meeting._superseded]
-    items.sort(key=lambda row: row["position"] or 0)
-    when = joined((long_date(meeting.date), own.get("time"), own.get("venue")))
-    facts = (when, Line(counted(len(items), "item"), "faint"))
-    if called_off := next((row for row in rows if row["not_held"]), None):
-        moved = f" to {short_date(called_off['moved_to'])}" if called_off["moved_to"] else ""
-        why = Line(f"This meeting was {called_off['not_held']}{moved}.", "flagged")
+def _briefing(meeting: ArchivedMeeting) -> list[Content]:
+    """What the items of a meeting without minutes ask for."""
+    papers = meeting._papers
+    counts = joined((counted(len(papers.items), "item"), counted(len(papers.reports), "report")))
+    opening = _opening(meeting, counts, Line("No minutes of this meeting were read.", "faint"))
+    return [*opening, *briefing(papers), *_sources(meeting)]
+
+
+def _titles(meeting: ArchivedMeeting, why: Line) -> list[Content]:
+    """The items of a meeting whose stored results cannot be opened, from its tables alone."""
+    items = sorted(_current_items(meeting), key=lambda row: row["position"] or 0)
     entries = [
         Entry(
             Line(row["title"] or "No title was read"), margin=row["number"] or "", style="ruled",
@@ -71,15 +78,31 @@ def _agenda(meeting: ArchivedMeeting, why: Line) -> list[Content]:
         )
         for row in items[:MAX_ROWS]
     ]  # fmt: skip
+    others = not_shown(len(items) - MAX_ROWS, "item", 'meeting.tables["items"]')
+    return [*_opening(meeting, counted(len(items), "item"), why), *entries, others, *_sources(meeting)]
+
+
+def _opening(meeting: ArchivedMeeting, counts: str, why: Line) -> tuple[Heading, Line]:
+    """The heading of a meeting, and why its minutes are not shown."""
+    rows = meeting.tables["all_meetings"].rows("time", "venue", "not_held", "moved_to")
+    own = next(iter(meeting.tables["meetings"].rows("time", "venue")), None) or next(iter(rows), {})
+    facts = (joined((long_date(meeting.date), own.get("time"), own.get("venue"))), Line(counts, "faint"))
+    if called_off := next((row for row in rows if row["not_held"]), None):
+        moved = f" to {short_date(called_off['moved_to'])}" if called_off["moved_to"] else ""
+        why = Line(f"This meeting was {called_off['not_held']}{moved}.", "flagged")
+    return Heading(meeting.council or "", body_name(meeting.committee, meeting.council), facts), why
+
+
+def _current_items(meeting: ArchivedMeeting) -> list[Row]:
+    rows = meeting.tables["items"].rows("pack", "position", "number", "title", "page", "label", "first_line")
+    return [row for row in rows if row["pack"] not in meeting._superseded]
+
+
+def _sources(meeting: ArchivedMeeting) -> list[Line]:
+    """The current papers that list its items, or else its first."""
+    packs = {row["pack"] for row in _current_items(meeting)}
     current = [paper.citation for paper in meeting.documents if paper.citation.pack not in meeting._superseded]
-    cited = [source for source in current if any(row["pack"] == source.pack for row in items)] or current[:1]
-    return [
-        Heading(meeting.council or "", body_name(meeting.committee, meeting.council), facts),
-        why,
-        *entries,
-        not_shown(len(items) - MAX_ROWS, "item", 'meeting.tables["items"]'),
-        *map(citation_line, cited),
-    ]
+    return [citation_line(source) for source in [source for source in current if source.pack in packs] or current[:1]]
 
 
 def _papers(meeting: ArchivedMeeting) -> DisplayPart | None:

@@ -45,24 +45,28 @@ def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
         yield CitedMinutes(stored if is_complete else stored.model_copy(update=own), source)
 
 
-def load_records(tables: Tables, table: TableReader, field: str, order: Mapping[str, int]) -> Iterator[Any]:
-    """Yield the records that the rows of a table stand for, in the order of the meeting's items.
+class StoredRecords:
+    """The typed records that the rows of a meeting's tables stand for. Each stored result is loaded once."""
 
-    Args:
-        tables: The tables of one meeting.
-        table: The table to read.
-        field: The field of `AgendaPack` that holds its records.
-        order: The rank of some packs, for the records of one item. Other packs come last.
-    """
-    positions = {row["id"]: row["position"] for row in tables["items"].rows("id", "position")}
-    load = cache(partial(load_pack, tables))
+    def __init__(self, tables: Tables, order: Mapping[str, int]) -> None:
+        """Take the tables of one meeting, and the rank of some packs. Within an item, other packs come last."""
+        self.tables = tables
+        self.pack = cache(partial(load_pack, tables))
+        self._order = order
+        self._positions = {row["id"]: row["position"] for row in tables["items"].rows("id", "position")}
 
-    def place(row: Row) -> tuple[bool, int, int, str, int]:
-        position, pack = positions.get(row["item_id"]), row["pack"]
-        return position is None, position or 0, order.get(pack, len(order)), pack, _index_in(row["id"])
+    def in_order(self, table: TableReader, column: str = "id") -> list[Row]:
+        """The `id`, `pack` and `item_id` of each record that a column names, in the order of the meeting's items."""
+        rows = {row[column]: row | {"id": row[column]} for row in table.rows(column, "pack", "item_id")}
+        return sorted(rows.values(), key=self._place)
 
-    for row in sorted(table.rows("id", "pack", "item_id"), key=place):
-        yield getattr(load(row["pack"]), field)[_index_in(row["id"])]
+    def load(self, row: Row) -> Any:
+        """The record of a row whose `id` is that of a top-level record, such as "HASH/reports/2"."""
+        return getattr(self.pack(row["pack"]), row["id"].split("/")[1])[_index_in(row["id"])]
+
+    def _place(self, row: Row) -> tuple[bool, int, int, str, int]:
+        position, pack = self._positions.get(row["item_id"]), row["pack"]
+        return position is None, position or 0, self._order.get(pack, len(self._order)), pack, _index_in(row["id"])
 
 
 def _index_in(record_id: str) -> int:

@@ -12,6 +12,7 @@ from agendaparse.matching.meeting import FileMatches, match_meeting
 from agendaparse.matching.papers import MeetingName, appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, Section
+from agendaparse.models.attachments import as_appendix
 
 R = TypeVar("R", Minutes, Report, RagTable, Section)
 
@@ -40,10 +41,7 @@ def _assigned(pack: AgendaPack, found: FileMatches) -> AgendaPack:
         for name in ("minutes", "reports", "rag_tables", "sections")
     }
     if appendix_heading(pack) is not None:
-        update["sections"] = tuple(
-            section.model_copy(update={"kind": "appendix"}) if section.kind in ("report", "other") else section
-            for section in update["sections"]
-        )
+        update["sections"] = tuple(map(as_appendix, update["sections"]))
     return pack.model_copy(update=update)
 
 

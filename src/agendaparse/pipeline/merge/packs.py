@@ -22,6 +22,7 @@ from agendaparse.models.navigation import SectionIndex, file_of
 from agendaparse.models.pack import minor_version
 from agendaparse.pipeline.checks.quality import merged_quality
 from agendaparse.pipeline.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
+from agendaparse.pipeline.merge.appendices import reports_without_appendices
 from agendaparse.pipeline.merge.items import assign_items
 from agendaparse.pipeline.merge.provenance import file_names, from_file
 from agendaparse.pipeline.merge.sittings import by_meeting, require_one_meeting, with_other_meeting
@@ -90,6 +91,7 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
     update = {
         "meeting": meeting and with_status(meeting, ordered, minutes),
         "minutes": minutes,
+        "reports": reports_without_appendices(merged),
         "sections": _with_listed_titles(merged),
     }
     return merged.model_copy(update=update), ordered

@@ -1,0 +1,89 @@
+"""File the records of an archive's meeting under its items, as a pack files its own."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+
+import pyarrow.compute as pc
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.citations import citation
+from agendaparse.archive.query.decisions import is_business
+from agendaparse.archive.query.meeting_records import StoredRecords
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.tables import TableReader, Tables, cited_files
+from agendaparse.models import EarlierDecision
+from agendaparse.models.attachments import PlacedReport, as_appendix
+from agendaparse.models.item_papers import FiledRecords, ListedItem, MeetingPapers
+from agendaparse.models.navigation import SectionIndex
+
+
+def meeting_papers(records: StoredRecords, agenda: TableReader, date: dt.date | None) -> MeetingPapers:
+    """Collect the papers of a meeting, whose current agenda has the rows `agenda`."""
+    filed = _filed(records)
+    for item_id, decisions in _earlier_decisions(records.tables, date).items():
+        filed[item_id].earlier += decisions
+    listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
+    first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
+    return MeetingPapers([entry for entry in listed if first_entries[entry.key or id(entry)] is entry], filed, date)
+
+
+def _filed(records: StoredRecords) -> dict[str | None, FiledRecords]:
+    """The records of a meeting by their `item_id`, in the order of its items."""
+    tables = records.tables
+    section_rows = records.in_order(tables["sections"])
+    report_rows = records.in_order(tables["reports"])
+    packs = {row["pack"]: records.pack(row["pack"]) for row in (*section_rows, *report_rows)}
+    indexes = {key: SectionIndex(pack) for key, pack in packs.items()}
+    files = Tables(tables.catalogue)["files"].filter(is_in("pack", packs)).rows("pack", "appendix")
+    appendices = {row["pack"] for row in files if row["appendix"]}
+
+    filed: dict[str | None, FiledRecords] = defaultdict(FiledRecords)
+    sections = {}  # by the identity of the stored section: as it is filed, and where
+    for row in section_rows:
+        stored = records.load(row)
+        section = as_appendix(stored) if row["pack"] in appendices else stored
+        filed[row["item_id"]].sections.append(section)
+        sections[id(stored)] = section, filed[row["item_id"]]
+    for row in report_rows:
+        report = records.load(row)
+        section, _ = sections.get(id(indexes[row["pack"]].section_of(report)), (None, None))
+        filed[row["item_id"]].reports.append(PlacedReport(report, section))
+    for row in records.in_order(tables["rag_rows"], "rag_table"):
+        filed[row["item_id"]].rag_tables.append(records.load(row))
+    for key, pack in packs.items():
+        for name in ("minutes", "work_plans"):
+            for record in getattr(pack, name):
+                if found := sections.get(id(indexes[key].section_of(record))):
+                    getattr(found[1], name).append(record)
+    return filed
+
+
+def _earlier_decisions(tables: Tables, date: dt.date | None) -> Mapping[str, list[EarlierDecision]]:
+    """For each item, the decisions of the latest earlier meeting on its matter, whichever body that was."""
+    matters = {row["id"]: row["matter_id"] for row in tables["items"].rows("id", "matter_id") if row["matter_id"]}
+    if not matters or date is None:
+        return {}
+    on_matters = Tables(tables.catalogue)["decisions"].filter(is_in("matter_id", set(matters.values())))
+    rows = [
+        row for row in on_matters.filter(pc.field("meeting_date") < date).rows() if row["text"] and is_business(row)
+    ]
+    latest = {matter: _of_latest_item(own) for matter, own in grouped(rows, "matter_id").items()}
+    files = cited_files(tables.catalogue, {row["pack"] for row in rows})
+
+    def decisions(own: Iterable[Row]) -> list[EarlierDecision]:
+        return [
+            EarlierDecision(
+                row["decided_by"] or row["committee"], row["meeting_date"], row["text"], str(citation(row, files))
+            )
+            for row in own
+        ]
+
+    return {item_id: decisions(latest[matter]) for item_id, matter in matters.items() if matter in latest}
+
+
+def _of_latest_item(decisions: Sequence[Row]) -> list[Row]:
+    last = max(decisions, key=lambda row: row["meeting_date"])
+    return [row for row in decisions if all(row[name] == last[name] for name in ("meeting_date", "item_id"))]

@@ -1,0 +1,178 @@
+"""What each item of an agenda asks for, in its papers' own words. A pack and an archive's meeting share this view."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby, pairwise
+
+from agendaparse.display.business import recommendation_outline
+from agendaparse.display.concerns import concerns
+from agendaparse.display.printed_lines import printed_lines, split_lines
+from agendaparse.display.record_tables import applications_table
+from agendaparse.display.view import (
+    Content,
+    DisplayPart,
+    DisplayTable,
+    Entry,
+    Line,
+    Outline,
+    OutlineLine,
+    fold,
+    shortened,
+)
+from agendaparse.display.wording import cited, cited_range, counted, file_and_page, joined, short_date
+from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.grammar.reports.restatements import restates
+from agendaparse.grammar.reports.wards import names_wards
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import folded_words
+from agendaparse.models import EarlierDecision, ItemPapers, Recommendation, Report, Section
+from agendaparse.models.item_papers import MeetingPapers
+from agendaparse.models.navigation import file_name
+
+MAX_COST_CHARS = 600  # of the sentence on the cost; a longer one is usually a table
+MAX_SUMMARY_CHARS = 300  # of a summary that stands in for a recommendation
+MAX_TITLE_CHARS = 100  # of an attached paper
+LINES_OF_EARLIER_DECISION = 4
+_FINANCE = ("financ", "resource", "ariannol")  # in the heading of an implication
+_MINUTES = frozenset(("minutes", "minute", "cofnodion"))
+
+
+def briefing(meeting: MeetingPapers) -> list[Content]:
+    """An entry for each item of the agenda, and then for each report that belongs to none."""
+    has_papers = bool(meeting.unlisted) or any(map(_has_papers, meeting.items))
+    content: list[Content] = []
+    for papers, following in pairwise([*meeting.items, None]):
+        has_sub_items = following is not None and following.item.level > papers.item.level
+        content.append(item_entry(papers, expects_papers=has_papers and not has_sub_items))
+    if meeting.items and meeting.unlisted:
+        content.append(Line("Not matched to an item of this agenda", "flagged"))
+    content += map(item_entry, meeting.unlisted)
+    if has_papers:
+        content.append(_other_papers(meeting.other_papers, "of no item"))
+    return content
+
+
+def item_entry(papers: ItemPapers, *, expects_papers: bool = False) -> Entry:
+    """An item. One without papers takes one line, which unfolds to the agenda's text under its title."""
+    item = papers.item
+    body = [_missing_papers(papers) if expects_papers else None, *item_body(papers)]
+    text = None
+    if item.description:
+        text = DisplayPart(counted(len(item.description.split()), "word"), [Line(item.description)])
+    title = Line(item.title or "No title was read", "strong" if papers.reports else "")
+    return Entry(title, body, item.number or "", note=str(item.pages or ""), style="ruled", full_text=text)
+
+
+def item_body(papers: ItemPapers) -> Iterator[Content]:
+    """What the papers of an item ask and report, and where to read them."""
+    yield Line(joined(_marks(papers)), "strong")
+    yield applications_table(papers.item.applications, "note")
+    if len(papers.reports) == 1:
+        yield from _asked(papers.reports[0])
+    else:
+        for report in papers.reports:
+            body = [Line(joined(_report_marks(report)), "strong"), *_asked(report), _read(report)]
+            yield Entry(report.title or "Report", body, style="nested")
+    yield from concerns(papers.rag_tables, file_name(papers.item))
+    yield from _earlier(papers.earlier)
+    if len(papers.reports) == 1:
+        yield _read(papers.reports[0])
+    others = [*papers.attachments, *(section for section in papers.sections if section.kind == "work_plan")]
+    if len(others) == 1 and not papers.reports:
+        yield _read(others[0])
+    else:
+        yield _other_papers(others)
+
+
+def _has_papers(papers: ItemPapers) -> bool:
+    return bool(papers.sections or papers.reports or papers.minutes)
+
+
+def _missing_papers(papers: ItemPapers) -> Line | None:
+    """A warning if the agenda gives an item pages. Minutes and exempt papers are often not with the others."""
+    item = papers.item
+    is_excused = item.exempt or item.withdrawn or not _MINUTES.isdisjoint(folded_words(item.title))
+    if not item.pages or is_excused or _has_papers(papers):
+        return None
+    return Line("The agenda gives this item pages, but no paper was matched to it.", "flagged")
+
+
+def _marks(papers: ItemPapers) -> Iterator[str | None]:
+    """The facts that stand out. Of several reports, each has its own."""
+    yield "Exempt" if papers.item.exempt else None
+    yield "Withdrawn" if papers.item.withdrawn else None
+    draft = next((paper for paper in papers.draft_decisions if paper.key_decision), None)
+    if draft and all(report.key_decision is None for report in papers.reports):
+        yield "Key decision (says an attached paper)"
+    if len(papers.reports) == 1:
+        yield from _report_marks(papers.reports[0], is_item_exempt=papers.item.exempt)
+
+
+def _report_marks(report: Report, *, is_item_exempt: bool = False) -> Iterator[str | None]:
+    yield "Exempt, in whole or in part" if report.exempt and not is_item_exempt else None
+    yield "Key decision" if report.key_decision else None
+    yield f"Wards: {report.wards}" if report.wards and names_wards(report.wards) else None
+
+
+def _asked(report: Report) -> Iterator[Content]:
+    """What a report recommends or records, and its cost. Its summary is in sight only if there is nothing else."""
+    summary = report.executive_summary or report.purpose or ""
+    for index, recommendation in enumerate(report.recommendations):
+        outline = recommendation_outline(recommendation)
+        place = cited(recommendation.where)
+        if any(_is_repeat(recommendation, first) for first in report.recommendations[:index]):
+            yield _only_on_screen(fold("Printed again, in other words", [outline], place))
+        else:
+            yield outline._replace(cue=joined((outline.cue, place)))
+    if report.decision:
+        yield Outline(printed_lines(report, report.decision), "Decision", style="decided")
+    yield applications_table(report.applications, "recommended")
+    asks = bool(report.recommendations or report.decision or report.applications)
+    if not asks:
+        yield Line("No recommendation was read.", "faint")
+        yield Outline([OutlineLine(shortened(summary, MAX_SUMMARY_CHARS))], "Summary") if summary else None
+    yield _cost(report)
+    if summary and (asks or len(summary) > MAX_SUMMARY_CHARS):
+        yield _only_on_screen(fold("Summary", [Outline(printed_lines(report, summary))]))
+
+
+def _is_repeat(recommendation: Recommendation, first: Recommendation) -> bool:
+    """Many reports print their recommendation at the start and again at the end."""
+    is_for_same_body = not recommendation.to or not first.to or recommendation.to.casefold() == first.to.casefold()
+    return is_for_same_body and restates(recommendation.text, first.text)
+
+
+def _only_on_screen(part: DisplayPart | None) -> DisplayPart:
+    """A fold whose title would mean nothing in text, where it cannot be opened."""
+    return DisplayPart("", [part], summary=())
+
+
+def _cost(report: Report) -> Outline | None:
+    """The first sentence with a sum in the financial implications. A report may have a hundred other sums."""
+    for implication in report.implications:
+        if any(word in implication.kind.casefold() for word in _FINANCE):
+            texts = (text for line in printed_lines(report, implication.text) for _, text in sentences(line.text))
+            if cost := next(filter(sums_in, (shortened(text, MAX_COST_CHARS) for text in texts)), None):
+                return Outline([OutlineLine(cost)], joined((implication.kind, cited_range(implication.where))))
+    return None
+
+
+def _earlier(decisions: Sequence[EarlierDecision]) -> Iterator[Content]:
+    """The cue says "Earlier" and not "Last", because an archive may lack later minutes."""
+    for (body, date), group in groupby(decisions, lambda decision: (decision.body, decision.date)):
+        own = list(group)
+        lines = [line for decision in own for line in split_lines(decision.text)]
+        cue = f"Earlier: {', '.join(filter(None, (body, short_date(date))))}"
+        yield Outline(lines, cue, LINES_OF_EARLIER_DECISION, "decided")
+        yield Line(f"Decided in: {own[0].source}", "faint")
+
+
+def _read(paper: Report | Section) -> Line | None:
+    place = file_and_page(paper)
+    return Line(f"Read: {place}", "faint") if place else None
+
+
+def _other_papers(sections: Sequence[Section], qualifier: str = "") -> DisplayPart | None:
+    rows = [(shortened(section.title, MAX_TITLE_CHARS), Line(file_and_page(section), "faint")) for section in sections]
+    return fold(f"{counted(len(rows), 'other paper')} {qualifier}".strip(), [DisplayTable((), rows)])

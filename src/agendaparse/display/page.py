@@ -1,0 +1,56 @@
+"""Render a result as a whole web page, which can be sent to a colleague, read on a phone and printed."""
+
+from __future__ import annotations
+
+from lxml import html
+
+from agendaparse.display.notebook import E, to_element
+from agendaparse.display.pack_views import pack_view
+from agendaparse.display.view import DisplayPart, Heading
+from agendaparse.display.wording import joined
+from agendaparse.models import AgendaPack
+from agendaparse.models.displayed import Displayed
+
+_POLICY = "default-src 'none'; style-src 'unsafe-inline'"  # the page loads nothing and runs nothing
+
+# Paper cannot be unfolded. It has what is in sight, and none of the folds that would only be titles there.
+_STYLE = """
+html { color-scheme: light dark; -webkit-text-size-adjust: 100%; }
+body { font: 16px system-ui, sans-serif; max-width: 52em; margin: 0 auto; padding: 1em; }
+div.agendaparse table { font-size: .88em !important; }
+div.agendaparse .rest > summary { display: none !important; }
+@page { size: A4; margin: 18mm 16mm; }
+@media print {
+  html { color-scheme: light; }
+  body { font-size: 10pt; max-width: none; padding: 0; print-color-adjust: exact; }
+  div.agendaparse { display: block !important; overflow: visible !important; }
+  div.agendaparse > * { container-type: normal !important; }
+  .entry details:not([open], .voters, .full-text), details[open] ~ details:not([open]) { display: none; }
+  .opener::before, summary::before { visibility: hidden; }
+  tr, .clause, .entry-title { break-inside: avoid; }
+  h4, .entry-title, .entry p.strong { break-after: avoid; }
+}
+"""
+
+
+def to_page(result: Displayed) -> str:
+    """Render a result whole, however large it is. All its text is escaped."""
+    view = pack_view(result, max_papers=None) if isinstance(result, AgendaPack) else result._view()
+    content = to_element(view)
+    for rest_of_text in content.find_class("rest"):
+        rest_of_text.set("open", "open")
+    head = E.head(
+        E.meta(charset="utf-8"),
+        E.meta(name="viewport", content="width=device-width, initial-scale=1"),
+        E.meta({"http-equiv": "Content-Security-Policy", "content": _POLICY}),
+        E.title(_title(view)),
+        E.style(_STYLE),
+    )
+    return str(html.tostring(E.html(head, E.body(content), lang="en"), encoding="unicode", doctype="<!doctype html>"))
+
+
+def _title(view: DisplayPart) -> str:
+    heading = next(iter(view.body), None)
+    if not view.title and isinstance(heading, Heading):
+        return joined((heading.title, heading.context))
+    return view.title or "agendaparse"

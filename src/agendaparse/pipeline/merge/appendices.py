@@ -1,0 +1,29 @@
+"""Treat the files that are appendices as a bound pack treats its appendices: as sections, and not as reports."""
+
+from __future__ import annotations
+
+from agendaparse.models import AgendaPack, Report
+from agendaparse.models.attachments import PlacedReport, is_draft_decision, may_be_report, reports_of_item
+from agendaparse.models.navigation import SectionIndex, meeting_date
+from agendaparse.utils.grouping import group_by
+
+
+def reports_without_appendices(merged: AgendaPack) -> tuple[Report, ...]:
+    """Leave out what was read as a report from an appendix, and give its tables to the report of its item.
+
+    The draft decision of an item stays, because it may be the only paper to say that the decision is a key one.
+    """
+    index = SectionIndex(merged)
+    date = meeting_date(merged)
+    papers = [PlacedReport(report, index.section_of(report)) for report in merged.reports]
+
+    def stays(paper: PlacedReport) -> bool:
+        return may_be_report(paper, date) or bool(paper.report.agenda_item and is_draft_decision(paper.report, date))
+
+    completed = {}
+    for number, own in group_by(papers, lambda paper: paper.report.agenda_item).items():
+        tables = tuple(table for paper in own if not stays(paper) for table in paper.report.tables)
+        if number and tables and (hosts := reports_of_item(own, date)):
+            host = hosts[0].report
+            completed[id(host)] = host.model_copy(update={"tables": (*host.tables, *tables)})
+    return tuple(completed.get(id(paper.report), paper.report) for paper in papers if stays(paper))
