@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import math
 from collections import Counter
+from itertools import pairwise
 from typing import Any, NamedTuple, cast
 
 from agendaparse.display.wording import cited, joined, short_date
@@ -19,16 +20,21 @@ class _Point(NamedTuple):
     status: RagStatus | None
     actual: Quantity | None
     target: Quantity | None
+    previous_status: RagStatus | None = None
 
 
 class IndicatorSeries(NamedTuple):
-    """Parallel lists with an entry for each period. A figure is NaN if it is missing or in another unit."""
+    """Parallel lists with an entry for each period. A figure is NaN if it is missing or in another unit.
+
+    `previous_statuses` has the status that a report prints for the period before, unless the series already shows it.
+    """
 
     title: str
     unit: str | None
     positions: list[int]
     labels: list[str]
     statuses: list[RagStatus | None]
+    previous_statuses: list[RagStatus | None]
     actuals: list[float]
     targets: list[float]
     source: str
@@ -59,6 +65,10 @@ def indicator_series(indicator: object) -> IndicatorSeries:
         positions=positions,
         labels=labels,
         statuses=[point.status for point in points],
+        previous_statuses=[
+            points[0].previous_status,
+            *(None if now.previous_status == last.status else now.previous_status for last, now in pairwise(points)),
+        ],
         actuals=[_number(point.actual, unit) for point in points],
         targets=[_number(point.target, unit) for point in points],
         source=_source(indicator),
@@ -82,7 +92,14 @@ def _points(indicator: object) -> list[_Point]:
         ]
     if hasattr(indicator, "points"):  # a `RagHistory`, whose package imports this one
         return [
-            _Point(point.as_at or point.date, point.period, point.status, point.actual_value, point.target_value)
+            _Point(
+                point.as_at or point.date,
+                point.period,
+                point.status,
+                point.actual_value,
+                point.target_value,
+                point.previous_status,
+            )
             for point in indicator.points
         ]
     raise UsageError(

@@ -13,7 +13,7 @@ from itertools import filterfalse, groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
-from agendaparse.display.indicator_series import indicator_series
+from agendaparse.display.indicator_series import IndicatorSeries, indicator_series
 from agendaparse.display.plot_captions import bars_title, paper_label, source_of, subject_of
 from agendaparse.display.status import COLOURS, DARK, repeats_note, status_word
 from agendaparse.display.wording import short_date
@@ -191,7 +191,8 @@ def plot_status_timeline(
 def plot_indicator(indicator: object, ax: Axes | None = None) -> Axes:
     """Draw the results of an indicator against its target over time, each in the colour of its status.
 
-    A period whose result is not a number leaves a gap in the line.
+    A period whose result is not a number leaves a gap in the line. If a report prints a previous status that the
+    plot does not already show, its result has a label such as "was green".
 
     Args:
         indicator: One of the histories that `Archive.rag_history` returns, or a `RagRow` that has a `history`.
@@ -214,6 +215,7 @@ def plot_indicator(indicator: object, ax: Axes | None = None) -> Axes:
         if points := [(x, y) for x, y, own in results if own == status and not math.isnan(y)]:
             xs, ys = zip(*points, strict=True)
             axes.scatter(xs, ys, s=70, color=colour, edgecolor=LINE_COLOUR, zorder=3, label=status_word(status))
+    _add_previous_statuses(axes, series)
     step = math.ceil(len(series.positions) / MAX_DATE_LABELS)
     axes.set_xticks(series.positions[::step], series.labels[::step], rotation=35, ha="right")
     axes.yaxis.set_major_formatter("{x:,.12g}")
@@ -225,6 +227,18 @@ def plot_indicator(indicator: object, ax: Axes | None = None) -> Axes:
     if ax is None:
         _add_source(axes, series.source)
     return axes
+
+
+def _add_previous_statuses(axes: Axes, series: IndicatorSeries) -> None:
+    """Put a label such as "was green" above a result, in the colour of that status."""
+    for position, actual, status in zip(series.positions, series.actuals, series.previous_statuses, strict=True):
+        if status and not math.isnan(actual):
+            axes.annotate(
+                f"was {status_word(status)}", (position, actual), (0, 11), textcoords="offset points", ha="center",
+                fontsize=8, color="white" if status in DARK else "black",
+                bbox={"boxstyle": "round,pad=0.25", "facecolor": COLOURS[status], "linewidth": 0},
+            )  # fmt: skip
+            axes.margins(0.12)
 
 
 def _entries(given: object) -> list[object]:

@@ -33,7 +33,7 @@ BRIEF_FIELDS: Final = {
     "TextChunk": ("text", "item_number", "item_title", "section_kind"),
     "Hit": ("number", "title", "snippet", "kind", "item_title"),
     "TimelineEvent": ("text", "kind", "outcome", "is_about"),
-    "RagPoint": ("ref", "period", "title", "status", "direction", "target", "actual", "commentary"),
+    "RagPoint": ("ref", "period", "title", "status", "previous_status", "direction", "target", "actual", "commentary"),
 }
 """The content of the brief frame, by the name of the type. Any other type has all its fields but the ids."""
 

@@ -120,7 +120,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
             ("indicator_id", TEXT, "Shared by the rows of one indicator's history, even if renumbered or reworded."),
         ],
-        brief="ref title status target actual due lead commentary table_title ratings",
+        brief="ref title status previous_status direction target actual due lead commentary table_title ratings",
     ),
     define_record_table(
         "rag_periods",
