@@ -13,9 +13,9 @@ REPORT = Report(title="Porch", applications=[Application(site="4 Mill Lane", out
 def test_the_summary_keeps_decisions_and_recommendations_apart():
     item = MinuteItem(applications=[Application(site="9 Ash Road", outcome_raw="No objection")])
     pack = AgendaPack(source=SOURCE, minutes=[Minutes(items=[item])], reports=[REPORT])
-    _, decided, proposed, *_ = str(pack).split("\n\n")
+    _, proposed, decided, *_ = str(pack).split("\n\n")
     assert all(text in decided for text in ("in the minutes", "9 Ash Road", "No objection"))
-    assert all(text in proposed for text in ("in the reports", "4 Mill Lane", "recommended", "refused"))
+    assert all(text in proposed for text in ("Porch", "4 Mill Lane", "recommended", "refused"))
 
 
 def test_a_pack_without_applications_has_no_such_part():

@@ -28,7 +28,7 @@ def test_a_view_that_fits_is_whole():
 
 def test_folded_paragraphs_are_shortened_before_recommendations():
     page = shown(AgendaPack(source=SOURCE, reports=[report(40)] * 4))
-    assert page.count("boat 59") == 4
+    assert page.count("boat 59") == 1 + 4  # the briefing shows the four copies once
     assert "30 more paragraphs not shown. For all of them, use pack.reports[3]." in page
 
 

@@ -41,8 +41,8 @@ def test_ipython_displays_the_views(pack: AgendaPack) -> None:
 
 def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:
     html = shown(pack) or ""
-    parts = (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans)
-    assert count_parts(html) == 2 + len(parts) + 2  # members, agenda, papers, sections and diagnostics
+    parts = (*pack.minutes, *pack.rag_tables, *pack.work_plans)
+    assert count_parts(html) == 3 + len(parts) + 2  # members, agenda, reports, other papers, sections and diagnostics
     for item in pack.agenda:
         assert item.title.replace("&", "&amp;") in html
 
