@@ -5,12 +5,12 @@ import shutil
 import pytest
 
 import agendaparse
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.storage.repeats import find_repeats
 from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.archive.writing.writer import commit_tables
-from agendaparse.tabular.rows import to_arrow
 from tests.archive.linking import editions
 from tests.batch.samples import shared_engine
 from tests.matching.papers import report, unnamed

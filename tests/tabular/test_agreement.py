@@ -18,7 +18,8 @@ from agendaparse.models.lists import RecordTuple
 from agendaparse.tabular.definitions.columns import BOOLEAN, DATE, DECIMAL, INTEGER, TEXT
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.frames import LIST_CELLS, frame_of_rows
-from agendaparse.tabular.list_frames import LISTS, records_of
+from agendaparse.tabular.list_frames import LISTED_TABLES
+from agendaparse.tabular.pack_frames import records_of
 from tests.archive.small import store_pack
 from tests.models import example
 
@@ -93,7 +94,7 @@ def test_every_table_is_the_same_by_every_route(tmp_path_factory, pack):
             assert_frame_equal(brief, whole.iloc[:, : brief.shape[1]], obj=name)
             assert_frame_equal(in_date_order(pack.to_frame(name)), brief, obj=name)
             assert_frame_equal(in_date_order(pack.to_frame(name, brief=False)), whole, obj=name)
-            if name in LISTS.keys() - {"rag_periods"} and (records := records_of(pack, name)):
+            if name in LISTED_TABLES - {"rag_periods"} and (records := records_of(pack, name)):
                 listed = in_date_order(RecordTuple(records).to_frame(brief=False))
                 assert_frame_equal(listed, whole[listed.columns], obj=name)
                 assert list(listed)[: brief.shape[1]] == list(brief)

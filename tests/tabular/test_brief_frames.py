@@ -18,7 +18,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.models import Application, RagTable, Report, Section, Source, Where
 from agendaparse.models.lists import RecordTuple
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.list_frames import LISTS
+from agendaparse.tabular.list_frames import LISTED_TABLES
 from agendaparse.tabular.table_names import TABLE_OF_FIELD
 from tests.support.corpus import parsed
 from tests.support.extras import MODULES_OF_EXTRA
@@ -87,7 +87,7 @@ def assert_routes_agree(pack):
     for name, records in lists_of(pack).items():
         assert_frame_equal(records.to_frame(), pack.to_frame(name), obj=name)
     tables = linked_tables([pack])
-    for name in LISTS:
+    for name in LISTED_TABLES:
         assert_frame_equal(pack.to_frame(name), table_frame(tables[name]), obj=name)
 
 
@@ -244,7 +244,7 @@ def test_every_kind_of_record_has_one_frame_by_all_three_routes(tmp_path):
 
 
 def test_the_frames_of_a_pack_import_no_library_of_the_archive():
-    code = "import sys, agendaparse.archive.pack_methods; print(*sys.modules)"
+    code = "import sys, agendaparse.tabular.pack_frames, agendaparse.tabular.rows; print(*sys.modules)"
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
     assert not set(modules) & set(MODULES_OF_EXTRA["archive"])
 
@@ -255,12 +255,12 @@ folder, *missing = sys.argv[1:]
 sys.modules.update(dict.fromkeys(missing))
 import agendaparse
 from pathlib import Path
-from agendaparse.tabular.list_frames import LISTS
+from agendaparse.tabular.list_frames import LISTED_TABLES
 warnings.simplefilter("ignore")
 frames = {}
 for path in Path(folder).glob("*.json"):
     pack = agendaparse.AgendaPack.from_json(path.read_text("utf8"))
-    for name in (*LISTS, "membership", "agenda", "rag_tables", "work_plans"):
+    for name in (*LISTED_TABLES, "membership", "agenda", "rag_tables", "work_plans"):
         frames[path.stem, name] = pack.to_frame(name)
     pack.to_frame("meeting")
 Path(folder, "frames.pickle").write_bytes(pickle.dumps(frames))
@@ -289,7 +289,7 @@ def test_with_pandas_alone_a_pack_gives_the_frames_of_an_archive(pack, tmp_path)
         expected = archives[int(index)][TABLE_OF_FIELD.get(name, name)].to_frame()
         assert frame.dtypes.map(str).equals(expected.dtypes.map(str))  # without pyarrow, "str" has another storage
         assert_frame_equal(by_date(frame).astype(expected.dtypes), expected, check_column_type=False, obj=name)
-    assert {name for (_, name), frame in frames.items() if len(frame)} == {*LISTS, *TABLE_OF_FIELD}
+    assert {name for (_, name), frame in frames.items() if len(frame)} == {*LISTED_TABLES, *TABLE_OF_FIELD}
 
 
 @pytest.mark.parametrize("form", [{}, {"brief": False}], ids=str)

@@ -8,11 +8,12 @@ import json
 import pytest
 
 from agendaparse import models as m
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.grammar.names.keys import person_key
 from agendaparse.matching.names import meeting_key
 from agendaparse.pipeline.merge.provenance import from_file, map_evidence
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.tabular.rows import rows_of, to_arrow
+from agendaparse.tabular.rows import rows_of
 from tests.models.example import pack as example_pack
 
 pytestmark = pytest.mark.extended

@@ -5,16 +5,12 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.errors import UsageError
-from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
-from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.list_frames import LISTS, list_frame, pack_frame, records_of
-from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS, TABLE_OF_FIELD, suggest_tables
-from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.extras import import_pandas
+from agendaparse.models import AgendaPack
+from agendaparse.tabular.list_frames import LISTED_TABLES
+from agendaparse.tabular.table_names import TABLE_OF_FIELD
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -23,28 +19,9 @@ if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
 
 
-_FIELDS_WITHOUT_TABLE: Final[dict[str, type[Model]]] = {
-    "source": Source,
-    "meeting": Meeting,
-    "quality": Quality,
-    "corrections": Correction,
-}
-
-
-def frame(pack: AgendaPack, name: str, *, brief: bool) -> pd.DataFrame:
-    """See `AgendaPack.to_frame`."""
-    import_pandas()  # if it is missing, say so first
-    if name in _FIELDS_WITHOUT_TABLE:
-        value = getattr(pack, name) or ()
-        return list_frame(_FIELDS_WITHOUT_TABLE[name], [value] if isinstance(value, Model) else value, brief=brief)
+def linked_frame(pack: AgendaPack, name: str, *, brief: bool) -> pd.DataFrame:
+    """The frame of a table that has ids or links, which an archive of only this pack gives."""
     table = TABLE_OF_FIELD.get(name, name)
-    if table not in TABLES:
-        names = [*TABLES, *TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE]
-        raise UsageError(f"There is no table {name!r}.", remedy=suggest_tables(name, names))
-    if table == "applications" and not records_of(pack, table) and records_of(pack, "agenda_applications"):
-        warn_caller(NO_DECIDED_APPLICATIONS)
-    if brief and table in LISTS:
-        return pack_frame(pack, table)
     with archive_needed(_what_needs_archive(table)):
         from agendaparse.archive.query.frames import table_frame
 
@@ -54,7 +31,7 @@ def frame(pack: AgendaPack, name: str, *, brief: bool) -> pd.DataFrame:
 
 def _what_needs_archive(table: str) -> str:
     """The start of the error for a missing library, with the call that works without it if there is one."""
-    if table in LISTS:
+    if table in LISTED_TABLES:
         return f"to_frame({table!r}) and the frames of lists need only pandas, but the ids that brief=False adds"
     linked = f"Tables that link records, such as {table!r},"
     if table == "decisions":

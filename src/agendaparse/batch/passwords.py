@@ -10,6 +10,7 @@ import pyarrow as pa
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.inputs.found import clean_name
 from agendaparse.archive.inputs.source_url import with_url
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import DamagedArchiveError, json_name, staged_name, stored_results
 from agendaparse.archive.storage.manifest import Catalogue, delete_replaced, load_catalogue, sweep
@@ -20,7 +21,6 @@ from agendaparse.batch.unlisted_files import replaced_files
 from agendaparse.batch.work import read_staged
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.rows import to_arrow
 from agendaparse.url_secrets import without_login
 
 

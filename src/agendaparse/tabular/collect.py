@@ -12,6 +12,7 @@ from agendaparse.grammar.names.keys import person_key
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models.common import line_span
+from agendaparse.models.context.walk import NamedPerson, Stop, people_in
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.tabular.meeting_context import MeetingContext
 from agendaparse.tabular.printed_text import PrintedText
@@ -140,29 +141,32 @@ class RowNode:
                 locations=self.printed.locate(text or title or "", title, where or self.where), row_lines=row_lines,
             )  # fmt: skip
 
-    def add_person(
-        self,
-        person: models.Person | models.Contact | models.Signatory | None,
-        part: str,
-        path: str = "",
-        *,
-        where: Sequence[models.Where] = (),
-        party: str | None = None,
-        position: str | None = None,
-    ) -> None:
-        """Add a mention to `people`."""
-        if person is not None and person.name:
-            self.add(
-                "people", f"{path}/{part}".lstrip("/"), where=person.where or where,
-                name=person.name, name_raw=person.name, person_key=person_key(person.name), part=part,
-                office=getattr(person, "office", None), raw=getattr(person, "raw", None) or person.name,
-                record_table=self.table, record=self.record, party=party, position=position,
-            )  # fmt: skip
+    def add_record(self, stop: Stop, /, **values: Any) -> RowNode:
+        """Add the row of a record that the walk has reached, and its people. `values` are as for `add`."""
+        path = f"{self.pack[:ID_HASH_CHARS]}/{stop.path}".removeprefix(f"{self.id}/")
+        node = self.add(stop.table, path, stop.record, **values)
+        for named in people_in(stop):
+            node._add_person(named)
+        return node
 
-    def add_contacts(self, people: Iterable[models.Contact | models.Signatory], part: str, path: str) -> None:
-        """Add the mentions of contacts or signatories."""
-        for index, person in enumerate(people):
-            self.add_person(person, part, f"{path}/{index}", position=person.role)
+    def _add_person(self, named: NamedPerson) -> None:
+        """Add a mention to `people`."""
+        person = named.person
+        self.add(
+            "people",
+            f"{named.path}/{named.part}".lstrip("/"),
+            where=person.where or named.where,
+            name=person.name,
+            name_raw=person.name,
+            person_key=person_key(person.name or ""),
+            part=named.part,
+            office=getattr(person, "office", None),
+            raw=getattr(person, "raw", None) or person.name,
+            record_table=self.table,
+            record=self.record,
+            party=named.party,
+            position=named.position,
+        )
 
     def add_tables(self, tables: Iterable[models.Table]) -> None:
         """Add the cells of its tables. Their words are indexed with the full text, if the pack has that."""

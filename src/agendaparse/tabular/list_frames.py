@@ -1,4 +1,4 @@
-"""The frame of a list of records, or of the lists in a pack, with the columns of their table. It needs only pandas."""
+"""The frame of a list of records, with the columns of their table. It needs only pandas."""
 
 from __future__ import annotations
 
@@ -22,30 +22,6 @@ from agendaparse.tabular.record_rows import Row, planned_items, row_of
 if TYPE_CHECKING:
     import pandas as pd
 
-_MINUTE: Final = "minutes.items"
-
-LISTS: Final[Mapping[str, tuple[str, ...]]] = {
-    "members": ("membership",),
-    "agenda_items": ("agenda",),
-    "agenda_applications": ("agenda.applications",),
-    "minutes": (_MINUTE,),
-    "attendance": ("minutes.attendance",),
-    "declarations": (f"{_MINUTE}.declarations",),
-    "resolutions": (f"{_MINUTE}.resolutions",),
-    "motions": (f"{_MINUTE}.motions",),
-    "votes": (f"{_MINUTE}.motions.vote",),
-    "actions": (f"{_MINUTE}.actions",),
-    "applications": (f"{_MINUTE}.applications", "reports.applications"),
-    "reports": ("reports",),
-    "recommendations": ("reports.recommendations",),
-    "rag_rows": ("rag_tables",),
-    "rag_periods": ("rag_tables",),
-    "work_plan_entries": ("work_plans",),
-    "sections": ("sections",),
-    "diagnostics": ("diagnostics",),
-}
-"""The tables that only list the records of a pack, each with the fields that lead to them."""
-
 _TABLE_OF_TYPE: Final[Mapping[type | None, str]] = {
     models.Member: "members",
     models.AgendaItem: "agenda_items",
@@ -65,6 +41,9 @@ _TABLE_OF_TYPE: Final[Mapping[type | None, str]] = {
     models.Section: "sections",
     models.Diagnostic: "diagnostics",
 }
+LISTED_TABLES: Final = frozenset({*_TABLE_OF_TYPE.values(), "agenda_applications"})
+"""The tables that only list the records of a pack. The others link records."""
+
 _PARENT_TITLES: Final = ("item_title", "plan_title", "record_title", "table_title")
 
 
@@ -79,22 +58,9 @@ def list_frame(kind: type | None, records: Sequence[Any], *, brief: bool, repeat
     return _frame(table, _entries(table, records, repeats=repeats), brief=brief)
 
 
-def pack_frame(pack: models.AgendaPack, table: str) -> pd.DataFrame:
-    """The brief frame of one of `LISTS`."""
-    return _frame(table, _entries(table, records_of(pack, table)), brief=True)
-
-
-def records_of(pack: models.AgendaPack, table: str) -> list[Any]:
-    """The records for one of `LISTS`, in printed order."""
-    return [record for path in LISTS[table] for record in _records_at(pack, path)]
-
-
-def _records_at(pack: models.AgendaPack, path: str) -> list[Any]:
-    records: list[Any] = [pack]
-    for field in path.split("."):
-        values = filter(None, (getattr(record, field) for record in records))
-        records = [record for value in values for record in ([value] if isinstance(value, models.Model) else value)]
-    return records
+def brief_frame(table: str, records: Sequence[Any]) -> pd.DataFrame:
+    """The brief frame of one of `LISTED_TABLES`, from its records."""
+    return _frame(table, _entries(table, records), brief=True)
 
 
 def _entries(table: str, records: Sequence[Any], *, repeats: bool = False) -> Iterable[tuple[Any, Row]]:

@@ -9,9 +9,9 @@ import pyarrow.parquet as pq
 import pytest
 
 import agendaparse
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.migrations import DEFAULTS
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.tabular.rows import with_column
 
 MINUTES = """Harnwell District Council
 Minutes of the meeting of the Council held on {}

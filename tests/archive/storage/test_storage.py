@@ -13,6 +13,7 @@ import pytest
 from agendaparse import models
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.lost_manifests import restore_manifests
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.archive.storage.compression import compress, decompress
 from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.archive.storage.manifest import Manifest, load_catalogue, new_chunk
@@ -20,7 +21,7 @@ from agendaparse.archive.storage.migrations import upgrade
 from agendaparse.archive.writing.writer import commit_tables, read_part, write_chunk
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.rows import rows_of, to_arrow
+from agendaparse.tabular.rows import rows_of
 from agendaparse.utils import atomic
 
 pytestmark = pytest.mark.extended

@@ -12,6 +12,7 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.state import Aliases
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.storage.memory import MemoryStore
@@ -19,7 +20,6 @@ from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
-from agendaparse.tabular.rows import with_column
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive

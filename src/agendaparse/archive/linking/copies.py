@@ -19,6 +19,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.copy_rows import EDITIONS, FILE_EDITIONS, MEETING_COLUMNS, copy_row, warning_row
 from agendaparse.archive.linking.files import DOUBTFUL_DATE, LINK_WARNINGS, StoredFile
+from agendaparse.archive.storage.arrow_tables import to_arrow, with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, in_order
@@ -27,7 +28,6 @@ from agendaparse.matching.items import is_same_entry
 from agendaparse.matching.names import ID_HASH_CHARS, normalise_name
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.rows import to_arrow, with_column
 from agendaparse.utils.grouping import group_by, group_pairs
 
 UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped

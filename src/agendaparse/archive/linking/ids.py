@@ -11,8 +11,8 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.identities import KnownPeople
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.matching.names import ID_HASH_CHARS
-from agendaparse.tabular.rows import with_column
 
 _OWNER: Final = r"^([^/]+/(?:minutes/\d+/items/\d+|[^/]+/\d+|meeting)).*$"
 """Matches an `id`. Group 1 is the record that has an item: an agenda item, a minute, a report, a section or a table."""

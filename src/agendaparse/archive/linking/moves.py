@@ -10,12 +10,13 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.storage.arrow_tables import to_arrow, with_column
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.matching.names import key_of_day
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.meeting_context import context_of_file
-from agendaparse.tabular.rows import file_columns, meeting_rows, to_arrow, with_column
+from agendaparse.tabular.rows import file_columns, meeting_rows
 
 _MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key", "meeting")
 _ITEM_COLUMNS: Final = ("agenda_item", "item_title")

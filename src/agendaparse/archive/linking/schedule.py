@@ -14,6 +14,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.spellings import CommitteeSpellings
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar.meetings.editions import DateChange
@@ -22,7 +23,6 @@ from agendaparse.matching.notices import change_in, precedence
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
 from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
 from agendaparse.tabular.definitions.schema import RECORD_ID
-from agendaparse.tabular.rows import with_column
 from agendaparse.utils.grouping import group_pairs
 
 MAX_POSTPONEMENT: Final = dt.timedelta(days=92)  # if no new date is given

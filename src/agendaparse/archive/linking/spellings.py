@@ -11,6 +11,7 @@ from functools import lru_cache
 import pyarrow as pa
 
 from agendaparse.archive.linking.files import Meeting
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.matching.names import (
     essential_name,
     is_meeting_of_electors,
@@ -20,7 +21,6 @@ from agendaparse.matching.names import (
     spelling_rank,
 )
 from agendaparse.matching.papers import MeetingName
-from agendaparse.tabular.rows import with_column
 from agendaparse.utils.grouping import group_by, group_pairs
 
 

@@ -30,6 +30,7 @@ from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.query.withdrawn_words import TABLES_THAT_QUOTE, without_withdrawn_words
+from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
@@ -38,7 +39,6 @@ from agendaparse.models import AgendaPack
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import PART_ID, PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
-from agendaparse.tabular.rows import with_column
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import warn_caller
 

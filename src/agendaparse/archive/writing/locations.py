@@ -9,11 +9,11 @@ from typing import Any, Final
 import pyarrow as pa
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import remove_files, rewrite_chunks, select_files
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.rows import to_arrow
 
 _LOCATION: Final = ("id", "source", "name", "size", "modified")
 

@@ -8,6 +8,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.storage.arrow_tables import to_arrow
 from agendaparse.archive.storage.folder import Store, part_name, recovery_name, upgrade_format, version_of
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import (
@@ -24,7 +25,7 @@ from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.meeting_context import context_of_file
-from agendaparse.tabular.rows import file_columns, rows_of, to_arrow
+from agendaparse.tabular.rows import file_columns, rows_of
 
 Parts = dict[str, list[pa.Table]]
 Change = Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]]
