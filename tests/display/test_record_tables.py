@@ -8,7 +8,7 @@ from agendaparse import models as m
 from agendaparse.display.record_tables import short_headers
 from agendaparse.display.results import MAX_ENTRIES
 from agendaparse.models.lists import RecordTuple
-from agendaparse.tabular.columns import one_line
+from agendaparse.tabular.field_columns import one_line
 from tests.display.pages import page
 from tests.models import example
 

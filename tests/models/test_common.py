@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.models.common import number_key, same_number
+from agendaparse.models.typed_queries import number_key, same_number
 
 
 @pytest.mark.parametrize(

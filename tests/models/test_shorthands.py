@@ -5,7 +5,7 @@ import pytest
 import agendaparse
 from agendaparse import Vote
 from agendaparse import models as m
-from agendaparse.tabular.columns import columns_of, one_line
+from agendaparse.tabular.field_columns import columns_of, one_line
 
 
 def test_a_member_and_an_attendee_have_a_name():

@@ -10,7 +10,7 @@ import pytest
 
 from agendaparse import SourceError, errors, parse_text
 from agendaparse.batch.supervisor import _kill_tree
-from agendaparse.tabular.meeting_context import context_of, date_from_path
+from agendaparse.tabular.meeting_context import context_of_pack, date_from_path
 from agendaparse.utils import programs
 
 
@@ -18,7 +18,7 @@ from agendaparse.utils import programs
 def test_the_nearest_folders_give_the_council_and_date(slash):
     path = slash.join(["C:", "download 2031-01-15", "Harnwell District Council", "2030-06-04", "note.md"])
     assert date_from_path(path) == dt.date(2030, 6, 4)
-    assert context_of(parse_text("A note."), source=path).council == "Harnwell District Council"
+    assert context_of_pack(parse_text("A note."), source=path).council == "Harnwell District Council"
 
 
 def test_a_denied_permission_gets_its_likely_cause(monkeypatch, tmp_path):

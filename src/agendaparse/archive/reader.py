@@ -47,7 +47,7 @@ from agendaparse.models.lists import RecordList
 from agendaparse.readers.source import Source, open_source
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.utils.advice import is_users_call, warn_caller
+from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
     import duckdb
@@ -280,7 +280,7 @@ class Archive(ArchiveResult):
         if not hits and self._check_names("paragraphs", council):
             return None
         found = timeline_of_hits(self.tables, subject, hits)
-        if found is None and is_users_call():  # the command has its own message
+        if found is None:
             warn_of_no_timeline(subject, has_hits=bool(hits))
         return found
 

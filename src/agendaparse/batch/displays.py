@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from agendaparse.display.view import DisplayPart, Line, labelled, shortened
-from agendaparse.tabular.columns import one_line
+from agendaparse.tabular.field_columns import one_line
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:

@@ -20,7 +20,7 @@ from agendaparse.batch.traces import read_results
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
-from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.meeting_context import context_of_pack
 from agendaparse.tabular.rows import file_columns
 
 MIN_SHARED_TEXT: Final = 0.5  # of the shorter of two papers
@@ -81,7 +81,7 @@ class StoredPapers:
 
     def _row(self, pack: AgendaPack) -> Row:
         """The row of a paper in `files`, or the one that it would have if its run had not been killed."""
-        return self._rows.get(pack.source.sha256) or file_columns(pack, context_of(pack), pack.source.name)
+        return self._rows.get(pack.source.sha256) or file_columns(pack, context_of_pack(pack), pack.source.name)
 
     def _read(self, content: str) -> AgendaPack | None:
         """The result that the tables were built from, or else any other."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
@@ -88,10 +89,12 @@ def _explain_nothing(archive: Archive, words: str, council: str | None, hit: int
 
 def _find(archive: Archive, words: str, council: str | None, hit: int | None) -> Timeline | None:
     """The timeline of an id or a search, or of one group of hits. If that has no linked item, the next is used."""
-    from agendaparse.archive.query.timeline import find_timeline
+    from agendaparse.archive.query.timeline import NO_ITEM, find_timeline
 
     if hit is None:
-        return archive.timeline(words, council=council)
+        with warnings.catch_warnings():
+            warnings.filterwarnings("ignore", NO_ITEM)  # it advises on Python's methods, and not on commands
+            return archive.timeline(words, council=council)
     if found := find_timeline(archive.tables, words):
         return found
     items = archive.search(words, council=council, limit=HITS_PER_ITEM * hit).by_item[hit - 1 :]

@@ -41,7 +41,7 @@ from agendaparse.models.context.parents import InMinute, origin_of
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
-from agendaparse.tabular.columns import Column, fields_of, is_internal, minute_columns, one_line
+from agendaparse.tabular.field_columns import Column, fields_of, is_internal, minute_columns, one_line
 
 MAX_ENTRIES = 20  # of a list or a dictionary in one cell
 MAX_FIELD_CHARS = 5000  # of a text in the view of a single record

@@ -16,7 +16,7 @@ from agendaparse.models import (
     Meeting,
     Where,
 )
-from agendaparse.models.citation import Citation
+from agendaparse.models.citation import Citation, describe_pages
 from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.navigation import file_name
@@ -186,11 +186,7 @@ def pages_line(citations: Sequence[Citation]) -> Line:
     labels = {cited.page: cited.label for cited in in_file if cited.page}
     if len(labels) < 2:
         return citation_line(first)
-    pages = sorted(labels)
-    place = f"PDF pages {', '.join(map(str, pages))}"
-    if all(labels.values()):
-        place = f"printed pages {', '.join(str(labels[page]) for page in pages)} ({place})"
-    return Line(f"{replace(first, page=None, url=None)}, {place}", "faint", first.link)
+    return Line(f"{replace(first, page=None, url=None)}, {describe_pages(labels)}", "faint", first.link)
 
 
 def without_pipes(excerpt: str) -> str:

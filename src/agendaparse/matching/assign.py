@@ -10,7 +10,7 @@ from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper
 from agendaparse.matching.titles import are_other_papers
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 from agendaparse.runtime.deadline import checkpoint
 
 THRESHOLDS: Final = ((0.9, 0.4), (0.6, 0.25), (0.33, 0.12))

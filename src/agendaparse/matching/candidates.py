@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse import limits
 from agendaparse.matching.evidence import Dossier, address_key, link_keys
 from agendaparse.matching.papers import Paper
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 
 MAX_ITEMS_PER_KEY = 20  # a word that more items have does not point to any of them
 

@@ -36,7 +36,7 @@ from agendaparse.matching.titles import (
     words_only,
 )
 from agendaparse.models import ItemDocument, Minutes
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 
 Clues = dict[str, float]
 

@@ -12,7 +12,7 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.matching.titles import references_in, same_title, similarity, terms_of, words_only
 from agendaparse.models import AgendaItem, MinuteItem, Minutes, Report
 from agendaparse.models.agenda import full_numbers
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 
 MIN_SCORE = 0.6  # of a pair that is accepted wherever it is in the order
 MIN_MARGIN = 0.1  # over the next best pair of the same entry or item

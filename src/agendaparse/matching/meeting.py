@@ -11,8 +11,8 @@ from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper, paper_of_file, paper_of_report
 from agendaparse.models import AgendaPack, Minutes, Section
 from agendaparse.models.agenda import full_numbers
-from agendaparse.models.common import number_key
 from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.typed_queries import number_key
 
 
 @dataclass

@@ -7,9 +7,8 @@ A value that was not found is `None`, and a list that was not found `()`.
 from __future__ import annotations
 
 import datetime as dt
-import inspect
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cache, lru_cache
+from functools import cache
 from itertools import islice
 from math import floor
 from typing import TYPE_CHECKING, Annotated, Any, Never, Self, TypeVar
@@ -26,6 +25,7 @@ from pydantic import (
 )
 
 from agendaparse.models.displayed import Displayed
+from agendaparse.models.field_docs import docstring_with_fields, remove_fields_from_description
 from agendaparse.models.methods import deferred
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
@@ -40,7 +40,6 @@ _NOT_CONTENT = frozenset({"where", "first_page", "last_page", "page_breaks", "ro
 
 K = TypeVar("K")
 V = TypeVar("V")
-_HEADING = "\n\nAttributes:\n"
 
 
 class FrozenMap(dict[K, V]):
@@ -109,20 +108,6 @@ LineRange = Annotated[tuple[int, int], AfterValidator(_validate_lines)]
 
 PdfPage = Annotated[int, Field(ge=1)]
 """A PDF page: the position of a page in the file, from 1, as opposed to its printed page number."""
-
-
-def docstring_with_fields(model: type[BaseModel]) -> str | None:
-    """The docstring of a model, followed by its fields' descriptions, because `help` does not show pydantic's."""
-    lines = [f"    {name}: {field.description}" for name, field in model.model_fields.items() if field.description]
-    if not model.__doc__ or not lines:
-        return model.__doc__
-    return inspect.cleandoc(model.__doc__) + _HEADING + "\n".join(lines)
-
-
-def remove_fields_from_description(schema: dict[str, Any]) -> None:
-    """Take the list out of a model's JSON Schema, which describes each field in its own place."""
-    if "description" in schema:
-        schema["description"] = schema["description"].partition(_HEADING)[0]
 
 
 class Model(Displayed, BaseModel):
@@ -406,54 +391,3 @@ class Clause(Record):
 def _quoted(text: str) -> str:
     """Quote a text, truncated at a word boundary."""
     return repr(text if len(text) <= REPR_CHARS else text[: REPR_CHARS - 1].rsplit(" ", 1)[0] + "…")
-
-
-@lru_cache(maxsize=4096)
-def number_key(number: str) -> str:
-    """Normalise a printed number for comparison: "5(b)", "5 b" and "05B." → "5b".
-
-    Brackets, spaces, final full stops, leading zeros and case are ignored. A separator between digits is kept ("1/12").
-    """
-    text = number.casefold()
-    key = ""
-    for index, char in enumerate(text):
-        before, after = key[-1:], text[index + 1 : index + 2]
-        if char.isdecimal() and before == "0" and not (key[-2:-1].isdecimal() or key[-2:-1] == "."):
-            key = key[:-1]  # a leading zero
-        separates = char == "." and before.isalnum() and after.isalnum()
-        separates = separates or (char in "/-" and before.isdecimal() and after.isdecimal())
-        if char.isalnum() or separates:
-            key += char
-    return key
-
-
-def same_number(number: str | None, query: str | int) -> bool:
-    """Return whether a printed number equals the given one, as `number_key` compares them.
-
-    Args:
-        number: A number as the models hold it ("5a"), or None.
-        query: A number as somebody may type it ("5A.", "(a)", 5).
-
-    Returns:
-        True when they are the same.
-    """
-    return number is not None and number_key(number) == number_key(str(query))
-
-
-def best_match(names: list[str | None], query: str) -> int | None:
-    """Find the heading that equals a text, else one that starts with it, else one that contains it.
-
-    Args:
-        names: Headings in printed order; None never matches.
-        query: The text to look for, in any case ("financial").
-
-    Returns:
-        The index of the first best match, or None.
-    """
-    wanted = query.casefold().strip()
-    folded = [None if name is None else name.casefold() for name in names]
-    for matches in (str.__eq__, str.startswith, str.__contains__):
-        for index, name in enumerate(folded):
-            if name is not None and matches(name, wanted):
-                return index
-    return None

@@ -11,13 +11,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from agendaparse.models.agenda import AgendaItem, find_item, full_numbers
 from agendaparse.models.attachments import PlacedReport, is_draft_decision, reports_of_item, reports_without_item
-from agendaparse.models.common import MarkdownMixin, number_key
+from agendaparse.models.common import MarkdownMixin
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, Result
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.navigation import SectionIndex, file_name, meeting_date
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
+from agendaparse.models.typed_queries import number_key
 from agendaparse.models.workplan import WorkPlan
 from agendaparse.utils.grouping import group_by
 

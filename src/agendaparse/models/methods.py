@@ -15,7 +15,7 @@ _FUNCTIONS: Final = {
     "list_view": ("agendaparse.display.results", "list_view"),
     "plain": ("agendaparse.display.plain", "to_text"),
     "list_frame": ("agendaparse.tabular.list_frames", "list_frame"),
-    "context_of": ("agendaparse.tabular.meeting_context", "context_of"),
+    "context_of_pack": ("agendaparse.tabular.meeting_context", "context_of_pack"),
     "plot": ("agendaparse.display.plots", "plot_rag_bars"),
     "bundle": ("agendaparse.display.bundle", "mime_bundle"),
     "page": ("agendaparse.display.page", "to_page"),

@@ -17,13 +17,13 @@ from agendaparse.models.common import (
     Record,
     Signatory,
     TextMap,
-    best_match,
 )
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 from agendaparse.models.people import Person
 from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
+from agendaparse.models.typed_queries import best_match
 from agendaparse.runtime.arguments import checks_types
 
 

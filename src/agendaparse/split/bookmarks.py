@@ -10,7 +10,7 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.text import fold
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 from agendaparse.split.page_signals import page_signals
 from agendaparse.split.signals import THRESHOLD, score
 from agendaparse.split.starts import Start

@@ -13,7 +13,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.paper_lines import MAX_TITLE_WORDS, Feature, line_features
 from agendaparse.grammar.paper_marks import subject_words
 from agendaparse.grammar.text import folded_words
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 from agendaparse.split.candidates import MAX_LINES
 from agendaparse.utils.grouping import group_pairs
 

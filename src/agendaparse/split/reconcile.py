@@ -9,7 +9,7 @@ from agendaparse.document import Notice
 from agendaparse.document.texts import OPENING_BLOCKS
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.paper_marks import Mark, marks_in
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 from agendaparse.split.assignment import Listing
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper

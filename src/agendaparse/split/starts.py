@@ -13,8 +13,8 @@ from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.paper_marks import subject_words
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
-from agendaparse.models.common import number_key
 from agendaparse.models.section import SectionKind
+from agendaparse.models.typed_queries import number_key
 from agendaparse.split.paging import Paging
 from agendaparse.split.signals import THRESHOLD, Signal, score
 

@@ -10,7 +10,6 @@ from agendaparse.models import Meeting, TextChunk
 from agendaparse.models.chunk import METADATA_KEYS
 from agendaparse.models.lists import field_types
 from agendaparse.tabular.citation import cite_row
-from agendaparse.tabular.columns import columns_of, is_internal, one_line, value_at
 from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     CONTEXT,
@@ -21,6 +20,7 @@ from agendaparse.tabular.definitions.columns import (
     TEXT,
     ColumnType,
 )
+from agendaparse.tabular.field_columns import attribute_at, columns_of, is_internal, one_line
 from agendaparse.tabular.frames import frame_of_rows
 from agendaparse.tabular.meeting_context import context_of_heading
 from agendaparse.tabular.record_rows import Row, place_columns
@@ -68,11 +68,12 @@ def frame_columns(kind: type, columns: Mapping[str, ColumnType], *, brief: bool)
 def field_rows(kind: type, records: Sequence[Any]) -> tuple[dict[str, ColumnType], list[Row]]:
     """Return the columns of a type, and the row of each record."""
     fields = {column.name: column for column in columns_of(kind)}
-    if "date" in fields and {"committee", "citation"} & field_types(kind).keys():
+    is_about_a_meeting = "committee" in field_types(kind) or "citation" in field_types(kind)
+    if is_about_a_meeting and "date" in fields:
         fields["meeting_date"] = fields.pop("date")
     columns = {name: _TYPES.get(field.kind, TEXT) for name, field in fields.items()}
     rows = [
-        {name: _cell(value_at(field.path, record), columns[name]) for name, field in fields.items()}
+        {name: _cell(attribute_at(field.path, record), columns[name]) for name, field in fields.items()}
         for record in records
     ]
     if "citation" in field_types(kind):

@@ -119,7 +119,7 @@ class MeetingContext:
         return any(may_be_spelling_of(name, own) for own in (self.council, self.printed_council) if name and own)
 
 
-def context_of(
+def context_of_pack(
     pack: AgendaPack, council: str | None = None, source: str | None = None, *, spelling: str | None = None
 ) -> MeetingContext:
     """Determine which meeting a paper is for.
@@ -160,10 +160,10 @@ def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:
     """Return the meeting that a paper names, completed from its row of `files` by what it was matched to."""
     council_from = row.get("council_from")
     if council_from in (None, "user", *FROM_OTHER_PAPERS):
-        own = context_of(pack, row.get("council"), row.get("source"))
+        own = context_of_pack(pack, row.get("council"), row.get("source"))
     else:
         is_renamed = council_from == "spelling" or row.get("printed_council")
-        own = context_of(pack, None, row.get("source"), spelling=row["council"] if is_renamed else None)
+        own = context_of_pack(pack, None, row.get("source"), spelling=row["council"] if is_renamed else None)
     if council_from in FROM_OTHER_PAPERS and own.council_from == "user":
         own = replace(own, council_from=council_from)
         if pack.meeting:

@@ -11,9 +11,9 @@ from agendaparse.grammar.names.keys import person_key
 from agendaparse.models.common import line_columns
 from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.values import figure_columns
-from agendaparse.tabular.columns import value_at
 from agendaparse.tabular.definitions.columns import CELLS, CLAUSES, DOCUMENTS, ColumnType
 from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.field_columns import attribute_at
 from agendaparse.tabular.meeting_context import MeetingContext
 
 Row = dict[str, Any]
@@ -114,7 +114,7 @@ def _readers(kind: type, table: str, brief: bool) -> tuple[tuple[str, _Reader], 
             readers[name] = compute
         elif path[0] in fields or hasattr(kind, path[0]):
             convert = _AS_GROUPS.get(column.type)
-            readers[name] = partial(_converted, convert, name) if convert else partial(value_at, path)
+            readers[name] = partial(_converted, convert, name) if convert else partial(attribute_at, path)
     return tuple((name, read) for name, read in readers.items() if not brief or name in TABLES[table].brief)
 
 

@@ -23,7 +23,7 @@ from agendaparse.tabular.collect import Row, RowNode
 from agendaparse.tabular.definitions.schema import RECORD_TABLES
 from agendaparse.tabular.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.tabular.full_text import add_full_text
-from agendaparse.tabular.meeting_context import MeetingContext, context_of
+from agendaparse.tabular.meeting_context import MeetingContext, context_of_pack
 from agendaparse.tabular.rag_rows import indicators
 from agendaparse.tabular.record_rows import planned_items
 from agendaparse.utils.grouping import group_by, group_pairs
@@ -36,7 +36,7 @@ def rows_of(
 
     `context` is the pack's meeting. By default it is determined from the pack alone.
     """
-    paper = _add_meeting(RowNode.of_pack(pack, context or context_of(pack), tables), pack)
+    paper = _add_meeting(RowNode.of_pack(pack, context or context_of_pack(pack), tables), pack)
     stops = group_by(stops_in(start_of(pack)), lambda stop: stop.table)
     sections = SectionIndex(pack)
 

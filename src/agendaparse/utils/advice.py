@@ -16,13 +16,3 @@ def warn_caller(message: str) -> None:
         frame = frame.f_back
         level += 1
     warnings.warn(AgendaParseWarning(message), stacklevel=level)
-
-
-def is_users_call() -> bool:
-    """Whether the function that asks was called from outside the library, directly or through `checks_types`."""
-    frame = inspect.currentframe()
-    asking = frame.f_back if frame else None
-    frame = asking.f_back if asking else None
-    while frame is not None and frame.f_globals.get("__name__") == "agendaparse.runtime.arguments":
-        frame = frame.f_back
-    return frame is None or not frame.f_globals.get("__name__", "").startswith("agendaparse.")

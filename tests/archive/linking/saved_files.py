@@ -5,14 +5,14 @@ import datetime as dt
 from agendaparse.archive.linking.files import StoredFile, _add_replacements
 from agendaparse.archive.linking.repeated_files import find_repeated_files
 from agendaparse.matching.copies.files import text_hash
-from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.meeting_context import context_of_pack
 from agendaparse.tabular.rows import file_columns
 from agendaparse.utils.grouping import group_by
 from tests.matching.files import file_of
 
 
 def row_of(pack, source):
-    return file_columns(pack, context_of(pack, None, source), source) | {"pack": pack.source.sha256}
+    return file_columns(pack, context_of_pack(pack, None, source), source) | {"pack": pack.source.sha256}
 
 
 class SavedFiles:

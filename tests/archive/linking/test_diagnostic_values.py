@@ -10,7 +10,7 @@ from agendaparse.archive.old_rows import upgrade_weekday_mismatch
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.matching.upgrade import upgrade
 from agendaparse.models import Diagnostic
-from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.meeting_context import context_of_pack
 from tests.archive.papers import minutes
 from tests.archive.small import ASHWICK, ELMBURY, add
 
@@ -40,7 +40,7 @@ def test_the_given_council_replaces_only_an_inferred_one(changes, heading, code,
     pack = agendaparse.parse(minutes(council=heading).encode())
     pack = pack.model_copy(update={"minutes": (pack.minutes[0].model_copy(update={"council": ELMBURY}),)})
     pack = reworded(pack, changes, Diagnostic(code=code, message=OLD_MESSAGES[code].format(value), value=value))
-    assert context_of(upgrade(pack), ASHWICK).council == expected
+    assert context_of_pack(upgrade(pack), ASHWICK).council == expected
 
 
 @VERSIONS

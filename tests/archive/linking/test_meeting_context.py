@@ -16,7 +16,7 @@ from agendaparse.archive.storage.folder import Store, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.matching.names import canonical_name, committee_name
-from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.meeting_context import context_of_pack
 from tests.archive import small
 
 DAY = dt.date(2030, 6, 4)
@@ -46,7 +46,7 @@ def report(text: str = "", *, committee: str = "Cabinet", email: str | None = No
 def test_the_council_of_a_paper(
     text: str, email: str | None, given: str | None, source: str, known: tuple[str | None, str | None]
 ) -> None:
-    context = context_of(report(text, email=email), given, source)
+    context = context_of_pack(report(text, email=email), given, source)
     assert (context.council, context.council_from) == known
 
 

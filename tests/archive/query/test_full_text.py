@@ -9,7 +9,7 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.tabular.meeting_context import context_of
+from agendaparse.tabular.meeting_context import context_of_pack
 from agendaparse.tabular.rows import rows_of
 from tests.archive import small
 from tests.archive.query.text_archive import archive_of
@@ -87,9 +87,9 @@ def test_the_users_council_wins_over_a_name_from_running_text():
     meeting = m.Meeting(council=small.ASHWICK, committee="Cabinet", date=DAY)
     printed = pack_of(meeting=meeting, minutes=(m.Minutes(council=small.ASHWICK),))
     inferred = printed.model_copy(update={"diagnostics": (note,)})
-    assert context_of(printed, small.ELMBURY).council == small.ASHWICK
-    assert (context_of(inferred).council, context_of(inferred).council_from) == (small.ASHWICK, "text")
-    meetings = rows_of(inferred, context_of(inferred, small.ELMBURY))["meetings"]
+    assert context_of_pack(printed, small.ELMBURY).council == small.ASHWICK
+    assert (context_of_pack(inferred).council, context_of_pack(inferred).council_from) == (small.ASHWICK, "text")
+    meetings = rows_of(inferred, context_of_pack(inferred, small.ELMBURY))["meetings"]
     assert [row["council"] for row in meetings] == [small.ELMBURY] * 2
 
 

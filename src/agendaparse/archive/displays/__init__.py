@@ -24,7 +24,7 @@ from agendaparse.display.results import fields_view, parts_view
 from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import citation_line, in_pounds, joined
 from agendaparse.models.rag import RagStatus
-from agendaparse.tabular.columns import one_line
+from agendaparse.tabular.field_columns import one_line
 from agendaparse.tabular.frames import frame_cells
 from agendaparse.utils.plurals import plural
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from agendaparse.archive.filters import is_in
@@ -69,17 +69,6 @@ def parties_of(mentions: TableReader) -> dict[str, str]:
     rows = mentions.as_printed().where(record_table="votes").rows() if known.listed.councils else []
     parties = {name: {known.seat(row)["party"] for row in own} for name, own in grouped(rows, "name").items()}
     return {name: party for name, own in parties.items() for party in own if party and len(own) == 1}
-
-
-def warning_messages(tables: Tables, minutes: Iterable[str]) -> dict[str, dict[str, str]]:
-    """The first message of each code, by the id of its minute, whose row has only the codes."""
-    messages: dict[str, dict[str, str]] = {minute: {} for minute in minutes}
-    if not messages:
-        return messages
-    for row in tables["diagnostics"].filter(is_in("minute", messages)).rows("minute", "code", "severity", "message"):
-        if row["severity"] != "info":
-            messages[row["minute"]].setdefault(row["code"], row["message"])
-    return messages
 
 
 def _item(motions: Sequence[Row], votes: dict[str, Row], decisions: Sequence[Row]) -> MinuteItem:

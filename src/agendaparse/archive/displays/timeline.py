@@ -8,7 +8,8 @@ from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
-from agendaparse.archive.displays.motions import MotionSummary, motion_summaries, warning_messages
+from agendaparse.archive.displays.minute_warnings import warning_messages
+from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Row, grouped

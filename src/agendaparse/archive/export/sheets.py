@@ -20,7 +20,7 @@ from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
 from agendaparse.grammar.tables.figures import FigureColumn, read_figures
-from agendaparse.models.common import Where, describe_lines, line_span
+from agendaparse.models.citation import describe_extent
 from agendaparse.models.navigation import file_of
 from agendaparse.tabular.cells import safe_cell
 from agendaparse.tabular.definitions.columns import ArchiveTable
@@ -149,7 +149,7 @@ def _write_printed_table(book: Any, name: str, printed: PrintedTable) -> _Summar
     columns = [_printed_column(header or "", cells) for header, cells in zip_longest(table.columns, values)]
     values.append([_cell("file", file_of(table) or source)] * len(table.rows))
     columns.append(_printed_column("file" if table.columns else "", values[-1]))
-    if place := _pages_or_lines(table.where):
+    if place := describe_extent(table.where):  # in words, since a bare number would pass for one of its figures
         values.append([place] * len(table.rows))
         columns.append(_printed_column("printed on" if table.columns else "", values[-1]))
     sheet = Worksheet(book, name, columns)
@@ -158,16 +158,6 @@ def _write_printed_table(book: Any, name: str, printed: PrintedTable) -> _Summar
         sheet.append([_filled(cell, fill) for cell, fill in zip_longest(row, fills)])
     sheet.finish()
     return _Summary(name, len(table.rows), 0, _cell("", f"{title or 'Table'} ({source or 'no name'})"))
-
-
-def _pages_or_lines(evidence: Sequence[Where]) -> str | None:
-    """Cite a table in words, since a bare number would pass for one of its figures."""
-    if lines := line_span(evidence):
-        return describe_lines(lines)
-    pages = sorted({where.page for where in evidence if where.page})
-    if not pages:
-        return None
-    return f"PDF page {pages[0]}" if len(pages) == 1 else f"PDF pages {pages[0]}-{pages[-1]}"
 
 
 def _printed_column(header: str, cells: Sequence[Any]) -> SheetColumn:

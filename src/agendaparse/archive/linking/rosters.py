@@ -83,10 +83,11 @@ class Roster:
         if len(other.matches(self.present)) < MIN_SHARE_PRESENT * len(self.present):
             return False
         shared = len(other.matches(self.names))
-        distance = self.place.distance(other.place) - bool(self.clerks & other.clerks)
+        has_same_clerk = not self.clerks.isdisjoint(other.clerks)
         has_full_names = self.shares_full_names(other)
         has_many = shared >= MIN_STANDING_MEMBERS and (has_full_names or other.has_all_of(self))
-        if distance > has_full_names + has_many:  # each outweighs another hall or folder
+        signs_of_one_council = [has_same_clerk, has_full_names, has_many]  # each outweighs another hall or folder
+        if signs_of_one_council.count(True) < self.place.distance(other.place):
             return False
         has_most_of_other = shared >= MIN_SHARED_MEMBERS and 2 * len(self.matches(other.present)) > len(other.present)
         return has_most_of_other or (self.is_of_committee and has_full_names)

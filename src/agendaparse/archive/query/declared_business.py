@@ -24,7 +24,7 @@ from agendaparse.matching.titles import (
     terms_of,
     words_only,
 )
-from agendaparse.models.common import number_key, same_number
+from agendaparse.models.typed_queries import number_key, same_number
 
 MAX_LEAD_CHARS = 200  # before a question in its paragraph, that may name its subject
 

@@ -9,7 +9,10 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.query.row_names import cited_files, with_lookups
-from agendaparse.tabular.definitions.columns import TEXTS, TIMESTAMP
+from agendaparse.archive.storage.arrow_tables import check_columns
+from agendaparse.models.citation import describe_place
+from agendaparse.tabular.citation import lines_of_row
+from agendaparse.tabular.definitions.columns import TIMESTAMP
 from agendaparse.tabular.frames import LIST_CELLS, frame_column, with_aspects
 from agendaparse.utils.extras import import_pandas
 
@@ -18,7 +21,8 @@ if TYPE_CHECKING:
 
     from agendaparse.archive.query.tables import TableReader
 
-_CITED: Final = ("file", "pack", "page", "label", "first_line", "last_line")
+_PLACE: Final = ("page", "label", "first_line", "last_line")
+_CITED: Final = ("file", "pack", *_PLACE)
 
 
 def table_frame(
@@ -26,9 +30,7 @@ def table_frame(
 ) -> pd.DataFrame:
     """See `TableReader.to_frame`. Without `by_date`, the rows are in stored order, which for one pack is as printed."""
     about = reader.about
-    if unknown := [name for name in names if name not in about.frame_columns]:
-        message = f"The frame of {about.name!r} has no column {unknown[0]!r}."
-        raise pa.ArrowInvalid(f"{message} It has: {', '.join(about.frame_columns)}.")  # as `to_arrow` does
+    check_columns(f"The frame of {about.name!r}", names, about.frame_columns)
     has_aspects = about.name == "rag_rows" and not brief and not names
     names = names or list(about.brief_columns if brief else about.frame_columns)
     is_sorted = by_date and "meeting_date" in about.names
@@ -52,31 +54,28 @@ def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
 
 
 def _citations(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
-    """What `cite_row` gives for each row."""
+    """The file and the place of each row, or whichever of them is known."""
     files = cited_files(rows, reader.catalogue)
     if "page" not in rows.column_names:
         return files
-    page, first, last = (rows[name].cast(pa.string()) for name in ("page", "first_line", "last_line"))
-    printed = _text("printed page ", rows["label"], " (PDF page ", page, ")")
-    lines = pc.if_else(pc.equal(first, last), _text("line ", first), _text("lines ", first, "-", last))
-    for part in (pc.coalesce(printed, _text("PDF page ", page)), lines):
-        files = pc.coalesce(_text(files, ", ", part), files, part)
-    return files
+    places = _places(rows.select(_PLACE))
+    return pc.coalesce(pc.binary_join_element_wise(files, places, ", "), files, places)
 
 
-def _text(*parts: str | pa.ChunkedArray) -> pa.ChunkedArray:
-    """Join the parts of each row. It is null if one of them is."""
-    return pc.binary_join_element_wise(*parts, "")
+def _places(rows: pa.Table) -> pa.ChunkedArray:
+    """Word the place of each row. Many rows share a place, so each is worded once."""
+    parts = [column.cast(pa.string()) for column in rows.columns]
+    keys = pc.binary_join_element_wise(*parts, "|", null_handling="replace")
+    distinct = pc.unique(keys)
+    examples = rows.take(pc.index_in(distinct, value_set=keys.combine_chunks())).to_pylist()
+    worded = [describe_place(row["page"], row["label"], lines_of_row(row)) or None for row in examples]
+    return pa.chunked_array([pa.array(worded, pa.string())]).take(pc.index_in(keys, value_set=distinct))
 
 
 def _to_pandas(rows: pa.Table, reader: TableReader) -> pd.DataFrame:
     pandas = import_pandas()
     kinds = {name: reader.about.frame_columns[name] for name in rows.column_names}
-    for index, name in enumerate(kinds):
-        if kinds[name] is TEXTS:  # as `LIST_CELLS` does, but without a Python list for each row
-            joined = pc.binary_join(rows[name], "; ")
-            rows = rows.set_column(index, name, pc.if_else(pc.equal(joined, ""), None, joined))
-    lists = [name for name, kind in kinds.items() if kind in LIST_CELLS and kind is not TEXTS]
+    lists = [name for name, kind in kinds.items() if kind in LIST_CELLS]
     nullable = {pa.int32(): pandas.Int64Dtype(), pa.int64(): pandas.Int64Dtype(), pa.bool_(): pandas.BooleanDtype()}
     frame = rows.drop_columns(lists).to_pandas(types_mapper=nullable.get, date_as_object=False)
     for name in lists:

@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME
 from agendaparse.grammar.label_ends import LABEL_END, LABEL_MARK
 from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 from agendaparse.grammar.sentences import first_sentence
-from agendaparse.models.common import number_key
+from agendaparse.models.typed_queries import number_key
 
 LOCATING_CHARS = (200, 30)  # at the start of a record, by which it is found; fewer if labels interrupt its clauses
 MAX_OPENING_CHARS = 200

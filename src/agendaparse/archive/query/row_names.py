@@ -39,10 +39,11 @@ def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
         return rows["file"]
     files = _other_table(catalogue, "files")
     keys = zip(files["pack"].to_pylist(), files["source"].to_pylist(), strict=True)
-    cited = pa.array([names.get(key) for key in keys], "string")
-    positions = pc.index_in(rows["pack"], value_set=files["pack"].combine_chunks())
-    is_whole_file = pc.equal(rows["file"], files["name"].take(positions))  # and not an attachment
-    return pc.coalesce(pc.if_else(is_whole_file, cited.take(positions), None), rows["file"])
+    name_of_file = pa.array([names.get(key) for key in keys], pa.string())  # null if its own name is enough
+    file_of_row = pc.index_in(rows["pack"], value_set=files["pack"].combine_chunks())
+    is_whole_file = pc.equal(rows["file"], files["name"].take(file_of_row))  # and not an attachment
+    distinct_names = pc.if_else(is_whole_file, name_of_file.take(file_of_row), None)
+    return pc.coalesce(distinct_names, rows["file"])
 
 
 def _other_table(catalogue: Catalogue, table: str, columns: Iterable[str] = ()) -> pa.Table:

@@ -30,7 +30,7 @@ from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.unknown_names import list_names, warn_of_unknown_body
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.query.withdrawn_words import TABLES_THAT_QUOTE, without_withdrawn_words
-from agendaparse.archive.storage.arrow_tables import with_column
+from agendaparse.archive.storage.arrow_tables import check_columns, with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
@@ -232,9 +232,7 @@ class TableReader(ArchiveResult):
             try:
                 return self._read(columns, partial(self.dataset.to_table, filter=self.condition))
             except pa.ArrowInvalid:
-                if unknown := [column for column in columns if column not in self.columns]:
-                    message = f"The table {self.name!r} has no column {unknown[0]!r}."
-                    raise pa.ArrowInvalid(f"{message} It has: {', '.join(self.columns)}.") from None
+                check_columns(f"The table {self.name!r}", columns, self.columns)
                 raise
             except pa.ArrowNotImplementedError as error:
                 error.add_note(f"What to do: Give each column in {self.condition} one value of its own type.")

@@ -1,8 +1,8 @@
-"""Build and change Arrow tables that have the columns of an archive's tables."""
+"""Build, change and check Arrow tables that have the columns of an archive's tables."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 import pyarrow as pa
 
@@ -20,3 +20,10 @@ def with_column(table: pa.Table, column: str, values: pa.ChunkedArray) -> pa.Tab
     """Return a table with other values in a column."""
     index = table.schema.get_field_index(column)
     return table.set_column(index, table.schema.field(index), values)
+
+
+def check_columns(holder: str, names: Iterable[str], columns: Collection[str]) -> None:
+    """Raise Arrow's error if a name is none of the columns of `holder`, such as "The table 'votes'"."""
+    for name in names:
+        if name not in columns:
+            raise pa.ArrowInvalid(f"{holder} has no column {name!r}. It has: {', '.join(columns)}.") from None

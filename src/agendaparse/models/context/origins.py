@@ -190,7 +190,7 @@ def _origin_of_pack(pack: AgendaPack) -> Origin:
 def _implied_council(pack: AgendaPack) -> str | None:
     """The council that the text implies. Only the pack has that text, so its records cannot look for it later."""
     with suppress(AttributeError, TypeError):  # `model_copy` and `model_construct` accept any value
-        return cast("str | None", deferred("context_of")(pack).council)
+        return cast("str | None", deferred("context_of_pack")(pack).council)
     return None
 
 

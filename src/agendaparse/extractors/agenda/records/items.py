@@ -23,7 +23,8 @@ from agendaparse.grammar.reports.contact_labels import is_contact_line, names_co
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.text import folded_words
 from agendaparse.models.agenda import AgendaItem, ItemDocument
-from agendaparse.models.common import Contact, PageRange, same_number
+from agendaparse.models.common import Contact, PageRange
+from agendaparse.models.typed_queries import same_number
 
 _LATER_LETTER = regex.compile(r"[b-hj-uw]")
 

@@ -32,10 +32,10 @@ class Column(NamedTuple):
 
     def value(self, record: object) -> Any:
         """Its value for a record."""
-        return value_at(self.path, record)
+        return attribute_at(self.path, record)
 
 
-def value_at(path: Iterable[str], record: object) -> Any:
+def attribute_at(path: Iterable[str], record: object) -> Any:
     """The value that some attributes lead to, or None if one of them is None."""
     for name in path:
         record = None if record is None else getattr(record, name)
