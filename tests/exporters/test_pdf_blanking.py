@@ -92,6 +92,13 @@ def test_the_unseen_part_of_a_picture_is_blanked(case, save):
     assert is_blank(picture)
 
 
+def test_what_a_scribble_hides_is_blanked(save):
+    strokes = "".join(f"120 {y} m 180 {y + 0.5} l " for y in range(461, 480, 3))
+    (picture,) = save(page(f"{PICTURE} 2.6 w {strokes} S"))
+    changes = ImageChops.difference(picture, PATTERN).crop(SECRET)
+    assert changes.histogram()[0] < 0.8 * changes.width * changes.height
+
+
 def as_jpeg(pdf, picture):
     PATTERN.convert("RGB").save(jpeg := BytesIO(), "JPEG")
     picture.write(jpeg.getvalue(), filter=Name.DCTDecode)

@@ -13,9 +13,10 @@ from agendaparse.document import Link, Page, Run
 from agendaparse.document.source import STAMP_MARGIN
 from agendaparse.exporters.pdf_annotations import annotations_of
 from agendaparse.exporters.pdf_text_layer import text_layer
-from agendaparse.readers.pdf import read_pdf
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
+from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.layers import layers_off
+from agendaparse.readers.pdf.pages import open_file, read_pages
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.source import Source
 
@@ -34,7 +35,9 @@ def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers:
         password: Its password.
         numbers: The PDF pages to check, from 1.
     """
-    pages = read_pdf(source, password=password, engine="pdfium", ocr=False, pages=numbers).pages
+    with open_file(source, password, []) as file:
+        pages = list(read_pages(file, sorted(numbers)))
+        repair_characters(pages, file.structure)
     off = {layer.objgen for layer in layers_off(pdf)}
     hiding = [
         page

@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 
 import pypdfium2.raw as c
 from pikepdf import Array, Name, Object, Pdf, StreamDecodeLevel
-from PIL import Image, ImageChops, ImageFilter
+from PIL import Image, ImageChops, ImageFilter, ImageOps
 from pypdfium2 import PdfMatrix, PdfObject, PdfPage
 
 from agendaparse.document import Box, Page
@@ -28,12 +28,13 @@ from agendaparse.readers.pdf.rendering import MAX_SIDE_PX, PIXELS_PER_POINT, Ras
 from agendaparse.readers.source import from_bytes
 from agendaparse.utils.grouping import group_pairs
 
-MIN_UNSEEN_PT: Final = 4.0  # a narrower part holds no word: it is under a frame, or under letters that are typed on it
+MIN_UNSEEN_PT: Final = 4.0  # the side of a square that can hold a letter. A frame or typed text covers little of one
 MIN_SIDE_PT: Final = 2.0  # a thinner picture may fall between the pixels of a rendering
 MIN_LETTER_PX: Final = 8  # a picture with fewer pixels in both directions is a plain colour or a gradient
 
 _COLOUR_STEP: Final = 0x9E3779  # odd, so that no colour repeats, and large in each channel
 _NOT_ZERO: Final = [0, *[255] * 255]
+_MOSTLY: Final = [*[0] * 128, *[255] * 128]
 
 
 class _Placement(NamedTuple):
@@ -173,6 +174,12 @@ def _unseen_of(placement: _Placement, seen: Image.Image, to_pixels: Matrix) -> I
     from_picture = (1 / width, 0, 0, -1 / height, 0, 1)
     xx, yx, xy, yy, x, y = compose(compose(from_picture, placement.matrix), to_pixels)
     upright = seen.transform((width, height), Image.Transform.AFFINE, (xx, xy, x, yx, yy, y))
-    spread = ImageFilter.BoxBlur(ceil(MIN_UNSEEN_PT * scale / 2))
-    far_from_seen = ImageChops.invert(upright.filter(spread).point(_NOT_ZERO))
-    return far_from_seen.filter(spread).point(_NOT_ZERO)
+    return _dense_parts(ImageChops.invert(upright), ceil(MIN_UNSEEN_PT * scale / 2))
+
+
+def _dense_parts(unseen: Image.Image, radius: int) -> Image.Image:
+    """Those unseen pixels that fill most of a square, as they do under a box or a scribble but not under a line."""
+    spread = ImageFilter.BoxBlur(radius)
+    centres = ImageOps.expand(unseen, radius).filter(spread).point(_MOSTLY)
+    squares = ImageOps.crop(centres.filter(spread).point(_NOT_ZERO), radius)
+    return ImageChops.darker(unseen, squares)

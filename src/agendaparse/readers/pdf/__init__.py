@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Container, Iterator, Sequence
-from contextlib import ExitStack
 from typing import Literal
 
 import pikepdf
 import pypdfium2
-import pypdfium2.raw as c
 
 from agendaparse.document import Box, Document, Notice, Page, Tag
 from agendaparse.document.source import TextLayer
@@ -23,23 +21,14 @@ from agendaparse.readers.invisible import count_words, invisible_words, remove_f
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
-from agendaparse.readers.pdf.guard import REFUSALS, STRUCTURE_ERRORS, Guard
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.lock import pdfium_lock
-from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
-from agendaparse.readers.pdf.ocr_layers import drop_repeated_layers
-from agendaparse.readers.pdf.opening import (
-    encodable_password,
-    open_forms,
-    open_structure,
-    opened,
-    reason_of,
-    release_freed_memory,
-)
+from agendaparse.readers.pdf.metadata import read_language, read_outline, read_properties
+from agendaparse.readers.pdf.opening import reason_of, release_freed_memory
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.page_counter import PageCounter
+from agendaparse.readers.pdf.pages import open_file, read_pages
 from agendaparse.readers.pdf.rendering import count_pages
-from agendaparse.readers.pdf.repairs import repaired
-from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
@@ -55,12 +44,10 @@ from agendaparse.readers.scan.selection import (
 )
 from agendaparse.readers.source import Source
 from agendaparse.readers.undecodable import undecodable_notice
-from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
 
 MAX_LISTED = 12  # pages or file names in a message
 LONG_DOCUMENT_PAGES = 100
-A4 = (595.0, 842.0)
 
 logging.getLogger("pypdfium2").addHandler(logging.NullHandler())  # its warnings about forms are not for our users
 
@@ -77,22 +64,15 @@ def read_pdf(
     """Read a PDF. The arguments and errors are those of `agendaparse.readers.read`."""
     if ocr is True and (missing := ocr_missing()):
         raise MissingExtraError(f"OCR is not available: {missing} is not installed.", remedy=how_to_install_ocr())
-    password = encodable_password(source.password if password is None else password)
-    with ExitStack() as stack:
-        notes: list[Notice] = []
-        structure = open_structure(source, password, notes)
-        if structure is not None:
-            stack.enter_context(structure)
-        shown, hidden_layers = repaired(source, structure, notes)
-        document = stack.enter_context(opened(shown, password, structure, notes))
-        open_forms(document, structure)
+    notes: list[Notice] = []
+    with open_file(source, password, notes) as file:
+        document, structure = file.document, file.structure
         page_count = count_pages(document)
         numbers = _page_numbers(pages, page_count, source.called)
         counter = PageCounter(progress, len(numbers), ocr)
 
         read: list[Page] = []
-        for page in _read_pages(document, structure, hidden_layers, numbers):
-            drop_repeated_layers(page)
+        for page in read_pages(file, numbers):
             read.append(page)
             if engine != "pdfplumber":
                 counter.count_unless_scanned(page)
@@ -103,7 +83,7 @@ def read_pdf(
         if engine != "pdfium":
             all_pages = engine == "pdfplumber"
             notes += reread_with_pdfplumber(
-                shown, password, read, garbled, counter.count_unless_scanned, all_pages=all_pages
+                file.shown, file.password, read, garbled, counter.count_unless_scanned, all_pages=all_pages
             )
             garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
         faults = copier_faults(read)
@@ -159,37 +139,6 @@ def _page_numbers(pages: Container[int] | None, count: int, name: str) -> Sequen
             remedy=f"Request PDF pages from 1 to {count}.",
         )
     return existing
-
-
-def _read_pages(
-    document: pypdfium2.PdfDocument,
-    structure: pikepdf.Pdf | None,
-    hidden_layers: frozenset[str],
-    numbers: Sequence[int],
-) -> Iterator[Page]:
-    """Read the pages with PDFium. Other threads can use it between two pages."""
-    with pdfium_lock():
-        scanner = PageScanner(document, structure, hidden_layers)
-    for number, (problem, patterned) in zip(numbers, Guard(structure, document).check_pages(numbers), strict=True):
-        checkpoint()
-        refused = problem in REFUSALS
-        with pdfium_lock():
-            try:
-                page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1, patterned)
-            except ValueError as error:
-                reraise_interruption(error)
-                page = _unread_page(document.raw, number, str(error))
-            page.label = None if structure is None else page_label(document.raw, number - 1)  # its tree is unchecked
-        page.problem = page.problem or problem
-        yield page
-
-
-def _unread_page(document: c.FPDF_DOCUMENT, number: int, problem: str | None) -> Page:
-    """An empty page in place of one that cannot be read, with its size if that is known."""
-    size = c.FS_SIZEF()
-    known = c.FPDF_GetPageSizeByIndexF(document, number - 1, size)
-    width, height = (size.width, size.height) if known else A4
-    return Page(number, width, height, problem=problem)
 
 
 def _garbled_pages(pages: list[Page], among: Container[int]) -> set[int]:

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from contextlib import closing, contextmanager, nullcontext, suppress
+from contextlib import closing, contextmanager, suppress
 
 import pikepdf
 from pypdfium2 import PdfDocument, PdfiumError
 
 from agendaparse.document import Page
 from agendaparse.readers.pdf.annotations import add_marks, has_fields
+from agendaparse.readers.pdf.entries import as_list, entry
 from agendaparse.readers.pdf.flattening import flatten
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
-from agendaparse.readers.pdf.opening import open_forms, open_structure, opened
-from agendaparse.readers.pdf.repairs import repaired
+from agendaparse.readers.pdf.pages import open_file
 from agendaparse.readers.source import Source
 from agendaparse.runtime.interruptions import suppress_failures
 
@@ -28,21 +28,20 @@ def opened_with_covers(source: Source, password: str | None, numbers: Collection
     Raises:
         TooLargeError: One of them passes a limit.
     """
-    structure = open_structure(source, password, [])
-    with structure or nullcontext():
-        shown, _ = repaired(source, structure, [])
-        with opened(shown, password, structure, []) as document:
-            open_forms(document, structure)
-            Guard(structure, document).require(numbers, source.called)
-            for number in numbers:
-                if _may_have_annotations(structure, number):
-                    _draw_covers(document, structure, number)
-            yield document
+    with open_file(source, password, []) as file:
+        Guard(file.structure, file.document).require(numbers, source.called)
+        for number in numbers:
+            if _may_have_covers(file.structure, number):
+                _draw_covers(file.document, file.structure, number)
+        yield file.document
 
 
-def _may_have_annotations(structure: pikepdf.Pdf | None, number: int) -> bool:
+def _may_have_covers(structure: pikepdf.Pdf | None, number: int) -> bool:
+    """Whether a page may have other annotations than links. The rest need not be loaded here."""
     with suppress_failures(*STRUCTURE_ERRORS):
-        return structure is None or "/Annots" in structure.pages[number - 1]
+        if structure is not None:
+            annotations = as_list(entry(structure.pages[number - 1].obj, "/Annots"))
+            return any(entry(annotation, "/Subtype") != "/Link" for annotation in annotations)
     return True
 
 

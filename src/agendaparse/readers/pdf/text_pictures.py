@@ -65,7 +65,7 @@ def large_pictures(page: Page) -> Iterator[Box]:
     """The parts of a page that a large picture has to itself."""
     if page.problem or page.confidence is not None or page.is_textless:
         return
-    for picture in joined_strips([image.box for image in page.images if not _is_illustration(image.alt or "")]):
+    for picture in _joined_strips([image.box for image in page.images if not _is_illustration(image.alt or "")]):
         x0, top, x1, bottom = picture
         box = Box(max(x0, 0), max(top, 0), min(x1, page.width), min(bottom, page.height))
         large = box.width >= MIN_WIDTH * min(page.width, page.height) and box.height >= MIN_HEIGHT_PT
@@ -80,7 +80,7 @@ def _is_illustration(alt: str) -> bool:
     return not words.isdisjoint(ILLUSTRATIONS) and words.isdisjoint(("table", "text", "screenshot"))
 
 
-def joined_strips(boxes: Sequence[Box]) -> list[Box]:
+def _joined_strips(boxes: Sequence[Box]) -> list[Box]:
     """Join the horizontal strips into which printer drivers cut a picture."""
     joined: list[Box] = []
     for box in boxes:
