@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from math import hypot
 from typing import Any, NamedTuple
 
-from pikepdf import Dictionary, Object, Stream, String
+from pikepdf import Dictionary, Name, Object, Stream, String
 
 from agendaparse import limits
 from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
@@ -154,12 +154,15 @@ class StepCounter:
         for token in tokens(content):
             steps: float = 1
             if token.lastgroup == "string":
-                characters += max(token.end() - token.start("string") - 2, 0)
+                name = token["string"]
+                characters += max(len(name) - 2, 0)
             elif token.lastgroup == "name":
                 name = token["name"]
             elif token.lastgroup == "operator":
                 operator = token["operator"]
-                if (key := (operator, name, brush)) in known:
+                if operator in _PAINTING:
+                    steps += brush.steps(operator, characters)
+                elif (key := (operator, name, brush)) in known:
                     brush, steps = known[key]
                 elif name and operator in _KIND_NAMED_BY:
                     before = self.steps
@@ -173,8 +176,6 @@ class StepCounter:
                     brush = brush._replace(fill=0)
                 elif operator in _PLAIN_STROKE and brush.stroke:
                     brush = brush._replace(stroke=0)
-                elif operator in _PAINTING:
-                    steps += brush.steps(operator, characters)
                 name, characters = b"", 0
             self._add(steps)
 
@@ -191,15 +192,24 @@ class StepCounter:
             return brush._replace(fill=self._pattern(resource, resources))
         if operator == b"SCN":
             return brush._replace(stroke=self._pattern(resource, resources))
-        if operator == b"gs" and (mask := entry(resource, "/SMask")) is not None:
-            steps = self._use(entry(mask, "/G"), resources, _Brush())
-            return brush._replace(mask=steps and steps + MASK_STEPS)
+        if operator == b"gs":
+            return self._with_state(resource, resources, brush)
         if operator in (b"Do", b"sh"):
             self._add(brush.steps(operator, 0))
         if operator == b"Do" and is_picture(resource):
             self._add(picture_steps(resource) + brush.fill)
         elif operator == b"Do":
             self._use(resource, resources, brush._replace(mask=0, layer=0))
+        return brush
+
+    def _with_state(self, state: object, resources: _Resources, brush: _Brush) -> _Brush:
+        """The brush with the font and the mask of a graphics state. PDFium looks that font up by its name."""
+        for font in as_list(entry(state, "/Font"))[:1]:
+            if isinstance(font, Name | String):
+                brush = self._apply(b"Tf", font.unparse(), resources, brush)
+        if (mask := entry(state, "/SMask")) is not None:
+            steps = self._use(entry(mask, "/G"), resources, _Brush())
+            brush = brush._replace(mask=steps and steps + MASK_STEPS)
         return brush
 
     def _load(self, resource: object) -> float:

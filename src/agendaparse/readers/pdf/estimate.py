@@ -18,7 +18,7 @@ from agendaparse.readers.pdf.trees import ObjectWalk
 from agendaparse.runtime.deadline import checkpoint
 
 _STEPS_PER_BYTE = 6  # the shortest instruction that paints has two bytes
-_DO = re.compile(rb"Do(?![A-Za-z])")
+_DO = re.compile(rb"Do(?<![(A-Za-z]Do)(?![A-Za-z])")  # it looks back afterwards, which is much faster
 _MAX_DEPTH = 8  # of forms inside each other
 _MAX_PLAIN_NODES = 16  # nested in one resource; a colour space has about three
 
@@ -36,12 +36,12 @@ class Estimator:
         """The steps of a page with its decoded `content`. They are infinite if only a count can tell."""
         resources = inherited(page, "/Resources")
         try:
-            steps = self._content(content, resources, 0) + self._nested.size(entry(page, "/Group"))
+            steps = self._content(content, resources, depth=0) + self._nested.size(entry(page, "/Group"))
             for annotation in as_list(entry(page, "/Annots")):
                 if entry(annotation, "/Subtype") in drawing_steps.TYPED_ANNOTATIONS:
                     return inf
                 steps += self._nested.size(annotation)
-                steps += sum(self._xobject(appearance, 0) for appearance in appearances_of(annotation))
+                steps += sum(self._xobject(appearance, depth=1) for appearance in appearances_of(annotation))
         except StreamTooLargeError:  # the page may not use it
             return inf
         return steps
@@ -54,7 +54,9 @@ class Estimator:
             return inf
         steps: float = _STEPS_PER_BYTE * len(content)
         if uses := len(_DO.findall(content)):
-            steps += uses * max((self._xobject(one, depth + 1) for one in xobjects.values()), default=inf)
+            if depth and not xobjects:  # a form then draws those of its page
+                return inf
+            steps += uses * max((self._xobject(one, depth + 1) for one in xobjects.values()), default=0)
         return steps
 
     def _xobject(self, drawn: object, depth: int) -> float:

@@ -9,6 +9,8 @@ import re
 from collections.abc import Iterator
 from functools import cache
 
+from pikepdf import Object
+
 _REGULAR = rb"[^\s\0()<>\[\]{}/%]"  # a character of a name or an operator
 _MAX_BRACKET_DEPTH = 16  # of round brackets inside a string
 _ESCAPE = re.compile(rb"#([0-9A-Fa-f]{2})")
@@ -20,7 +22,9 @@ def tokens(content: bytes) -> Iterator[re.Match[bytes]]:
 
 
 def name_of(token: bytes) -> str:
-    """A name as pikepdf gives it among the keys of a dictionary."""
+    """A name as pikepdf gives it among the keys of a dictionary. PDFium also takes a string for a name."""
+    if not token.startswith(b"/"):
+        return "/" + bytes(Object.parse(token)).decode("utf-8", "surrogateescape")
     return _ESCAPE.sub(lambda match: bytes([int(match[1], 16)]), token).decode("utf-8", "surrogateescape")
 
 
@@ -32,10 +36,10 @@ def _token_pattern() -> re.Pattern[bytes]:
         string = rb"\( (?: [^\\()]++ | \\. | %s )*+ \)?" % string
     return re.compile(
         rb"""
-        (?: [-+.\d\s\0\[\]]++ | (?: re | cm | [mlcvyh] ) (?!%(regular)s) )*+    # 10 20 m 30 20 l
+        (?: [-+.0-9 \t\r\n\f\0\[\]mlvyh]++ | re | c(?!s) )*+                    # 10 20 m 30 20 l
         (?: (?P<string> %(string)s | <[\s\dA-Fa-f]*+> )                         # (Noted), <4E6F>
           | (?P<name> /%(regular)s*+ )                                          # /Fm1
-          | ID\s .*? (?: \sEI(?!%(regular)s) | \Z )                             # the data of an inline picture
+          | ID\s .*? (?: \sEI(?!%(regular)s) | EI(?=\s[\s -~]{4}) | \Z )        # the data of an inline picture
           | (?P<operator> %(regular)s++ )                                       # Do, f*
           | %%[^\r\n]*+ | << | . | \Z
         )"""

@@ -92,10 +92,11 @@ class _TreeReader:
             else:
                 value = int(self._resolve(value["/MCID"])) if "/MCID" in value and "/Stm" not in value else None
         for entry in value if isinstance(value, list) else (value,):
-            if not isinstance(entry, int):
+            if isinstance(entry, int):
+                if page is not None:
+                    children.append((page, entry))
+            elif entry is not None:
                 yield entry, children, page
-            elif page is not None:
-                children.append((page, entry))
 
     def _add_element(self, entries: Dictionary, siblings: Children) -> Children:
         """Add a structure element, and return the list for its children."""
