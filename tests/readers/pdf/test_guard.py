@@ -1,13 +1,21 @@
-"""Pages whose fonts would expand beyond the limit are not opened."""
+"""The checks of a page before it is opened. No test here lets PDFium open a page that should be refused."""
 
 import zlib
+from base64 import a85encode
+from io import BytesIO
 from random import Random
 
 import pytest
 from pikepdf import Dictionary, Name, Pdf
+from pypdfium2 import PdfDocument
 
 from agendaparse import limits
+from agendaparse.errors import TooLargeError
+from agendaparse.readers import read
 from agendaparse.readers.pdf import guard
+from agendaparse.readers.pdf.covered_pages import opened_with_covers
+from agendaparse.readers.source import from_bytes
+from tests.robustness import pdf_graphs as graphs
 
 LIMIT = 1 << 22
 
@@ -23,3 +31,132 @@ def test_a_font_is_refused_exactly_above_the_limit(noise, size, refused, monkeyp
     page.Resources = Dictionary(Font=Dictionary(F1=font))
     page.Contents = pdf.make_stream(b"BT /F1 9 Tf (Pier) Tj ET")
     assert (guard.Guard(pdf).check(1).problem in guard.REFUSALS) == refused
+
+
+def is_refused(data: bytes) -> bool:
+    with Pdf.open(BytesIO(data)) as pdf:
+        return guard.Guard(pdf).check(1).problem in guard.REFUSALS
+
+
+@pytest.mark.parametrize("use", graphs.USES)
+def test_a_chain_is_refused_if_it_multiplies_or_loops(use):
+    assert not is_refused(graphs.chain_of_forms(use, 3))
+    assert is_refused(graphs.chain_of_forms(use, 26))
+    assert is_refused(graphs.loop_of_forms(use))
+
+
+@pytest.mark.parametrize("first", graphs.USES + graphs.ANNOTATIONS)
+def test_forms_count_however_the_page_reaches_them(first):
+    assert not is_refused(graphs.chain_of_forms(graphs.as_form, 5, first=first))
+    assert is_refused(graphs.chain_of_forms(graphs.as_form, 26, first=first))
+
+
+@pytest.mark.parametrize(
+    ("length", "refused"), [(limits.MAX_DRAWING_DEPTH - 1, False), (limits.MAX_DRAWING_DEPTH, True)]
+)
+def test_the_depth_of_forms_is_limited(length, refused):
+    assert is_refused(graphs.chain_of_forms(graphs.as_form, length, repeats=1)) == refused
+
+
+def test_a_short_chain_with_many_repeats_is_refused():
+    assert is_refused(graphs.chain_of_forms(graphs.as_form, 3, repeats=100))
+
+
+@pytest.mark.parametrize(
+    ("instructions", "refused"),
+    [
+        ("{} Do", True),
+        ("{}%a comment\nDo", True),
+        ("/#52#30 Do", True),
+        ("<5230> Do", True),
+        ("", False),
+        ("BT ({} Do) Tj ET", False),
+        (r"BT (a (b) \) {} Do) Tj ET", False),
+        ("% {} Do", False),
+        ("BI /W 6 /H 1 /BPC 8 /CS /G ID {} Do EI", False),
+    ],
+)
+def test_only_a_form_that_is_drawn_counts(instructions, refused):
+    file = graphs.File()
+    form = file.reserve()
+    file.close(form, graphs.form_of(file, [(graphs.as_form, form)] * 2))
+    file.content.add("XObject", form, instructions)
+    assert is_refused(file.save()) == refused
+
+
+def test_a_form_without_resources_draws_those_of_its_page():
+    file = graphs.File()
+    file.content.add("XObject", file.stream(graphs.FORM, "/R0 Do /R0 Do"), "{} Do")
+    assert is_refused(file.save())
+
+
+@pytest.mark.parametrize(("letters", "refused"), [(10, False), (10_000, True)])
+def test_a_glyph_counts_for_each_character(letters, refused):
+    file = graphs.File()
+    graphs.as_glyph(file, file.content, file.stream(graphs.FORM, graphs.AREA * 100))
+    file.content.instructions = file.content.instructions.replace("(a)", f"({'a' * letters})")
+    assert is_refused(file.save()) == refused
+
+
+@pytest.mark.parametrize(("step", "refused"), [(20, False), (0.01, True)])
+def test_a_pattern_counts_for_each_tile(step, refused):
+    file = graphs.File()
+    pattern = file.stream(f"/PatternType 1 /BBox [0 0 10 10] /XStep {step} /YStep {step}", "0 0 5 5 re f")
+    file.content.add("Pattern", pattern, "/Pattern cs {} scn " + graphs.AREA)
+    assert is_refused(file.save()) == refused
+
+
+@pytest.mark.parametrize(("uses", "refused"), [(2, False), (1000, True)])
+def test_a_picture_counts_for_each_use(uses, refused):
+    file = graphs.File()
+    picture = file.stream("/Subtype /Image /Width 4000 /Height 4000", "")
+    for _ in range(uses):
+        graphs.as_form(file, file.content, picture)
+    assert is_refused(file.save()) == refused
+
+
+@pytest.mark.parametrize(
+    ("filters", "encode", "listings"),
+    [
+        (["/FlateDecode"], zlib.compress, 3),
+        (["/FlateDecode", "/FlateDecode"], lambda data: zlib.compress(zlib.compress(data)), 1),
+        (["/ASCII85Decode", "/FlateDecode"], lambda data: a85encode(zlib.compress(data)) + b"~>", 1),
+    ],
+)
+@pytest.mark.parametrize(("size", "refused"), [(LIMIT // 2, False), (2 * LIMIT, True)])
+def test_the_content_of_a_page_is_measured_whole(filters, encode, listings, size, refused, monkeypatch):
+    monkeypatch.setattr(limits, "MAX_STREAM_BYTES", LIMIT)
+    pdf = Pdf.new()
+    stream = pdf.make_stream(encode(b" " * (size // listings)), Filter=list(map(Name, filters)))
+    pdf.add_blank_page().Contents = [stream] * listings
+    assert (guard.Guard(pdf).check(1).problem in guard.REFUSALS) == refused
+
+
+def test_a_page_that_only_pdfium_finds_is_checked():
+    document = PdfDocument(graphs.loop_of_forms(graphs.as_form))
+    assert guard.Guard(None, document).check(1).problem in guard.REFUSALS
+    document.close()
+
+
+@pytest.fixture
+def second_page_over_the_limit(monkeypatch) -> bytes:
+    monkeypatch.setattr(limits, "MAX_DRAWING_STEPS", 10_000)
+    first, second = (Pdf.open(BytesIO(graphs.chain_of_forms(graphs.as_form, length))) for length in (1, 8))
+    first.pages.extend(second.pages)
+    first.save(saved := BytesIO())
+    return saved.getvalue()
+
+
+def test_the_other_pages_are_read(second_page_over_the_limit):
+    first, second = read(second_page_over_the_limit, ocr=False).pages
+    assert (bool(first.runs), first.problem) == (True, None)
+    assert not second.runs
+    assert "steps to draw" in second.problem
+
+
+def test_a_refused_page_is_not_drawn(second_page_over_the_limit):
+    source = from_bytes("minutes.pdf", second_page_over_the_limit)
+    with opened_with_covers(source, None, [1]) as document:
+        assert len(document) == 2
+    with pytest.raises(TooLargeError, match="PDF page 2"), opened_with_covers(source, None, [2]):
+        pass
