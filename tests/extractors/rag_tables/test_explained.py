@@ -82,3 +82,33 @@ def test_only_a_table_without_a_header_continues_one_that_is_explained():
     between = paragraph("The other work is as follows.")
     assert count_rows(*rated, between, *tables(SWATCHES)) == 2 + 3
     assert count_rows(*rated, between, *tables(SHARES)) == 2
+
+
+@pytest.mark.parametrize(
+    "printed",
+    [
+        "Measure,Share; Berths let,#G 41%; Lamps lit,#G 98%; Dues paid,#G 97%",
+        "Ward,Position; Quay,@disc:G; Mill,@disc:G; Fen,@disc:G",
+        "Ward,Position,Comments; Quay,#R,It is by the sea; Mill,#R,It is on a hill; Fen,#R,It is flat",
+    ],
+)
+def test_a_weak_sign_needs_colours_that_look_like_traffic_lights(printed):
+    assert count_rows(*tables(printed)) == 0
+
+
+@pytest.mark.parametrize(
+    "printed",
+    [
+        "Ward,RAG; Quay,#G; Mill,#G; Fen,#G",
+        "Action,Lead,Q2; Dig the pond,Ann Ash,#G; Sow the lawn,Bo Elm,#G; Mow the verge,Bo Elm,#G",
+        "Ward,Position; Quay,#G On track; Mill,#G On track; Fen,#G On track",
+    ],
+)
+def test_a_strong_sign_is_enough_for_one_colour(printed):
+    assert count_rows(*tables(printed)) == 3
+
+
+@pytest.mark.parametrize("colour", ["G", "A"])
+def test_a_shaded_column_of_names_rates_nothing(colour):
+    rows = (f"#{colour} {name},Cllr Ash,Monthly" for name in ("Footpaths", "Allotments", "Events", "Cemetery"))
+    assert count_rows(*tables("; ".join(["Group,Lead,Meets", *rows]))) == 0

@@ -142,10 +142,10 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
 
 def _is_explained(found: FoundRagTable, title: str | None, paper: Paper) -> bool:
     """Whether the table or the paper's words on it say that its colours are ratings."""
-    from agendaparse.extractors.rag_tables.explained import announces_ratings, explains_its_colours
+    from agendaparse.extractors.rag_tables.explained import colours_are_ratings
 
     titles = [text for text in (title, paper.title) if text]
-    return explains_its_colours(found.structure) or announces_ratings(titles, found.above.text if found.above else "")
+    return colours_are_ratings(found.structure, titles, found.above.text if found.above else "")
 
 
 def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:

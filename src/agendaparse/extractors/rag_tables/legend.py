@@ -251,9 +251,8 @@ def _entries_fill_table(table: Table, entries: Sequence[_KeyEntry]) -> bool:
     """Whether the entries make up most of a table and define statuses; a RAG table has other columns besides."""
     if len({entry[1:] if entry.colour else entry[1:-1] for entry in entries}) < len(entries):
         return False  # a key defines each sample once
-    defined = sum(
-        bool((entry.label and entry.colour) or defined_status(entry.definition) or defined_direction(entry.definition))
-        for entry in entries
-    )
+    defined = [entry for entry in entries if defined_status(entry.definition) or defined_direction(entry.definition)]
+    # Names on one colour are a shaded column, so other words count once for each colour.
+    colours = {entry.colour for entry in entries if entry.label and entry.colour and entry not in defined}
     filled = sum(bool(visible_text(cell)) for row in table.rows[1:] for cell in row)
-    return defined >= 2 and 3 * len(entries) >= filled
+    return len(defined) + len(colours) >= 2 and 3 * len(entries) >= filled

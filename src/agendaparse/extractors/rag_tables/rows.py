@@ -20,6 +20,7 @@ from agendaparse.extractors.common.printed_tables import (
     is_heading_row,
     is_labelled_heading_row,
     read_header,
+    visible_text,
 )
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.extractors.rag_tables.comment_rows import (
@@ -384,7 +385,7 @@ def _plain_headings(rows: Sequence[BodyRow], names: Sequence[str]) -> set[int]:
 def _name_in(row: BodyRow, below: BodyRow, title: int) -> str:
     """A row's only content but a section's mark, if that is a few words in the title column or left of it."""
     filled = [(column, cell) for column, cell in row.cells.items() if has_content(cell)]
-    if len(filled) == 2 and _marks_section(filled[0][1].text, below.text(filled[0][0])):
+    if len(filled) == 2 and _marks_section(visible_text(filled[0][1]), below.text(filled[0][0])):
         del filled[0]
     if len(filled) != 1 or len(row.cells) < MIN_GROUPED_COLUMNS:
         return ""

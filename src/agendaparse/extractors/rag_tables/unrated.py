@@ -9,7 +9,7 @@ from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.charts import may_be_diagram
 from agendaparse.extractors.rag_tables.columns import is_value
-from agendaparse.extractors.rag_tables.explained import explains_its_colours
+from agendaparse.extractors.rag_tables.explained import colours_are_ratings
 from agendaparse.extractors.rag_tables.legend import NO_KEY, key_strip, read_key
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
 from agendaparse.extractors.rag_tables.status_choice import MIN_ASPECTS
@@ -52,7 +52,7 @@ def reason_for(table: Table) -> Objection:
     if not isinstance(found, Objection):
         if is_one_scale(found.main_rating, found.columns):
             return Objection.CRITERIA
-        found = Objection.NO_COLUMN if explains_its_colours(found) else Objection.UNEXPLAINED
+        found = Objection.NO_COLUMN if colours_are_ratings(found) else Objection.UNEXPLAINED
     if found.is_certain:
         return found
     if key_strip(table) or read_key([table]) != NO_KEY:
