@@ -576,3 +576,8 @@ def test_a_list_that_completes_a_sentence_keeps_its_first_payment(sentence, paid
 def test_a_total_in_the_cells_of_the_last_payment_is_not_paid(last_row, paid):
     rows = table("Payee|Purpose|Amount", "Oak Ltd|Gate|£12.50", "Elm Ltd|Seat|£30.00", last_row)
     assert payments(parsed(f"Payments\n{rows}")) == [12.5, 30, *paid]
+
+
+def test_a_space_after_the_first_digit_does_not_cut_a_sum():
+    rows = "Ash Fencing gate repair £ 1 20.00\nQuay Stores paint £ 6 0.00\nElm Mowing grass cutting £ 1 ,250.00"
+    assert list(parsed(f"RESOLVED that these payments be made.\n{rows}").to_frame("payments").pounds) == [120, 60, 1250]

@@ -20,6 +20,8 @@ def paid(header, *rows):
         ("Payee|Net|VAT", "Oak Ltd|50.00|", 50),
         ("Payee|Net|VAT", "Oak Ltd refund|-50.00|-10.00", -60),
         ("Payee|Amount|VAT", "Oak Ltd|50.00|10.00", 60),
+        ("Payee|Amount|VAT", "Oak Ltd|100.00|17.50", 117.5),
+        ("Payee|Amount ex VAT|VAT", "Oak Ltd|50.00|3.10", 53.1),
         ("", "Oak Ltd|£50.00|£10.00", 60),
         ("", "Oak Ltd|£50.00|+ £10.00 VAT", 60),
         ("", "Oak Ltd|£50.00|(plus VAT of £10)", 60),
@@ -34,12 +36,16 @@ def paid(header, *rows):
         ("Payee|Amount", "Oak Ltd £50 + VAT|£60.00", 60),
         ("Payee|Amount", "Essex VAT Services|£60.00", 60),
         ("Payee|Net pay", "A Ash|50.00", 50),
+        ("Payee|Amount|VAT", "Oak Ltd|117.50|17.50", 117.5),
+        ("Payee|Amount", "Oak Ltd + £10.00 VAT|£60.00", 60),
+        # Nothing shows that the printed amount is not what was paid
+        ("Payee|Amount|VAT", "Oak Ltd|50.00|3.10", 50),
+        ("Payee|Net", "Oak Ltd|50.00", 50),
         # The list does not show the amount
-        ("Payee|Amount|VAT", "Oak Ltd|50.00|3.10", None),
+        ("Payee|Net of VAT", "Oak Ltd|50.00", None),
         ("Payee|Amount ex VAT", "Oak Ltd|50.00", None),
         ("", "Oak Ltd|£50.00|plus VAT", None),
         ("Payee|Amount", "Oak Ltd + VAT|£50.00", None),
-        ("Payee|Amount", "Oak Ltd + £10.00 VAT|£60.00", None),
     ],
 )
 def test_an_amount_has_its_vat(header, row, pounds):
@@ -48,6 +54,10 @@ def test_an_amount_has_its_vat(header, row, pounds):
 
 def test_one_row_shows_that_the_amounts_of_a_list_include_their_vat():
     assert paid("Payee|Amount|VAT", "Oak Ltd|60.00|10.00", "Elm Ltd|50.00|3.10") == [60, 50]
+
+
+def test_one_row_shows_that_the_amounts_of_a_list_lack_their_vat():
+    assert paid("Payee|Amount|VAT", "Oak Ltd|50.00|10.00", "Elm Ltd|50.00|3.10") == [60, 53.1]
 
 
 @pytest.mark.parametrize(

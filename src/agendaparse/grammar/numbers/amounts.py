@@ -19,8 +19,8 @@ _AMOUNT = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.00", "£36,00", "£45-20"
-    r"£ ?(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
+_MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.00", "£36,00", "£45-20", "£ 1 20.00"
+    r"£ *(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d ?[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
 )
 _DECIMALS = regex.compile(r"\.(\d{1,9})")
 _OWN_SCALE = regex.compile(rf"(?i){SCALE_WORD}")

@@ -29,7 +29,7 @@ Subject = Literal["payments", "receipts", "balances", "other"]
 """What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""
 
 PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
-VAT_RATES = (0.05, 0.2)
+VAT_RATES = (0.05, 0.15, 0.175, 0.2)  # the standard rate was 17.5% until 2011, and 15% in 2009
 MAX_ROW_WORDS = 30  # running text has more
 MAX_AMOUNT_CHARS = 20
 MAX_ROW_AMOUNTS = 6
@@ -240,6 +240,7 @@ _MONEY = regex.compile(
     rf"""(?x)
     (?: (?<= ^ | \t ) [-−] )?
     (?: £ \ ? \d\d? (?: ,\ | [.\ ] ) \d{{3}} \.\d\d                                       # "£1, 250.00"
+      | £ \ * \d \  (?: \d{{0,2}} ,\d{{3}} | \d\d? )? \.\d\d                              # "£ 1 20.00", from a sheet
       | £ \ ? -? {_POUNDS}                                                              # "£50", "£ 1,250.00"
         (?: (?: \ ?\.\ ? | [,:-] ) \d\d (?! \d | [.,/]\d ) | \.\d (?: \ \d (?= \t | $ ) )? )?
       | (?<! [\w.,/:$€£] | [$€]\ | \b(?i: at | section | paragraph )\  )
