@@ -1,40 +1,39 @@
-"""Whether a decision does what a motion proposes. Words may be left out or added, but not replaced."""
+"""Whether a decision does what a motion proposes: the same act, to the same thing, on the same conditions."""
 
 from __future__ import annotations
 
 from itertools import accumulate, islice
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.pairing import adopts_motion, root_of
+from agendaparse.grammar.debates.pairing import adopts_motion
 from agendaparse.grammar.debates.questions import with_aims_named
+from agendaparse.grammar.debates.terms import ASSENT, terms_in, with_acts_named
+from agendaparse.grammar.debates.votes import NUMBER
 from agendaparse.grammar.decisions.main_verbs import FORMULA, own_subjunctives, split_statements
-from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
-from agendaparse.grammar.text import fold, words_in
 
 MAX_CLAUSES = 50  # of each text that are compared, so that time is linear
 
-_Clause = tuple[dict[str, str], set[str]]  # its terms with their words, and its acts: main verbs and their limits
-_ASSENT = "grant"
-_LIMITS = {"no", "if", "unles"}  # terms that deny an act or make it depend on something
-_WHOLE_WORDS = {"not": "no", "never": "no", "signed": _ASSENT, "authorise": _ASSENT}  # unlike "noted" and "signs"
-_FORMS = {  # the words that are one term, besides those with the same stem
-    _ASSENT: "accept adopt agree ahead appoint award chosen confirm derbyn elect endorse follow nominate proceed",
-    "buy": "bought purchase", "raise": "increase rise", "let": "lease", "note": "receive", "build": "built",
-    "freeze": "frozen", "give": "given", "hold": "held", "keep": "kept remain retain stay", "pay": "paid payment",
-    "public": "press", "quote": "quotation", "same": "unchanged", "sell": "sold sale", "send": "sent",
-    "spend": "spent", "write": "written",
-}  # fmt: skip
-_EMPTY_WORDS = MEMBER_TITLE_WORDS.union(
-    """a about an and application are as at be by committee consent council do for from go have in is it item its made
-    make matter members of on once permission planning presented proposal regarding s should that the their them these
-    this to was we were with""".split()
+_LIMITS = set(terms_in("no if unless"))  # they deny an act or make it depend on something
+_AGAINST = set(terms_in("no refuse defer"))
+_LIGHT_VERBS = set(terms_in("ask give hold issue provide put recommend send set spend"))  # a noun has the act
+_OTHER_COURSES = _AGAINST.union(  # what a meeting does about a proposal, instead of carrying it out
+    terms_in("advice before consider consult decision explore get investigate refer report review whether")
 )
+_KINDS_OF_DETAIL = {  # terms that are often left out, and that only another of their kind replaces
+    **dict.fromkeys(terms_in("chair clerk leader mayor officer"), "agent"),
+    **dict.fromkeys(terms_in("additional current existing further future new old suitable"), "description"),
+}
 _NOT_COMPARED = regex.compile(
-    r"""  £\s?[\d,.]+\w* | \d[\d.]*+ \s? (?: % | per\s?cent | p\b | pence )     # sums
-    | \b (?: authority\sbe\sdelegated | delegate\sauthority ) \sto\s .{1,80}? (?=\sto\s)   # who is to act
-    | \b (?: the\sdraft | carr(?:y|ied)\sout | a \s (?:(?:true|correct|accurate|and)\s){1,3} record ) \b  # set phrases
-    | \s (?: because | (?:contrary|due|subject)\sto | (?:on|for) \s (?:\w+\s){0,3} (?:grounds|ground\sof|reasons?)\b
-           | provided\sthat | as\sper | in\s(?:line|accordance)\swith ) .*      # reasons and conditions""",
+    rf"""  £\s?[\d,.]+\w* | \d[\d.]*+ \s? (?: % | per\s?cent | p\b | pence )    # sums
+    | \b (?: unanimous\w* | nem\.?\scon | in\sfavour (?!\sof) | majority(?:\svote)? | show\sof\shands   # the vote
+           | {NUMBER} \s (?: votes \s to (?:\s{NUMBER})? | for (?=,) | against | abstentions? ) ) \b
+    | \b (?: authority\sbe\sdelegated | delegate\sauthority ) \sto\s .{{1,80}}? (?=\sto\s)   # who is to act
+    | \b (?: the\sdraft | carr(?:y|ied)\sout (?:\sthe\sworks?)?                 # set phrases
+           | a \s (?:(?:true|correct|accurate|and)\s){{1,3}} record ) \b
+    | \s (?: because | (?:contrary|due|subject)\sto | (?:on|for) \s (?:\w+\s){{0,3}} (?:grounds|ground\sof|reasons?)\b
+           | provided\sthat | as\s(?:per|shown|set\sout|circulated)
+           | in\s(?:line|accordance)\swith ) .*                                 # reasons and details""",
     regex.IX,
 )
 _NO_ASSENT = regex.compile(r"(?i)\bnot\s(?:to\s|be\s)?(?:accept|adopt|agree)\w*+(?!.{0,40}refuse)")
@@ -45,54 +44,78 @@ _BY_REFERENCE = regex.compile(  # but "the proposal to sell" says what it is
 )
 
 
+class _Clause(NamedTuple):
+    """The terms of a clause with their printed words, and those of them that are its main verbs or limit them."""
+
+    terms: dict[str, str]
+    acts: set[str]
+
+
 def does_the_same(motion: str, decision: str) -> bool:
-    """Return whether a decision adopts a motion, or repeats all of it or a part. Sums are not compared."""
+    """Return whether a decision adopts a motion, or says all of it or a part. Sums are not compared."""
     if adopts_motion(decision):
         return True
     moved, decided, reference = _clauses(motion), _clauses(decision), _BY_REFERENCE.search(motion)
-    if reference and reference[0] not in decision and all(acts <= {_ASSENT} for _, acts in moved):
-        return all(acts.isdisjoint({"no", "defer"}) for _, acts in decided[:1])  # it sets out what was referred to
+    if reference and reference[0] not in decision and all(clause.acts <= {ASSENT} for clause in moved):
+        return all(first.acts.isdisjoint({"no", "defer"}) for first in decided[:1])  # it sets out what was referred to
     matches = [[_is_same(own, other) for other in decided] for own in moved]
     return all(map(any, matches)) or all(map(any, zip(*matches, strict=True)))
 
 
-def _is_same(motion: _Clause, decision: _Clause) -> bool:
-    (moved, moved_acts), (decided, decided_acts) = motion, decision
-    implied = {_ASSENT} if decided_acts else set()  # by "be sold", but not by "that the scheme lapse"
-    lacking, added = moved.keys() - decided - implied, decided.keys() - moved - {_ASSENT}
-    if decided.keys() == {_ASSENT} or not (decided_acts or added):  # "to proceed", "that the toll be £3"
-        return lacking.isdisjoint({"no", "refus", "defer"})
-    if moved_acts & lacking or added & _LIMITS or (decided_acts and decided_acts <= added):
+def share_a_subject(text: str, other: str) -> bool:
+    """Return whether two texts name one thing or act, apart from who is to do it."""
+    return bool((terms_in(text).keys() & terms_in(other)) - _KINDS_OF_DETAIL.keys() - {ASSENT})
+
+
+def _is_same(moved: _Clause, decided: _Clause) -> bool:
+    implied = {ASSENT} if decided.acts else set()  # by "be sold", but not by "that the scheme lapse"
+    lacking = moved.terms.keys() - decided.terms - implied
+    added = decided.terms.keys() - moved.terms - {ASSENT}
+    if decided.terms.keys() == {ASSENT} or not (decided.acts or added):  # "to proceed", "that the toll be £3"
+        return lacking.isdisjoint(_AGAINST)
+    if not _has_same_act(moved, decided, lacking, added):
         return False
+    verbs = moved.acts | decided.acts
+    lacking, added = lacking - verbs, added - verbs
     if not (lacking and added):
-        return not moved.keys().isdisjoint(decided)
-    shared = (moved.keys() & decided) - moved_acts - decided_acts
-    taken = _places(decided, added, shared) | {0}  # a motion starts with the thing that it is about
-    return bool(moved_acts & decided_acts) and taken.isdisjoint(_places(moved, lacking, shared))
+        return not moved.terms.keys().isdisjoint(decided.terms)
+    shared = moved.terms.keys() & decided.terms
+    taken = _places(decided, added, shared - verbs) | {0}  # a motion starts with the thing that it is about
+    return bool(shared & verbs) and shared != {ASSENT} and taken.isdisjoint(_places(moved, lacking, shared - verbs))
 
 
-def _places(terms: dict[str, str], own: set[str], shared: set[str]) -> set[int | str]:
-    """How many shared terms precede each of a clause's own terms. All names and figures have one more place."""
-    counts = zip(terms, accumulate(term in shared for term in terms), strict=True)
-    return {count for term, count in counts if term in own} | {"name" for term in own if not terms[term].islower()}
+def _has_same_act(moved: _Clause, decided: _Clause, lacking: set[str], added: set[str]) -> bool:
+    """Whether each clause has the other's act, as a verb or a noun: "to object", "that an objection be sent"."""
+    if (moved.acts & lacking) - _LIGHT_VERBS or added & _LIMITS:
+        return False
+    if moved.acts & decided.acts or (decided.acts and decided.acts <= moved.terms.keys()):
+        return True
+    if added & _OTHER_COURSES:  # "that a report on the sale be made"
+        return False
+    shares_act = bool(moved.acts & decided.terms.keys() or decided.acts & moved.terms.keys())
+    if decided.acts and decided.acts <= added:
+        return decided.acts <= _LIGHT_VERBS and (shares_act or not moved.acts)
+    return shares_act or not moved.acts & lacking or ASSENT in decided.acts
+
+
+def _places(clause: _Clause, own: set[str], shared: set[str]) -> set[int | str]:
+    """Where a clause's own terms stand, so that one in the same place of another clause replaces them.
+
+    A place is a kind of detail, or else how many shared terms precede it. All names and figures have one more place.
+    """
+    counts = zip(clause.terms, accumulate(term in shared for term in clause.terms), strict=True)
+    names = {"name" for term in own - _KINDS_OF_DETAIL.keys() if not clause.terms[term].islower()}
+    return {_KINDS_OF_DETAIL.get(term, count) for term, count in counts if term in own} | names
 
 
 def _clauses(text: str) -> list[_Clause]:
     parts = (part for statement in split_statements(text) for part in _NEXT_CLAUSE.split(statement))
     clauses = []
     for part in islice(parts, MAX_CLAUSES):
-        words = _NO_ASSENT.sub("refuse", with_aims_named(_NOT_COMPARED.sub("", part)))
-        verbs = [first] if (first := _FIRST_VERB.match(words)) else own_subjunctives(words)
-        if terms := _terms(words):
-            acts = {act for found in verbs for act in _terms(found["verb"]) or [_ASSENT]}  # "be made" only assents
-            clauses.append((terms, acts | (terms.keys() & _LIMITS)))
+        words = _NO_ASSENT.sub("refuse", with_aims_named(with_acts_named(_NOT_COMPARED.sub("", part))))
+        first = _FIRST_VERB.match(words)
+        verbs = [first] if first else own_subjunctives(words)
+        if terms := terms_in(words):
+            acts = {act for found in verbs for act in terms_in(found["verb"]) or [ASSENT]}  # "be made" only assents
+            clauses.append(_Clause(terms, acts | (terms.keys() & _LIMITS)))
     return clauses
-
-
-def _terms(text: str) -> dict[str, str]:
-    words = ((fold(word), word) for word in words_in(text))
-    stems = ((_WHOLE_WORDS.get(low) or root_of(low), word) for low, word in words if low not in _EMPTY_WORDS)
-    return {_TERM_OF_STEM.get(stem, stem): word for stem, word in stems}
-
-
-_TERM_OF_STEM = {root_of(form): root_of(term) for term, forms in _FORMS.items() for form in forms.split()}

@@ -178,8 +178,13 @@ def are_unrelated(motion: str, decision: str) -> bool:
     words, others = _stems(motion), _stems(decision)
     if min(len(words), len(others)) < MIN_SUBJECT_WORDS or not words.isdisjoint(others):
         return False
-    adopts_proposal = _REFERS_TO_PROPOSAL.search(decision) and decision_kind(decision) != "noted"
-    return not (_REFERS_TO_PROPOSAL.search(motion) or adopts_proposal)
+    adopts_proposal = refers_to_proposal(decision) and decision_kind(decision) != "noted"
+    return not (refers_to_proposal(motion) or adopts_proposal)
+
+
+def refers_to_proposal(text: str) -> bool:
+    """Return whether a text mentions a recommendation, a motion or the report, and so need not name its subject."""
+    return _REFERS_TO_PROPOSAL.search(text) is not None
 
 
 def adopts_motion(decision: str) -> bool:
@@ -192,9 +197,14 @@ def has_all_words(text: str, other: str) -> bool:
     return _stems(text).issuperset(stem for stem in _stems(other) if stem.isalpha())
 
 
+def stem_of(word: str) -> str:
+    """Return a word in lower case without its regular ending."""
+    return _ENDING.sub("", word)
+
+
 def root_of(word: str) -> str:
-    """Return the start that the regular forms of a word in lower case share."""
-    return _ENDING.sub("", word)[:STEM_LETTERS]
+    """Return the start that a word in lower case shares with those derived from it."""
+    return stem_of(word)[:STEM_LETTERS]
 
 
 def has_word(text: str, word: str) -> bool:

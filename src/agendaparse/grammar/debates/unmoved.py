@@ -18,7 +18,9 @@ _QUESTION = regex.compile(
     (?: (?: (?P<new>an?|another) | the | this ) \s (?:\w+\s)? )?
     (?: (?P<motion>motion) | amendment | proposal | proposition )\b
     (?: \s (?P<wording> (?:that|(?:not\s)?to)\s(?!the\s(?:motion|vote)) .{{3,400}}? )
-        (?= ,?\s(?: was\s(?:\w+\s){{0,2}}(?:{OUTCOME}|put) | fell | failed )\b | \W*$ ) )?""",
+        (?= ,?\s(?: was\s(?:\w+\s){{0,2}}(?:{OUTCOME}|put) | fell | failed )\b | \W*$ )
+      | \s \( (?P<wording> (?:that|(?:not\s)?to)\s [^()]{{3,400}} ) \) )?   # "the amendment (to sell it)"
+    """,
     regex.IX,
 )
 _TERM_OF_VOTING = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell|voted?)\b", regex.IGNORECASE)

@@ -254,3 +254,26 @@ def test_each_application_has_the_result_of_its_own_motion():
 )
 def test_the_sentence_that_decides_is_compared_with_the_lost_motion(debate, expected):
     assert [outcome for outcome, _ in applications(PORCH, *debate)] == [expected]
+
+
+@pytest.mark.parametrize(
+    ("decision", "outcome"),
+    [
+        ("that the Clerk write to the bus company", None),
+        ("that the tolls be frozen", None),
+        ("that the tolls be raised by 2%", None),
+        ("to increase the tolls by 5%", "carried"),
+        ("that the recommendation be adopted", "carried"),
+        ("that the new pier tariff start in May", "carried"),
+    ],
+)
+def test_a_motion_to_adopt_a_recommendation_is_compared_with_it(decision, outcome):
+    advice = "It was recommended that the tolls be raised by 5%.\n"
+    item, _ = typed_minute(f"{advice}{MOVED.format('the recommendation be adopted')}RESOLVED {decision}.")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+
+
+def test_a_lost_amendment_with_other_words_is_not_the_motion():
+    lost = "The amendment (to sell the pier) was put to the vote and lost.\n"
+    item, _ = typed_minute(f"{MOVED.format('the pier be let')}{lost}RESOLVED that the pier be leased.")
+    assert item.motions[0].outcome == "carried"

@@ -52,4 +52,4 @@ def label_debate(
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
     for event in join_ballots(events):
         debate.apply(event)
-    return check_motions(debate.finish(), body)
+    return check_motions(debate.finish(), body, context.title)

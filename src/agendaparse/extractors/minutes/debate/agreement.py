@@ -213,8 +213,11 @@ def _may_name(ballot: Ballot, question: Question) -> bool:
 
 def may_defeat(ballot: Ballot, question: Question) -> bool:
     """Return whether "The amendment was lost" may mean a member's motion, as a change to what officers recommend."""
-    is_own_motion = question.text is not None and not (question.adopts_advice or question.moves_advice)
-    return is_own_motion and ballot.result == "lost" and _may_name(ballot, question)
+    if question.text is None or question.adopts_advice or question.moves_advice:
+        return False
+    wording = ballot.unmoved.wording if ballot.unmoved else None
+    is_worded_otherwise = wording is not None and not does_the_same(question.text, wording)
+    return ballot.result == "lost" and _may_name(ballot, question) and not is_worded_otherwise
 
 
 def may_have_own_vote(question: Question, ballot: Ballot) -> bool:

@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import takewhile
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.applications.drafts import ApplicationText
 from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.tally import Tally
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import MOVED, decision_sentences
-from agendaparse.grammar.debates.acts import does_the_same
+from agendaparse.grammar.debates.acts import does_the_same, share_a_subject
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.nominations import nominee_in
-from agendaparse.grammar.debates.pairing import adopts_motion, has_all_words
+from agendaparse.grammar.debates.pairing import adopts_motion, has_all_words, is_related, refers_to_proposal
 from agendaparse.grammar.numbers.sums import have_other_sums
+
+_ADVICE = regex.compile(  # "It was recommended that the toll rise", "Recommendation: To raise the toll"
+    r"\b recommend(?:s|ed|ing|ation) (?:\s(?:was|is))? :? \s (?P<wording> (?:that|to) \s (?: [^.] | \.\d )++ )",
+    regex.IX,
+)
 
 
 def may_record(decision: str, motion: Question, rest: str = "") -> bool:
@@ -25,12 +32,14 @@ def may_record(decision: str, motion: Question, rest: str = "") -> bool:
     return is_same and not have_other_sums(motion.text, decision)
 
 
-def check_motions(motions: Sequence[Question], body: Sequence[Block]) -> list[Question]:
+def check_motions(motions: Sequence[Question], body: Sequence[Block], title: str) -> list[Question]:
     """Return the motions without any outcome or vote that the rest of their minute makes uncertain."""
     has_advice = any("recommend" in block.text.lower() for block in body)
     for motion in motions:
         may_have_won = motion.outcome == "carried" or (motion.outcome is None and motion.may_be_amendment)
-        if may_have_won and motion.kind != "amendment" and not _agrees_with_decision(motion, has_advice=has_advice):
+        if not may_have_won or motion.kind == "amendment":
+            continue
+        if not _agrees_with_decision(motion, has_advice=has_advice) or _departs_from_advice(motion, body, title):
             motion.outcome = None
             motion.tally = Tally()
             motion.in_doubt += motion.sources
@@ -49,6 +58,23 @@ def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
     # Its result is printed, and the next decision may be on something else.
     is_restated = has_all_words(decision, wording) or has_all_words(wording, decision)
     return not (is_restated and have_other_sums(wording, decision))
+
+
+def _departs_from_advice(motion: Question, body: Sequence[Block], title: str) -> bool:
+    """Return whether a motion adopts a recommendation printed above it, and only another decision would carry it."""
+    is_inferred = motion.resolved_at is not None or motion.has_vote_of_decision
+    if not (motion.adopts_advice and is_inferred) or refers_to_proposal(motion.decision):
+        return False
+    moved_in = set(map(id, motion.sources))
+    above = takewhile(lambda block: moved_in.isdisjoint(map(id, block.sources)), body)
+    advice = [found["wording"] for block in above for found in _ADVICE.finditer(block.text)]
+    if related := [wording for wording in advice if is_related(wording, motion.decision)]:
+        return not any(_is_same(wording, motion.decision) for wording in related)
+    return bool(advice) and not share_a_subject(" ".join([title, *advice]), motion.decision)
+
+
+def _is_same(wording: str, decision: str) -> bool:
+    return does_the_same(wording, decision) and not have_other_sums(wording, decision)
 
 
 def check_applications(
