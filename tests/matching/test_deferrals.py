@@ -120,6 +120,24 @@ def test_the_title_shows_whether_an_item_has_one_matter(title, text, is_deferred
     assert parsed(text, title).minutes[0].items[1].deferred is is_deferred
 
 
+@pytest.mark.parametrize(
+    ("title", "decision", "is_deferred"),
+    [
+        ("Playground", "that payment of the invoice be deferred until the gate is fixed", False),
+        ("Playground", "to defer paying the playground invoice until the gate is fixed", False),
+        ("Playground", "that the ceilidh be postponed until May", False),
+        ("Playground", "that the planting be deferred until the autumn", False),
+        ("Payment of the Mowing Invoice", "that payment be deferred until the work is checked", True),
+        ("Playground", "that the swings be deferred to the next meeting", True),
+        ("Playground", "to defer until the quotes are in", True),
+        ("Playground", "that the choice of a contractor be deferred", True),
+        ("Finance", "to defer the precept until January", True),
+    ],
+)
+def test_a_formal_decision_may_put_off_something_else(title, decision, is_deferred):
+    assert parsed(f"RESOLVED {decision}.", title).minutes[0].items[1].deferred is is_deferred
+
+
 def test_a_deferred_motion_defers_its_item():
     assert reads_as_deferred(MinuteItem(motions=[Motion(outcome="deferred")]))
 
@@ -128,6 +146,11 @@ def test_an_item_is_not_deferred_if_another_of_its_parts_was_decided():
     part = MinuteItem(deferred=True)
     assert are_deferred([MinuteItem(title="Seafront"), part])
     assert not are_deferred([MinuteItem(resolutions=[Resolution(text="that it be let")]), part])
+
+
+def test_a_part_that_was_only_noted_leaves_its_item_deferred():
+    noted = MinuteItem(resolutions=[Resolution(kind="noted", text="that the survey be noted")])
+    assert are_deferred([noted, MinuteItem(deferred=True)])
 
 
 def deferred_items(pack):

@@ -8,6 +8,8 @@ from agendaparse.grammar.decisions.cues import verb_after_cue
 from agendaparse.grammar.decisions.deferrals import (
     belongs_to_somebody,
     deferred_after_decision,
+    defers_business,
+    defers_payment,
     defers_the_item,
     first_verb,
     has_inner_list,
@@ -69,14 +71,14 @@ def _clauses(decisions: Sequence[Resolution]) -> Iterator[str]:
 
 
 def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:
-    """Whether the first clause defers something, or a later one the item itself, before anything is settled."""
+    """Whether the first clause defers any business, or a later one the item itself, before anything is settled."""
     if not any(map(mentions_deferral, clauses)):
         return False
     for index, text in enumerate(clauses):
         verb = first_verb(text)
         if verb == "settles":
             return False
-        defers = verb == "defers" and (index == 0 or _names_the_item(item, text))
+        defers = verb == "defers" and ((index == 0 and defers_business(text)) or _names_the_item(item, text))
         if defers and _leaves_undecided(item, text, clauses):
             return not _gathers_matters(item) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
     return False
@@ -117,10 +119,10 @@ def only_defers(decision: str, *, is_deferred: bool) -> bool:
 
 
 def _leaves_undecided(item: MinuteItem, deferral: str, decisions: Sequence[str]) -> bool:
-    """Whether a deferral is of all the business. It may only move an event, or be of a part whose rest is settled."""
+    """Whether a deferral is of all the business. It may only be of an event, a payment or an unsettled part."""
     if defers_the_item(deferral):
         return True
-    if reschedules(deferral) or _defers_a_detail(item, deferral):
+    if reschedules(deferral) or defers_payment(deferral, item.title or "") or _defers_a_detail(item, deferral):
         return False
     return not any(map(settles_a_part, decisions))
 

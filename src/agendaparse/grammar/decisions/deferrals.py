@@ -118,6 +118,15 @@ _DECIDES_FIRST = regex.compile(  # "that the tenant be |given| a key and his ren
         (?P<deferral> (?: defer | postpone ) \w* )""",
     regex.IX,
 )
+_DECIDING = regex.compile(  # what a meeting does or considers, which takes its subject from the title
+    rf"""\b (?: {_BUSINESS} | this | these | it | business | question | topic | subject | request | recommendation
+              | paper | vote | determination | permission | comment | response | action | review | adoption | election
+              | appointment | co-?option | nomination | choice | sale | purchase | lease | grant | donation | quot\w+
+              | tender | contract | budget | precept | accounts | policy
+              | decid\w+ | consider\w* | discuss\w* ) s? \b""",
+    regex.IX,
+)
+_PAYMENT = regex.compile(r"(?i)\b(?:pay(?:ing|ments?)?|settlement|invoices?|bills?|cheques?)\b")
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
 _SETTLES = regex.compile(  # whatever their object is
@@ -178,12 +187,29 @@ def without_terms(deferral: str) -> str:
     return deferral[: terms.start()] if terms else deferral
 
 
+def defers_business(deferral: str) -> bool:
+    """Whether a text puts off something for a meeting to decide: "the sale", or anything "to the next meeting"."""
+    noun = _noun_deferred(deferral)
+    return not noun.strip() or bool(_DECIDING.search(noun) or _TO_A_MEETING.search(deferral))
+
+
+def defers_payment(deferral: str, title: str) -> bool:
+    """Whether a text holds back a payment, in an item that is about something else."""
+    return _PAYMENT.search(_noun_deferred(deferral)) is not None and _PAYMENT.search(title) is None
+
+
+def _noun_deferred(deferral: str) -> str:
+    """The words for what is put off, without those after its noun. "Defer to the May meeting" has none."""
+    found = _SUBJECT.search(without_terms(deferral))
+    return _AFTER_NOUN.sub("", f" {found['subject']}") if found else ""
+
+
 def reschedules(deferral: str) -> bool:
     """Whether a text moves an event or works, which decides the business: "that the mowing be postponed until May"."""
     found = _SUBJECT.search(without_terms(deferral))
     if found is None or _TO_A_MEETING.search(deferral, found.start()):
         return False
-    noun = _AFTER_NOUN.sub("", f" {found['subject']}")  # "defer to the May meeting" has no noun of its own
+    noun = _noun_deferred(deferral)
     if "postpone" in found[0].lower():
         return bool(_EVENT.search(noun) or _WORKS.search(noun) or _MEETING.search(noun))
     # "Defer" is usually said of business, which includes arranging another meeting. To name its new day is to move it.
