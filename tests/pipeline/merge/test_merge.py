@@ -144,12 +144,15 @@ def test_similar_minutes_of_two_dates_are_both_kept() -> None:
 
 
 PIER = agenda("Pier Lease", "Quay Wall")
+SUPPLEMENT = agenda("Ferry", top="SUPPLEMENTARY AGENDA", time="7 pm")
 OTHER_MEETINGS = {
     "date": agenda("Pier Lease", "Ferry", day=11),
     "committee": PIER.replace("Cabinet", "Planning Committee"),
     "council": PIER.replace("Elmbury", "Ambry"),
     "sitting": agenda("Ferry", "Market", time="9 am"),
     "supplement": agenda("Ferry", day=11, top="SUPPLEMENTARY AGENDA"),
+    "supplement of another committee": SUPPLEMENT.replace("Cabinet", "Planning Committee"),
+    "supplement of the council at another time": SUPPLEMENT.replace("Cabinet", "Council").replace("7 pm", "9 am"),
     "standing items": agenda("Pier Lease", "Quay Wall", day=11),
     "revision": agenda("Pier Lease", "Ferry", day=11, top="REVISED AGENDA"),
 }
@@ -212,3 +215,11 @@ def test_an_appendix_with_only_a_label_has_the_title_that_its_report_lists(tmp_p
     (tmp_path / "Budget.md").write_text(f"{head}\n\n## Appendices\n\nAppendix 1 - Letter on grants", "utf8")
     (tmp_path / "Item 3 Appendix 1.md").write_text("# Appendix 1\n\nThe money will be paid in May.", "utf8")
     assert agendaparse.parse(sorted(tmp_path.iterdir())).sections[-1].title == "Appendix 1 - Letter on grants"
+
+
+def test_a_supplement_need_not_repeat_its_committee():
+    notice = "A meeting will be held on 4 June 2030 at 7 pm in the Town Hall\n\nAGENDA\n\n"
+    main = f"Elmbury Town Council\nPlanning Committee\n\n{notice}1. Apologies\n2. Minutes\n3. Pier Lease\n"
+    supplement = f"Elmbury Town Council\n\nSUPPLEMENTARY AGENDA\n{notice}4. Ferry\n"
+    pack = agendaparse.parse([main.encode(), supplement.encode()])
+    assert (pack.meeting.committee, pack.agenda[-1].title) == ("Planning Committee", "Ferry")

@@ -30,13 +30,21 @@ def require_one_meeting(files: Sequence[MeetingFile]) -> None:
         issues = {(either.is_supplement, Edition(either).marks.version) for either in (file, other_file)}
         if len(issues) > 1 and shared_business(outline, other_outline) == 1:
             continue
-        has_same_names = same_body(meeting.committee, other.committee) and same_body(meeting.council, other.council)
-        is_other_body = not has_same_names and outline.is_welsh == other_outline.is_welsh
+        is_other_body = not _may_be_one_body(meeting, other) and outline.is_welsh == other_outline.is_welsh
         if len({meeting.date, other.date} - {None}) > 1 or is_other_body or are_two_meetings(outline, other_outline):
             raise UsageError(
                 f"The files are of two meetings: {_described(file, meeting)} and {_described(other_file, other)}.",
                 remedy="Parse the files of each meeting separately, or put them all in an archive with `batch`.",
             )
+
+
+def _may_be_one_body(meeting: Meeting, other: Meeting) -> bool:
+    """Whether two headings name one body. A supplement for the same hour may name only its council."""
+    if not same_body(meeting.council, other.council):
+        return False
+    names_no_committee = any(either.supplement and either.committee == either.council for either in (meeting, other))
+    is_same_time = len({meeting.time, other.time} - {None}) < 2
+    return same_body(meeting.committee, other.committee) or (names_no_committee and is_same_time)
 
 
 def _described(file: MeetingFile, meeting: Meeting) -> str:
