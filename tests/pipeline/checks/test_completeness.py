@@ -311,6 +311,13 @@ def test_two_papers_without_an_agenda_may_be_one():
     assert_reported(pack, "section-uncertain", "split into 2 papers")
 
 
+@pytest.mark.parametrize(("items", "flagged"), [(("5", "6"), False), (("5", "5"), True), (("5", None), True)])
+def test_reports_for_two_agenda_items_are_two_papers(items, flagged):
+    sections = [result(REPORT)["sections"][0] | {"agenda_item": item} for item in items]
+    codes = [note.code for note in check_completeness(with_fault(REPORT, "sections", sections))]
+    assert ("section-uncertain" in codes) is flagged
+
+
 @pytest.mark.parametrize(
     ("kinds", "last_line", "flagged"),
     [

@@ -85,7 +85,7 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
     if pack.agenda or _are_complete_minutes(pack):
         return
-    doubtful = (paper for before, paper in pairwise(records) if not _follows_closed_minutes(before, paper))
+    doubtful = (paper for before, paper in pairwise(records) if not _is_plainly_separate(before, paper))
     if (second := next(doubtful, None)) and not _is_confirmed(second):
         message = (
             f"The file has no agenda but was split into {len(records)} papers. "
@@ -94,10 +94,12 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
 
 
-def _follows_closed_minutes(before: Section, paper: Section) -> bool:
-    """Whether a report follows minutes that record the end of their meeting, and so is not the rest of them."""
-    if paper.kind != "report" or before.kind != "minutes":
+def _is_plainly_separate(before: Section, paper: Section) -> bool:
+    """Whether a report follows one for another item, or minutes that record the end of their meeting."""
+    if paper.kind != "report":
         return False
+    if before.kind == "report":
+        return len({before.agenda_item, paper.agenda_item} - {None}) == 2
     return any(Mark.CLOSE in marks_in(line) for line in lines_of(before.blocks[-CLOSING_BLOCKS:]))
 
 
