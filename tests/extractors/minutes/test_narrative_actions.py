@@ -532,3 +532,19 @@ BUOY = "A buoy has come adrift."
 )
 def test_one_body_can_be_contacted_about_two_matters(first, second, count):
     assert len(actions(first, second)) == count
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_task"),
+    [
+        ("This was not agreed.", False),
+        ("The request was declined because of the cost.", False),
+        ("After discussion, members decided against it.", False),
+        ("The Council did not agree.", False),
+        ("This was agreed.", True),
+        ("The last request was refused by the county.", True),
+        ("Members did not agree on a colour.", True),
+    ],
+)
+def test_a_request_that_is_turned_down_is_no_task(answer, is_task):
+    assert bool(actions(f"The Clerk was asked to order a new bin. {answer}")) is is_task

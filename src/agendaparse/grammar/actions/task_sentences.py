@@ -41,6 +41,18 @@ _DONE = regex.compile(
     regex.IX,
 )
 _DECLINED = regex.compile(r"\bbut (?:this|(?:the|this|his|her) offer) was (?:declined|refused)")
+_TURNED_DOWN = regex.compile(  # the sentence after a task
+    r"""(?: however,?\s | but\s | after\s(?:\w+\s){0,2}(?:discussion|debate|vote),?\s )?
+    (?: (?: (?: this | th(?:e|is) \s (?:request|suggestion|proposal|idea|offer) ) \s was \s )?
+        (?: not \s (?:agreed(?:\sto)?|accepted|approved|supported) | declined | refused | rejected | turned\sdown )
+      | (?: members | councillors | (?:the\s)? (?:council|committee|meeting) | it\swas ) \s
+        (?: did\snot\s(?:agree|support) | disagreed | declined | refused | rejected
+          | (?:agreed|decided|resolved|voted) \s (?: against | not\sto (?:\s(?:proceed|do\sso|do|go\sahead))? ) )
+        (?: \s (?:to\s|with\s)? (?: this | it | the\s(?:request|suggestion|proposal|idea) ) )? )
+    (?: \s by \s (?:the\s)? (?:members|councillors|council|committee|meeting) )?
+    (?= \s? (?: [.,;] | $ ) | \s (?: as | because | due\sto | on\s(?:the\s)?grounds ) \b )""",
+    regex.IX,
+)
 _OTHER_CLAUSE = regex.compile(r" (?:that if|but it) ")  # "tell him that if it is not cut by May" sets no deadline
 _LAST_JOIN = regex.compile(r"(?r)(?:[,;]|\band)\s")
 
@@ -91,6 +103,8 @@ def tasks_in(
         resolved_from = _resolution_start(paragraph, offset, offset + len(sentence), resolutions)
         tasks = _find_tasks(sentence, next_sentence, participants, resolved_from)
         if not tasks or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
+            continue
+        if resolved_from is None and _TURNED_DOWN.match(next_sentence):
             continue
         cuts = [_cut_between(sentence, *pair) for pair in pairwise(tasks)]
         for (owner, form), start, end in zip(tasks, [0, *cuts], [*cuts, len(sentence)], strict=True):
