@@ -109,3 +109,17 @@ def test_outside_its_item_only_a_formal_declaration_counts():
 def test_passive_declarations(text: str, expected: list[tuple[str, str]]) -> None:
     found = find_declarations(text, names=[PersonText("Fir", role="chair"), PersonText("Oak")])
     assert [(one.person and one.person.name, one.interest) for one in found] == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Cllr Ash led the discussion because the Mayor, Cllr Elm, would be declaring a personal interest.", "Elm"),
+        ("Cllr Ash took the chair as Cllr Elm had a pecuniary interest in the lease.", "Elm"),
+        ("Cllr Ash chaired this item since Cllr Elm had declared an interest.", "Elm"),
+        ("Cllr Ash left the room as he had a pecuniary interest in the lease.", "Ash"),
+        ("Cllr Ash declared a personal interest as Cllr Elm has an interest in the firm.", "Ash"),
+    ],
+)
+def test_an_interest_that_explains_what_another_member_did(text, name):
+    assert [found.person.name for found in find_declarations(text)] == [name]

@@ -56,7 +56,15 @@ _NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
 _DECLARES = regex.compile(
     rf"""(?x) \s? {ADVERBS} (?: (?:ha[ds]\s)? {ADVERBS} (?i:declare[ds]|disclose[ds]|ddatgan)
-                              | (?:was|were|is|are) \s {ADVERBS} (?:declaring|disclosing) ) \b"""
+                              | (?:was|were|is|are|w(?:ould|ill)\sbe) \s {ADVERBS} (?:declaring|disclosing) ) \b"""
+)
+_STARTS_REASON = regex.compile(  # "because the Mayor, |Cllr Elm"
+    r"(?r)\b(?:as|because|since|while|whilst|when|after)\s(?:the(?:[\s-]\p{Lu}\p{Ll}+){1,4},\s)?"
+)
+_HAS_OWN_INTEREST = regex.compile(
+    r""",? \s (?: (?: had | has | have | was | were | would | will | be | to | wished | needed ) \s ){0,3}
+        (?: (?:declar|disclos) \w+ \b | an? \s (?:[\w-]+\s){0,4} interest \b )""",
+    regex.VERBOSE,
 )
 _AFTER_UNTITLED = regex.compile(  # what shows that capitalised words are a name
     rf"""(?x) {_APPOSITION}
@@ -206,6 +214,8 @@ def _is_first_subject(sentence: str, subject: Subject) -> bool:
 
 def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool:
     """After the first subject, a name is usually part of the interest: "as his wife, Cllr Elm, is a trustee"."""
+    if _gives_reason(sentence, subject) and not _DECLARES.match(sentence, previous.end):
+        return True  # "Cllr Ash led the debate because Cllr Elm had an interest"
     if not subject.people:  # a pronoun can take over from a group that has not itself declared anything
         return subject.kind == "pronouns" and previous.kind == "group" and not _DECLARES.match(sentence, previous.end)
     if _DECLARES.match(sentence, subject.end) or does_likewise(sentence, subject):
@@ -220,6 +230,13 @@ def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool
             return True  # "... item 3 Cllr Elm item 4"
     conjunction = _CONJUNCTION.match(before)
     return conjunction is not None and _starts_own_clause(sentence, subject, previous, conjunction)
+
+
+def _gives_reason(sentence: str, subject: Subject) -> bool:
+    """Whether a subject's interest is the reason for what somebody else did. A pronoun means that same person."""
+    if subject.kind in ("pronoun", "pronouns") or _STARTS_REASON.match(_before(sentence, subject)) is None:
+        return False
+    return _HAS_OWN_INTEREST.match(sentence, subject.end) is not None
 
 
 def _starts_own_clause(sentence: str, subject: Subject, previous: Subject, conjunction: regex.Match[str]) -> bool:
