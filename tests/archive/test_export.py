@@ -14,7 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse import SourceError
+from agendaparse import SourceError, parse_text
 from agendaparse.archive.export.excel import write_excel
 from agendaparse.archive.export.formats import FORMS, export
 from agendaparse.archive.export.ownership import CHECKSUMS
@@ -25,6 +25,7 @@ from agendaparse.models import AgendaPack
 from agendaparse.tabular.cells import FORMULA_PREFIXES, escape_formula, flat
 from agendaparse.tabular.definitions.schema import TABLES
 from tests.archive import small
+from tests.archive.papers import minutes
 from tests.cli.commands import run
 from tests.exporters.full_text.papers import AGENDA, APPENDIX, REPORT
 from tests.models.example import pack as example_pack
@@ -247,3 +248,9 @@ def test_excel_names_the_file_of_each_row_and_keeps_error_words_as_text(tmp_path
     header, row = openpyxl.load_workbook(path)["agenda_items"].rows
     cells = {name.value: (cell.value, cell.data_type) for name, cell in zip(header, row, strict=True)}
     assert (cells["title"], cells["file"]) == (("#N/A", "s"), ("pack.pdf", "s"))
+
+
+def test_a_draft_and_its_approved_edition_give_each_record_once() -> None:
+    text = minutes(("Pier", "RESOLVED that the pier be let."))
+    packs = [parse_text(f"{edition}\n\n{text}") for edition in ("DRAFT", "APPROVED")]
+    assert [row["name"] for row in PackRows(*packs).reader("attendance").rows()] == ["Ann Ash", "Bo Elm", "Cy Oak"]

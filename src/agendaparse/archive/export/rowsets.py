@@ -58,7 +58,7 @@ class ArchiveRows:
 
 
 class PackRows:
-    """The rows that an archive of only these packs would have. Records that are copies of others are kept."""
+    """The rows that an archive of only these packs would have. A pack alone keeps all its records, even copies."""
 
     def __init__(self, *packs: AgendaPack, sources: Sequence[str] = (), aliases: Aliases | None = None) -> None:
         """Build and link the rows of the packs. A pack that is given twice is included once.
@@ -96,7 +96,7 @@ def linked_tables(
     write_chunk(store, new_chunk(), [_stored(store, pack, paths.get(sha)) for sha, pack in distinct.items()])
     update_links(store, aliases=aliases)
     tables = Tables(load_catalogue(store))
-    with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
+    with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings" and len(distinct) == 1}
     readers = {name: tables[with_copies.get(name, name)] for name in TABLES}
     readers["files"] = replace(tables["files"], compute=lambda: _without_json(tables["files"].to_arrow()))
     return readers
