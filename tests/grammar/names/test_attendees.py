@@ -30,3 +30,16 @@ def test_other_words_in_lower_case_are_no_post(text):
 
 def test_words_after_several_names_do_not_start_a_post():
     assert people_listed("Al Box, Jo Fir, Harbour Services and Town Clerk")[-1].position in (None, "Town Clerk")
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("Cllrs Ann Ash, Bo Elm, Oak and Di Yew", ["Ann Ash", "Bo Elm", "Oak", "Di Yew"]),
+        ("Cllrs Ann Ash, Bo Elm, Hawthorn & Di Yew", ["Ann Ash", "Bo Elm", "Hawthorn", "Di Yew"]),
+        ("Cllrs Ann Ash, Bo Elm, Peter and Di Yew", ["Ann Ash", "Bo Elm", "Peter Yew", "Di Yew"]),
+        ("Cllrs Ann Ash, Olu and Di Yew, Bo Elm", ["Ann Ash", "Olu Yew", "Di Yew", "Bo Elm"]),
+    ],
+)
+def test_only_a_couple_shares_a_surname(text, names):
+    assert [person.name for person in people_listed(text)] == names

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.meetings.venues import ONLINE
 from agendaparse.grammar.names.boundaries import is_one_long_name, tokenise
+from agendaparse.grammar.names.first_names import is_first_name
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, is_listed_member, name_shaped
@@ -243,6 +244,8 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
         or "-" in first.name
         or not any(f"{first.name} {word} {given}" in text for word in ("and", "&"))
     ):
+        return people
+    if second is people[-1] and not is_first_name(fold(first.name)):  # "and" ends any list: "Bo Elm, Oak and Di Yew"
         return people
     return [replace(person, name=f"{person.name} {shared}") if person is first else person for person in people]
 

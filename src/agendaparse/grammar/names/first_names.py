@@ -1,4 +1,4 @@
-"""The short forms of first names. They suggest that two names are one person's, but never prove it."""
+"""Common first names, and their short forms. Those suggest that two names are one person's, but never prove it."""
 
 from __future__ import annotations
 
@@ -22,6 +22,26 @@ _FORMS: Final = tuple(
     susan:suzanne:sue:susie terence:terry thomas:tom:tommy victoria:vicky:vicki william:bill:billy:willie
     """.split()
 )
+_FIRST_NAMES: Final = frozenset(
+    """
+    adam adrian alan alastair albert alex alice alison amy andrea angus ann anna anne arthur audrey barry ben bernard
+    beryl beverley bo brenda brian bridget bruce bryan carl carol carole caroline carolyn charlotte cheryl chris claire
+    clare clive colin craig cy cyril dafydd dan darren dawn debra denis denise dennis derek di diana diane don donald
+    donna doreen doug duncan ed eileen elaine emily emma eric fiona frances fred gail gareth gary gavin george gerard
+    glyn gordon greg gwen gwyn hannah hazel heather helen hilary hugh huw irene jan jane janet janice jason jean jeremy
+    jo joan joanna joanne jonathan josephine joy joyce julia julian julie june karen kay keith ken kevin kim laura len
+    lesley leslie linda lisa lorna lorraine louise lucy lyn lynda lynn lynne malcolm maria marian marie marilyn marion
+    mark martin mary matt matthew melanie michelle mohammed muhammad nancy nigel norma norman oliver pam pamela pat paul
+    paula pauline pete peter phil philip rachel ray raymond rhian rita rob robin rod roger ron rose roy ruth sally sam
+    samantha sara sarah sharon sheila shirley sian simon sophie stella sylvia teresa tim timothy tracey tracy trevor val
+    valerie vanessa veronica vic victor vivien wendy yvonne zoe
+    """.split()
+).union(*_FORMS)
+
+
+def is_first_name(word: str) -> bool:
+    """Whether a word in lower case is a common first name."""
+    return word in _FIRST_NAMES
 
 
 def are_forms_of_one_name(first: str, second: str) -> bool:
