@@ -17,6 +17,7 @@ from agendaparse.document.rows import TextCell, group_into_columns, in_one_colum
 from agendaparse.extractors.common.front_lines import is_before_items
 from agendaparse.extractors.membership.columns import MemberCell, apply_headings, heads_councillors, is_header_row
 from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, has_bullet, rows_of_lines
+from agendaparse.grammar.attendance.introductions import introduced_names
 from agendaparse.grammar.attendance.membership import (
     MembershipLabel,
     SectionRole,
@@ -211,7 +212,8 @@ def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bo
 
 def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[_MembershipList]:
     lists = [first]
-    for index, row in enumerate(rows):
+    for index, printed in enumerate(rows):
+        row = _without_introduction(printed, lists[-1])
         below = rows[index + 1] if index + 1 < len(rows) else []
         labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row, lists[-1])
         if not (lists[-1].active or labels) and _is_chair_above_name(rows[index - 1] if index else [], row, below):
@@ -225,6 +227,19 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
                 lists.append(_MembershipList())
         _read_row(lists[-1], row, labels, below)
     return lists
+
+
+def _without_introduction(row: list[TextCell], found: _MembershipList) -> list[TextCell]:
+    """A sentence that ends in names, as a list would print it. After the members, only substitutes are introduced."""
+    text = row[0].text
+    introduced = introduced_names(text) if len(row) == 1 else None
+    if introduced is None or read_list_label(text) or _has_names(row):
+        return row
+    if introduced.are_substitutes:
+        return [replace(row[0], text=f"Substitutes: {introduced.names}")]
+    if len(_members(found)) >= MIN_WITHOUT_HEADING:
+        return row
+    return [replace(row[0], text=f"Members: {introduced.names}" if introduced.are_members else introduced.names)]
 
 
 def _is_chair_above_name(above: Sequence[TextCell], row: Sequence[TextCell], below: Sequence[TextCell]) -> bool:

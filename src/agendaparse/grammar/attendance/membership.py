@@ -74,11 +74,9 @@ _HEADING = regex.compile(
       | (?: {CLLRS} | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
       | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} )?
       | voting\s+members
-      | (?: the\s+ )? members \s+ of \s+ (?: the | this ) \s+ {MEETING_NOUN} \s+
-        (?P<verb> are ) (?= \s (?-i: \p{{Lu}} \p{{Ll}} ) )
       | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{{3,80}} )?
       | the \s+ (?: attendance | presence ) \s+ of \s+ the \s+ following \b [^:]{{0,90}}
-      | (?: the\s+ )? {MEETING_NOUN} \s+ (?P<verb> comprises | consists\s+of )
+      | (?: the\s+ )? {MEETING_NOUN} \s+ (?: comprises | consists\s+of )
       | aelodaeth | aelodau
       | (?P<addressed> (?: to | circulation | distribution )        # "To: All Members of the Cabinet"
           (?: \s* :? \s* (?: (?: the | all | chair\p{{L}}* | and ) \s+ )*
@@ -181,9 +179,8 @@ def _heading_label(text: str) -> MembershipLabel | None:
         return None
     words = match.group()
     rest = text[match.end() :].strip()
-    is_delimited = match["colon"] or match["verb"]
     runs_into_names = words.endswith(" ") and not match["addressed"] and _CHAIR_FIRST.match(rest)
-    if not is_delimited and (_VERB.search(words) or (rest and not runs_into_names)):
+    if not match["colon"] and (_VERB.search(words) or (rest and not runs_into_names)):
         return None
     if COUNCILLOR.fullmatch(rest.strip(" :")):  # "Members of the Committee - Councillors"
         words = text

@@ -1,0 +1,60 @@
+"""A run of councillors' names on a front sheet is its membership, whatever sentence introduces it."""
+
+import pytest
+
+from tests.extractors.membership.test_typed_lists import THREE, members
+
+NAMES = "Councillors Ann Ash (Chair), Bo Elm and Cy Oak"
+
+
+def roles(text):
+    return [(member.person.name, member.role) for member in members(text)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"Panel members are {NAMES}.",
+        f"The Sub-Committee for this hearing will be {NAMES}.",
+        f"The hearing will be conducted by {NAMES}.",
+        f"This summons is sent to {NAMES}",
+        f"Those who sit on the panel this year are: {NAMES}.",
+        f"The meeting is open to the public. The panel is made up of {NAMES}.",
+        "Serving on the panel are Cllr Ann Ash (Chair), Cllr Bo Elm and Cllr Cy Oak.",
+        "Panel members are Councillors Ann Ash (Chair),\nBo Elm and Cy Oak.",
+        "The Committee comprises Ann Ash (Chair), Bo Elm and Cy Oak.",
+        "Chair: Councillor Ann Ash\nThe other members are Councillors Bo Elm and Cy Oak.",
+    ],
+)
+def test_any_sentence_introduces_the_members(text):
+    assert roles(text) == THREE
+
+
+def test_two_names_are_enough_only_if_they_are_called_members():
+    assert roles("Panel members are Councillors Ann Ash (Chair) and Bo Elm.") == THREE[:2]
+    assert roles("The hall will be opened by Councillors Ann Ash and Bo Elm.") == []
+
+
+def test_a_sentence_introduces_substitutes():
+    found = roles(f"Panel members are {NAMES}.\n\nThe reserves for this meeting are Councillors Fir and Yew.")
+    assert found == [*THREE, ("Fir", "substitute"), ("Yew", "substitute")]
+
+
+def test_a_later_sentence_adds_no_members():
+    assert roles(f"Members: {NAMES}\n\nThe members who will lead the visit are Councillors Fir and Yew.") == THREE
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Apologies have been given by Councillors Ash, Elm and Oak.",
+        "The ward members are Councillors Ash, Elm and Oak.",
+        "This meeting was requisitioned by Councillors Ash, Elm and Oak.",
+        "Questions have been received from Councillors Ash, Elm and Oak.",
+        "For more about the agenda, contact Councillors Ash, Elm and Oak.",
+        "The speakers are Ann Ash, Bo Elm and Cy Oak.",
+        "Members are reminded that Councillor Ash retires in May.",
+    ],
+)
+def test_people_who_are_named_for_something_else(text):
+    assert roles(text) == []
