@@ -46,3 +46,9 @@ def test_bold_words_are_rejoined_too():
     runs = [*lines(f"{START} cem-", "etery ", y=300, bold=True), run("before the cemetery opens.", 108, 314)]
     (block,) = layout_pages(page(runs))[0].items
     assert block.lead == block.bold_spans[0] == f"{START} cemetery"
+
+
+@pytest.mark.parametrize(("bold", "blocks"), [(False, 1), (True, 2)])
+def test_a_change_of_bold_after_a_dash_starts_a_block(bold, blocks):
+    printed = [*lines(START, START, y=200), run("Repairs to the north-", y=300, bold=bold), run("East gate", y=312)]
+    assert len(layout_pages(page(printed))[0].items[1:]) == blocks
