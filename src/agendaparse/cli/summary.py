@@ -18,7 +18,7 @@ MIN_PROSE_CHARS = 160  # a column with longer lines gets most of the width
 MAX_SIDE_CHARS = 32  # of the columns beside it
 MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
 MIN_LINE_CHARS = 20  # beside an indent
-_STYLES = {"strong": "bold", "faint": "dim", "flagged": "yellow"}
+_STYLES = {"strong": "bold", "faint": "dim", "flagged": "yellow", "badge": "bold cyan"}
 
 
 def print_summary(pack: AgendaPack, console: Console) -> None:

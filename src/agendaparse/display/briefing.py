@@ -18,6 +18,8 @@ from agendaparse.display.view import (
     Outline,
     OutlineLine,
     fold,
+    screen_fold,
+    section,
     shortened,
 )
 from agendaparse.display.wording import cited, cited_range, counted, file_and_page, joined, short_date
@@ -45,9 +47,8 @@ def briefing(meeting: MeetingPapers) -> list[Content]:
     for papers, following in pairwise([*meeting.items, None]):
         has_sub_items = following is not None and following.item.level > papers.item.level
         content.append(item_entry(papers, expects_papers=has_papers and not has_sub_items))
-    if meeting.items and meeting.unlisted:
-        content.append(Line("Not matched to an item of this agenda", "flagged"))
-    content += map(item_entry, meeting.unlisted)
+    unlisted: list[Content] = list(map(item_entry, meeting.unlisted))
+    content += [section("Not matched to an item of this agenda", unlisted)] if meeting.items else unlisted
     if has_papers:
         content.append(_other_papers(meeting.other_papers, "of no item"))
     return content
@@ -57,28 +58,26 @@ def item_entry(papers: ItemPapers, *, expects_papers: bool = False) -> Entry:
     """An item. One without papers takes one line, which unfolds to the agenda's text under its title."""
     item = papers.item
     body = [_missing_papers(papers) if expects_papers else None, *item_body(papers)]
-    text = None
-    if item.description:
-        text = DisplayPart(counted(len(item.description.split()), "word"), [Line(item.description)])
+    text = DisplayPart("Agenda text", [Line(item.description)], is_screen_only=True) if item.description else None
     title = Line(item.title or "No title was read", "strong" if papers.reports else "")
     return Entry(title, body, item.number or "", note=str(item.pages or ""), style="ruled", full_text=text)
 
 
 def item_body(papers: ItemPapers) -> Iterator[Content]:
     """What the papers of an item ask and report, and where to read them."""
-    yield Line(joined(_marks(papers)), "strong")
+    yield Line(joined(_marks(papers)), "badge")
     yield applications_table(papers.item.applications, "note")
     if len(papers.reports) == 1:
         yield from _asked(papers.reports[0])
     else:
         for report in papers.reports:
-            body = [Line(joined(_report_marks(report)), "strong"), *_asked(report), _read(report)]
+            body = [Line(joined(_report_marks(report)), "badge"), *_asked(report), *_further_reading(report)]
             yield Entry(report.title or "Report", body, style="nested")
     yield from concerns(papers.rag_tables, file_name(papers.item))
     yield from _earlier(papers.earlier)
     if len(papers.reports) == 1:
-        yield _read(papers.reports[0])
-    others = [*papers.attachments, *(section for section in papers.sections if section.kind == "work_plan")]
+        yield from _further_reading(papers.reports[0])
+    others = [*papers.attachments, *(paper for paper in papers.sections if paper.kind == "work_plan")]
     if len(others) == 1 and not papers.reports:
         yield _read(others[0])
     else:
@@ -117,35 +116,43 @@ def _report_marks(report: Report, *, is_item_exempt: bool = False) -> Iterator[s
 
 def _asked(report: Report) -> Iterator[Content]:
     """What a report recommends or records, and its cost. Its summary is in sight only if there is nothing else."""
-    summary = report.executive_summary or report.purpose or ""
     for index, recommendation in enumerate(report.recommendations):
         outline = recommendation_outline(recommendation)
         place = cited(recommendation.where)
         if any(_is_repeat(recommendation, first) for first in report.recommendations[:index]):
-            yield _only_on_screen(fold("Printed again, in other words", [outline], place))
+            yield screen_fold("Printed again, in other words", [outline], place)
         else:
             yield outline._replace(cue=joined((outline.cue, place)))
     if report.decision:
         yield Outline(printed_lines(report, report.decision), "Decision", style="decided")
     yield applications_table(report.applications, "recommended")
-    asks = bool(report.recommendations or report.decision or report.applications)
-    if not asks:
+    if not _asks(report):
         yield Line("No recommendation was read.", "faint")
-        yield Outline([OutlineLine(shortened(summary, MAX_SUMMARY_CHARS))], "Summary") if summary else None
+        if summary := _summary(report):
+            yield Outline([OutlineLine(shortened(summary, MAX_SUMMARY_CHARS))], "Summary")
     yield _cost(report)
-    if summary and (asks or len(summary) > MAX_SUMMARY_CHARS):
-        yield _only_on_screen(fold("Summary", [Outline(printed_lines(report, summary))]))
+
+
+def _further_reading(report: Report) -> Iterator[Content]:
+    """Where a report is, and its summary unless all of that is in sight."""
+    yield _read(report)
+    summary = _summary(report)
+    if summary and (_asks(report) or len(summary) > MAX_SUMMARY_CHARS):
+        yield screen_fold("Summary", [Outline(printed_lines(report, summary))])
+
+
+def _asks(report: Report) -> bool:
+    return bool(report.recommendations or report.decision or report.applications)
+
+
+def _summary(report: Report) -> str | None:
+    return report.executive_summary or report.purpose
 
 
 def _is_repeat(recommendation: Recommendation, first: Recommendation) -> bool:
     """Many reports print their recommendation at the start and again at the end."""
     is_for_same_body = not recommendation.to or not first.to or recommendation.to.casefold() == first.to.casefold()
     return is_for_same_body and restates(recommendation.text, first.text)
-
-
-def _only_on_screen(part: DisplayPart | None) -> DisplayPart:
-    """A fold whose title would mean nothing in text, where it cannot be opened."""
-    return DisplayPart("", [part], summary=())
 
 
 def _cost(report: Report) -> Outline | None:
@@ -174,5 +181,5 @@ def _read(paper: Report | Section) -> Line | None:
 
 
 def _other_papers(sections: Sequence[Section], qualifier: str = "") -> DisplayPart | None:
-    rows = [(shortened(section.title, MAX_TITLE_CHARS), Line(file_and_page(section), "faint")) for section in sections]
+    rows = [(shortened(paper.title, MAX_TITLE_CHARS), Line(file_and_page(paper), "faint")) for paper in sections]
     return fold(f"{counted(len(rows), 'other paper')} {qualifier}".strip(), [DisplayTable((), rows)])

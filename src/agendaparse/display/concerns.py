@@ -12,9 +12,10 @@ from agendaparse.display.wording import cited, counted, joined
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models import RagRow, RagTable
 from agendaparse.models.navigation import file_name
+from agendaparse.utils.grouping import group_pairs
 
 MAX_CONCERNS = 12  # of one item
-MAX_TITLE_CHARS = 120  # of a row
+MAX_TITLE_CHARS = 200  # of a row
 _FALLS = {("green", "amber"), ("green", "red"), ("amber", "red")}
 
 
@@ -26,7 +27,7 @@ class _FiledRow(NamedTuple):
 def concerns(tables: Sequence[RagTable], agenda_file: str | None) -> Iterator[Content]:
     """The red rows of some tables, and then those that fell; nothing if there are none.
 
-    Each indicator is shown once. Its file is named unless it is `agenda_file`.
+    Each indicator is shown once, under the name of its file, unless they are all in `agenda_file`.
     """
     distinct = zip(tables, distinct_rows(tables, find_repeats(tables)), strict=True)
     rows = [_FiledRow(row, file_name(table)) for table, own in distinct for row in own.values()]
@@ -37,8 +38,11 @@ def concerns(tables: Sequence[RagTable], agenda_file: str | None) -> Iterator[Co
     total = counted(len(rows), "rated row")
     yield Line(joined((f"{len(red):,} red of {total}", fallen and f"{len(fallen):,} fell from green to amber")))
     shown = [*red, *fallen][:MAX_CONCERNS]
-    files = [file if file != agenda_file else None for _, file in shown]
-    yield DisplayTable((), [_cells(row, file) for (row, _), file in zip(shown, files, strict=True)])
+    by_file = group_pairs((file, row) for row, file in shown)
+    for file, own in by_file.items():
+        if file and set(by_file) != {agenda_file}:
+            yield Line(f"In {file}:", "faint")
+        yield DisplayTable((), list(map(_cells, own)))
     yield not_shown(len(red) + len(fallen) - len(shown), "row", "papers_for(number).rag_tables")
 
 
@@ -56,8 +60,8 @@ def _has_fallen(row: RagRow) -> bool:
     return (row.previous_status, row.status) in _FALLS
 
 
-def _cells(row: RagRow, file: str | None) -> tuple[Cell, ...]:
+def _cells(row: RagRow) -> tuple[Cell, ...]:
     figures = ", ".join(filter(None, (row.actual, row.target and f"target {row.target}")))
     was = _has_fallen(row) and f"was {status_word(row.previous_status)}"
     text = joined((shortened(row.title, MAX_TITLE_CHARS) or row.ref, ", ".join(_red_aspects(row)), figures, was))
-    return status_cell(row.status or "red"), text, Line(", ".join(filter(None, (file, cited(row.where)))), "faint")
+    return status_cell(row.status or "red"), cited(row.where), text

@@ -221,7 +221,7 @@ def _entry_title(entry: Entry, wording: Line | None) -> Iterator[HtmlElement]:
         yield _with_voters(entry.note, "entry-title", title, separator, _result(entry.note), *below)
     elif entry.full_text:
         length = E.span({"class": "opener"}, entry.full_text.title)
-        aside = E.span({"class": "faint aside"}, length, f" · {entry.note}" if entry.note else "")
+        aside = E.span({"class": "faint aside"}, length, *([E.span(" · "), entry.note] if entry.note else []))
         summary = E.summary({"class": "entry-title"}, title, separator, aside)
         yield E.details({"class": "full-text"}, summary, E.div(*_body(entry.full_text.body)))
     elif entry.note:

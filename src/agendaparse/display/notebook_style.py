@@ -18,6 +18,8 @@ _TEXT = """
 & .faint, & dt, & th, & .clause-label { color: var(--faint); font-weight: normal; }
 & .faint { font-size: .92em; }
 & .flagged { border-left: 4px solid #f2a900; padding-left: .6em; }
+& .badge { width: fit-content; padding: .05em .5em; border-radius: .3em; font-size: .88em; font-weight: 600;
+  background: rgba(66,133,244,.18); }
 & .unstyled { display: none; }
 & code { font-size: .92em; background: none; color: inherit; padding: 0; white-space: pre-wrap; }
 & .heading { margin: .2em 0 .7em; }
@@ -58,7 +60,7 @@ _OUTLINES = """
 & .printed .depth2 { margin-left: calc(2 * var(--indent)); }
 & .printed .depth3 { margin-left: calc(3 * var(--indent)); }
 & .printed .depth4 { margin-left: calc(4 * var(--indent)); }
-& .rest > summary, & :is(div.entry:not(.ruled), .nested) > details:not(.voters) > summary {
+& .rest > summary, & :is(div.entry, .nested, .ruled > dd) > details:not(.voters, .full-text) > summary {
   color: var(--faint); font-size: .92em; }
 """
 
@@ -126,14 +128,15 @@ _TABLES = """
 # In a narrow pane, the cells of a wide table flow onto several lines, each after the name of its column.
 _NARROW = """
 @container (max-width: 640px) {
-  & .wide tr { display: flex; flex-wrap: wrap; }
+  & :is(.wide, .entry table:has(.status)) tr { display: flex; flex-wrap: wrap; }
   & .wide .names, & .wide td:empty { display: none; }
-  & .wide .long-text { order: 1; flex-basis: 100%; }
+  & :is(.wide, .entry table:has(.status)) .long-text { order: 1; flex-basis: 100%; }
   & .wide td[data-name]::before { content: attr(data-name) ": "; opacity: .65; }
 }
 @container (max-width: 400px) {
   & .facts, & .gutter:not(.ruled) { display: block; }
-  & .printed { --indent: 1.5em; }
+  & .printed { --indent: 1.8em; }
+  & .ruled .entry-title { flex-wrap: wrap; }
 }
 """
 

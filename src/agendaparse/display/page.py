@@ -19,16 +19,18 @@ html { color-scheme: light dark; -webkit-text-size-adjust: 100%; }
 body { font: 16px system-ui, sans-serif; max-width: 52em; margin: 0 auto; padding: 1em; }
 div.agendaparse table { font-size: .88em !important; }
 div.agendaparse .rest > summary { display: none !important; }
+@media screen and (max-width: 480px) { body { font-size: 15px; padding: .7em; } }
 @page { size: A4; margin: 18mm 16mm; }
 @media print {
   html { color-scheme: light; }
   body { font-size: 10pt; max-width: none; padding: 0; print-color-adjust: exact; }
   div.agendaparse { display: block !important; overflow: visible !important; }
   div.agendaparse > * { container-type: normal !important; }
-  .entry details:not([open], .voters, .full-text), details[open] ~ details:not([open]) { display: none; }
-  .opener::before, summary::before { visibility: hidden; }
+  :is(.entry, .ruled > dd, :has(> details[open])) > details:not([open], .voters, .full-text),
+  .ruled ~ details:not([open]), .opener, .opener + span { display: none; }
+  summary::before { visibility: hidden; }
   tr, .clause, .entry-title { break-inside: avoid; }
-  h4, .entry-title, .entry p.strong { break-after: avoid; }
+  h4, .entry-title, .badge, p:has(+ table) { break-after: avoid; }
 }
 """
 

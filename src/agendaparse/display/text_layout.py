@@ -46,6 +46,8 @@ def lay_out(view: DisplayPart) -> Iterator[Row]:
 
 
 def _part(part: DisplayPart) -> Iterator[Row]:
+    if part.is_screen_only:
+        return
     printed = part.printed
     has_heading = bool(printed) and isinstance(printed[0], Heading)
     if part.title and not has_heading:
@@ -101,7 +103,8 @@ def _outline(outline: Outline) -> Iterator[Row]:
 def _entry(entry: Entry, gutter: int) -> Iterator[Row]:
     line = entry.title_line
     note = entry.note.text if isinstance(entry.note, Tally) else entry.note
-    title = line._replace(text=joined((line.text, entry.detail, entry.full_text and entry.full_text.title, note)))
+    length = entry.full_text.title if entry.full_text and not entry.full_text.is_screen_only else None
+    title = line._replace(text=joined((line.text, entry.detail, length, note)))
     body = list(_body(entry.body))
     if gutter:
         rows = _indented([*_body([title]), *body] or [Row("", title)], entry.margin.ljust(gutter) + _INDENT)

@@ -42,7 +42,7 @@ class Line(NamedTuple):
     """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted."""
 
     text: str
-    style: Literal["", "strong", "faint", "flagged", "code"] = ""
+    style: Literal["", "strong", "faint", "flagged", "badge", "code"] = ""
     link: str | None = None
     pieces: Sequence[tuple[str, bool]] = ()
 
@@ -245,6 +245,7 @@ class DisplayPart(NamedTuple):
         is_section: Whether its title is a subheading, which cannot be clicked.
         note: A count or a page, beside the title.
         call: The code that gives whatever is left out of it for lack of space.
+        is_screen_only: Whether text leaves it out, because its title says nothing where it cannot be opened.
     """
 
     title: str
@@ -254,6 +255,7 @@ class DisplayPart(NamedTuple):
     is_section: bool = False
     note: str = ""
     call: str = ""
+    is_screen_only: bool = False
 
     def folded(self) -> DisplayPart:
         """The same part, folded."""
@@ -290,6 +292,12 @@ def is_empty(content: Content) -> bool:
 def fold(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
     """A folded part, of which text prints only the title; None if it would be empty."""
     return None if all(map(is_empty, body)) else DisplayPart(title, body, summary=(), is_folded=True, note=note)
+
+
+def screen_fold(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
+    """A folded part that text leaves out altogether; None if it would be empty."""
+    part = fold(title, body, note)
+    return part and part._replace(is_screen_only=True)
 
 
 def section(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:

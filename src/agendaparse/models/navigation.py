@@ -94,7 +94,8 @@ class SectionIndex:
         """The second report of a page, or of a file without pages, is from its second section of that kind."""
         kind = "minutes" if isinstance(record, Minutes) else "report"
         records = self._pack.minutes if isinstance(record, Minutes) else self._pack.reports
-        sections = [section for section in sections if section.kind == kind]
+        of_kind = [section for section in sections if section.kind == kind]
+        sections = of_kind or [section for section in sections if section.kind == "appendix"]  # as merging marks a file
         page = _page_of(record)
         siblings = [other for other in records if file_of(other) == file_of(record) and _page_of(other) == page]
         if len(siblings) != len(sections) or record not in siblings:
