@@ -17,6 +17,7 @@ nav:
   - The three uses:
       - parse.md
       - archives.md
+      - briefings.md
       - notebooks.md
   - Installing:
       - getting-started.md

@@ -65,7 +65,7 @@ def draw_review() -> None:
 
 
 def draw_views() -> None:
-    """Take a screenshot of the main views, on the papers of an invented borough."""
+    """Take a screenshot of the main views, on invented papers."""
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(scratch)
         wexmere.make(folder / "papers")
@@ -74,6 +74,7 @@ def draw_views() -> None:
             meeting = archive.meeting(committee="Full council", date="2031-02-20")
             budget = meeting.item(74)
             views = {
+                "briefing": agendaparse.parse(PACK)._repr_html_(),
                 "archive": archive._repr_html_(),
                 "meeting": meeting._repr_html_(),
                 "item": budget._repr_html_().replace('<details class="voters"', '<details open class="voters"', 1),
