@@ -17,6 +17,7 @@ MAX_CLAUSES = 50  # of each text that are compared, so that time is linear
 _LIMITS = set(terms_in("no if unless"))  # they deny an act or make it depend on something
 _AGAINST = set(terms_in("no refuse defer"))
 _LIGHT_VERBS = set(terms_in("ask give hold issue provide put recommend send set spend"))  # a noun has the act
+_SPENDING = set(terms_in("buy pay"))  # what follows from approving a grant, an invoice or a quote
 _OTHER_COURSES = _AGAINST.union(  # what a meeting does about a proposal, instead of carrying it out
     terms_in("advice before consider consult decision explore get investigate refer report review whether")
 )
@@ -92,6 +93,8 @@ def _has_same_act(moved: _Clause, decided: _Clause, lacking: set[str], added: se
         return True
     if added & _OTHER_COURSES:  # "that a report on the sale be made"
         return False
+    if decided.acts and decided.acts <= _SPENDING and ASSENT in moved.terms and moved.acts <= {ASSENT, *_LIGHT_VERBS}:
+        return True
     shares_act = bool(moved.acts & decided.terms.keys() or decided.acts & moved.terms.keys())
     if decided.acts and decided.acts <= added:
         return decided.acts <= _LIGHT_VERBS and (shares_act or not moved.acts)

@@ -15,8 +15,8 @@ _SYNONYMS = {
     # Acts
     ASSENT: """accept acceptance adopt adoption agree agreed agreement ahead appoint appointment arrange authorise award
         book carried choose chosen commission confirm confirmation derbyn done elect election employ endorse
-        endorsement engage follow implement instruct nominate nomination organise pass passed proceed ratify resolve
-        select undertake undertaken yes""",
+        endorsement engage follow hire implement instruct nominate nomination organise pass passed proceed ratify
+        resolve select undertake undertaken yes""",
     "allocate": "earmark",
     "ask": "request",
     "build": "built construct construction erect fit fitted install installation",
@@ -30,7 +30,7 @@ _SYNONYMS = {
     "give": "given",
     "hold": "held",
     "inspect": "check inspection",
-    "join": "membership",
+    "join": "membership subscribe",
     "keep": "continue freeze frozen kept remain renew renewal retain retention same stay unchanged",
     "let": "lease",
     "move": "relocate relocation resite switch transfer vire",
@@ -50,6 +50,7 @@ _SYNONYMS = {
     "write": "contact email letter written",
     # Things
     "bill": "cheque invoice",
+    "cheapest": "lowest",
     "fee": "charge fees price",
     "group": "party",
     "salary": "wage",
@@ -61,6 +62,8 @@ _PHRASES = {  # acts of several words
         | (?:put|place|carr)\w* \s (?:\w+\s){0,3} (?:on|to) \s the \s next \s (?:agenda|meeting)""",
     "consult": r"public \s meeting",
     "establish": r"set \s up",
+    "get": r"""ask \s (?: about | the (?=\scost) )
+        | (?: ask\sfor | request | invite ) (?= \s (?:\w+\s)? (?:quot|tender|price|estimate|cost) )""",
     "build": r"put \s up (?! \s (?:to|by) \b )",
     "allocate": r"(?:set|put) \s aside",
     "join": r"become \s (?:a\s)? members?",
@@ -70,7 +73,8 @@ _PHRASES = {  # acts of several words
     "remove": r"(?:cut|taken?|pull(?:ed)?) \s (?:down|away)",
     "trim": r"cut \s back",
     "waive": r"writ(?:e|ten) \s off",
-    ASSENT: r"enter(?:ed)? \s into | take[ns]? \s on | sign (?= \s the \b )",
+    ASSENT: r"""enter(?:ed)? \s into | take[ns]? \s (?:on|effect) | come \s into \s (?:effect|force)
+        | sign (?= \s the \b ) | (?:raise|offer) \s no \s objections?""",
 }
 _PHRASE = regex.compile("|".join(rf"\b(?P<{term}>{words})\b" for term, words in _PHRASES.items()), regex.IX)
 _EMPTY_WORDS = MEMBER_TITLE_WORDS.union(

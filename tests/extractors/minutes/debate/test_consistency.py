@@ -273,6 +273,17 @@ def test_a_motion_to_adopt_a_recommendation_is_compared_with_it(decision, outcom
     assert [motion.outcome for motion in item.motions] == [outcome]
 
 
+@pytest.mark.parametrize(
+    "advice", ["The report recommended that the tolls rise", "The Clerk recommended raising the tolls"]
+)
+@pytest.mark.parametrize(
+    ("decision", "outcome"), [("to write to the bus company", None), ("to raise the tolls", "carried")]
+)
+def test_a_moved_recommendation_is_carried_only_by_its_own_decision(advice, decision, outcome):
+    item, _ = typed_minute(f"{advice}.\nCllr Ash moved the recommendation, seconded by Cllr Elm.\nRESOLVED {decision}.")
+    assert [motion.outcome for motion in item.motions] == [outcome]
+
+
 def test_a_lost_amendment_with_other_words_is_not_the_motion():
     lost = "The amendment (to sell the pier) was put to the vote and lost.\n"
     item, _ = typed_minute(f"{MOVED.format('the pier be let')}{lost}RESOLVED that the pier be leased.")

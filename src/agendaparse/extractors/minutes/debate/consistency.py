@@ -19,7 +19,8 @@ from agendaparse.grammar.debates.pairing import adopts_motion, has_all_words, is
 from agendaparse.grammar.numbers.sums import have_other_sums
 
 _ADVICE = regex.compile(  # "It was recommended that the toll rise", "Recommendation: To raise the toll"
-    r"\b recommend(?:s|ed|ing|ation) (?:\s(?:was|is))? :? \s (?P<wording> (?:that|to) \s (?: [^.] | \.\d )++ )",
+    r"""\b recommend(?:s|ed|ing|ation) (?:\s(?:was|is))? :? \s
+        (?P<wording> (?: that | to | \w+ing (?=\s(?:the|an?)\s) ) \s (?: [^.] | \.\d )++ )""",
     regex.IX,
 )
 
@@ -63,7 +64,8 @@ def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
 def _departs_from_advice(motion: Question, body: Sequence[Block], title: str) -> bool:
     """Return whether a motion adopts a recommendation printed above it, and only another decision would carry it."""
     is_inferred = motion.resolved_at is not None or motion.has_vote_of_decision
-    if not (motion.adopts_advice and is_inferred) or refers_to_proposal(motion.decision):
+    is_of_advice = motion.adopts_advice or motion.moves_advice
+    if not (is_of_advice and is_inferred) or refers_to_proposal(motion.decision):
         return False
     moved_in = set(map(id, motion.sources))
     above = takewhile(lambda block: moved_in.isdisjoint(map(id, block.sources)), body)
