@@ -7,9 +7,9 @@ from typing import Final
 
 from agendaparse.matching.candidates import CandidateItems
 from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
-from agendaparse.matching.items import Item, ItemList, Match
+from agendaparse.matching.items import MIN_REWORDED_SIMILARITY, Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper
-from agendaparse.matching.titles import are_other_papers
+from agendaparse.matching.titles import are_other_papers, paper_numbers
 from agendaparse.models.typed_queries import number_key
 from agendaparse.runtime.deadline import checkpoint
 
@@ -57,9 +57,28 @@ def assign_papers(
 def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict[Dossier, Clues]:
     checkpoint()
     clues = {dossier: scorer.own_clues(paper, dossier) for dossier in candidates.for_paper(paper)}
-    if not clues or not paper.is_main_report or not paper.numbers:
+    if not paper.is_main_report:
         return clues
-    return {dossier: found for dossier, found in clues.items() if not _lists_other_paper(dossier, paper, found)}
+    if any("wording" in found for found in clues.values()):
+        return {dossier: found for dossier, found in clues.items() if found.keys() & {"link", "wording"}}
+    return {
+        dossier: found
+        for dossier, found in clues.items()
+        if not (paper.numbers and _lists_other_paper(dossier, paper, found))
+        and not (
+            dossier.item.repeated and not scorer.is_reprint(paper) and _decides_other_report(dossier, paper, found)
+        )
+    }
+
+
+def _decides_other_report(dossier: Dossier, paper: Paper, clues: Clues) -> bool:
+    """Whether a report's only tie to a minute that repeats another is a like title, or a misprinted number."""
+    if dossier.item.entries or clues.keys() & {"link", "item number"} or not paper.reports[0].recommendations:
+        return False
+    if "reference" in clues:
+        numbers = paper_numbers(f"Paper No. {report.reference}" for report in dossier.item.repeated)
+        return are_other_papers(numbers, dossier.paper_numbers)
+    return clues.get("title", 0) < MIN_REWORDED_SIMILARITY
 
 
 def _lists_other_paper(dossier: Dossier, paper: Paper, clues: Clues) -> bool:

@@ -42,6 +42,7 @@ Clues = dict[str, float]
 
 WEIGHTS: Final = {
     "link": 3.0,  # the meeting page links to the file under the item
+    "wording": 2.0,  # the item's decision repeats the recommendation of the report
     "item number": 1.5,  # in the name of the file or its folder, or printed on the paper
     "reference": 1.2,  # the number of a decision, an application or a paper
     "minutes": 1.0,  # the item presents the minutes of that body and date
@@ -162,10 +163,17 @@ class Scorer:
 
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
-        if paper.has_only_titles and paper.title_terms.isdisjoint(dossier.terms):
-            return {}  # most pairs in a long pack
         item = dossier.item
-        clues: Clues = {"link": self._is_linked(paper, item), "item number": self._has_number(paper, item)}
+        is_repeated = (
+            bool(item.repeated) and paper.is_main_report and any(paper.reports[0] is own for own in item.repeated)
+        )
+        if paper.has_only_titles and paper.title_terms.isdisjoint(dossier.terms) and not is_repeated:
+            return {}  # most pairs in a long pack
+        clues: Clues = {
+            "link": self._is_linked(paper, item),
+            "wording": is_repeated,
+            "item number": self._has_number(paper, item),
+        }
         if paper.minutes is not None and paper.heading is None:
             clues["minutes"] = self._presents(item, paper.minutes, paper.subjects if paper.is_bound else ())
         else:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
+from agendaparse.matching.repeated_reports import repeated_reports
 from agendaparse.matching.titles import references_in, same_title, similarity, terms_of, words_only
 from agendaparse.models import AgendaItem, MinuteItem, Minutes, Report
 from agendaparse.models.agenda import full_numbers
@@ -18,6 +19,7 @@ MIN_SCORE = 0.6  # of a pair that is accepted wherever it is in the order
 MIN_MARGIN = 0.1  # over the next best pair of the same entry or item
 MIN_SIMILARITY_IN_ORDER = 0.3  # of titles between two accepted pairs
 STATED_NUMBER_SCORE = 0.6  # less than the same title, because editions are renumbered and minutes misprinted
+WORDING_SCORE = 2.0  # of the item whose report a minute repeats: more than a misprinted number with a like title
 SAME_NUMBER_SCORE = 0.15  # of a minute's own number, which may be that of its item
 MIN_REWORDED_SIMILARITY = 0.85  # of the titles of one item in two editions of an agenda
 MAX_KEY_WORDS = 8
@@ -41,6 +43,7 @@ class Item:
         entries: Its entries in the editions of the agenda.
         minutes: The minutes that record it, alone or with other items.
         reports: Its reports.
+        repeated: The copies of the report whose recommendation its minute repeats.
         taken_with: The first of the items that one minute records together with it.
         other_numbers: Its numbers in the editions of the agenda that are not preferred.
         parent: The item under which it was minuted, if no agenda lists it.
@@ -52,6 +55,7 @@ class Item:
     entries: list[AgendaItem] = field(default_factory=list)
     minutes: list[MinuteItem] = field(default_factory=list)
     reports: list[Report] = field(default_factory=list)
+    repeated: list[Report] = field(default_factory=list)
     taken_with: Item | None = None
     other_numbers: list[str] = field(default_factory=list)
     parent: Item | None = None
@@ -82,11 +86,15 @@ class Match(NamedTuple):
 
 
 class _ItemHeading(NamedTuple):
-    """An entry of an agenda or a minute. `stated` has the agenda numbers that it gives, `printed` its own numbers."""
+    """An entry of an agenda or a minute. `stated` has the agenda numbers that it gives, `printed` its own numbers.
+
+    `report_title` is the title of the report whose recommendation a minute repeats.
+    """
 
     title: str | None
     stated: tuple[str, ...]
     printed: tuple[str, ...] = ()
+    report_title: str | None = None
 
 
 class ItemList:
@@ -129,8 +137,11 @@ class ItemList:
         A minute of several items takes the first, and is added to the `minutes` of all of them.
         A sub-item that no agenda lists is an item of its own if one of the meeting's `reports` is about it.
         """
+        repeated = repeated_reports(minutes, reports)
+        titles = {index: copies[0].title for index, copies in repeated.items()}
         entries = [
-            _ItemHeading(minute.title, _stated_numbers(minute), _numbers_in(minute.number)) for minute in minutes.items
+            _ItemHeading(minute.title, _stated_numbers(minute), _numbers_in(minute.number), titles.get(index))
+            for index, minute in enumerate(minutes.items)
         ]
         aligned = _align(entries, self.items)
         for index, others in _taken_together(entries, aligned, self.items):
@@ -149,6 +160,7 @@ class ItemList:
                 match.item.parent = parent
             if match.item.minutes[-1:] != [minute]:
                 match.item.minutes.append(minute)
+                match.item.repeated += repeated.get(index, ())
             matches.append(match)
         return matches
 
@@ -257,7 +269,8 @@ def _scores(entries: Sequence[_ItemHeading], items: Sequence[Item]) -> dict[tupl
     scores = {}
     for index, entry in enumerate(entries):
         numbers = map(number_key, (*entry.stated[:1], *entry.printed[:1]))
-        keys = (*words_only(terms_of(entry.title)), *references_in([entry.title]), *numbers)
+        terms = terms_of(entry.title) | terms_of(entry.report_title)
+        keys = (*words_only(terms), *references_in([entry.title]), *numbers)
         candidates = sorted({found for key in keys for found in by_term.get(key, ())})
         named = [other for other in candidates if _is_part_of(entry, items[other])]
         is_joint = len(named) > 1 and terms_of(entry.title) <= frozenset().union(
@@ -276,7 +289,8 @@ def _item_numbers(item: Item) -> list[str]:
 def _clues(entry: _ItemHeading, item: Item) -> dict[str, float]:
     titles = item.titles
     own, others = references_in([entry.title]), references_in(titles)
-    if own and others and not own & others:
+    is_repeated = bool(entry.report_title) and _has_title(item, entry.report_title)
+    if own and others and not own & others and not is_repeated:
         return {}
     terms = terms_of(entry.title)
     is_stated = (
@@ -288,8 +302,14 @@ def _clues(entry: _ItemHeading, item: Item) -> dict[str, float]:
         "item number": STATED_NUMBER_SCORE if is_stated else 0.0,
         "title": max((similarity(terms, terms_of(title)) for title in titles), default=0.0),
         "minute number": SAME_NUMBER_SCORE if is_printed and not entry.stated else 0.0,
+        "wording": WORDING_SCORE if is_repeated else 0.0,
     }
     return {kind: score for kind, score in clues.items() if score}
+
+
+def _has_title(item: Item, title: str | None) -> bool:
+    """Whether an item has the words of a report's title, whatever numbers of papers they quote."""
+    return similarity(words_only(terms_of(title)), words_only(terms_of(item.title))) >= MIN_REWORDED_SIMILARITY
 
 
 def _evidence(entry: _ItemHeading, item: Item) -> tuple[str, ...]:

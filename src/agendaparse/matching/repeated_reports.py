@@ -1,0 +1,52 @@
+"""Find the report whose recommendation a minute repeats. A clerk may misprint its number, but not its wording."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse import limits
+from agendaparse.matching.titles import Terms, similarity, terms_of, words_only
+from agendaparse.models import Minutes, Report
+
+MIN_WORDS = 6  # of a recommendation; many reports have the same short one
+MIN_REPEATED = 0.75  # share of its words that the decisions have
+MIN_OWN_TITLE = 0.85  # similarity of the titles of a report and a minute that is plainly about it
+
+
+def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, list[Report]]:
+    """Return the copies of the report that each minute repeats, by the index of the minute.
+
+    Many recommendations follow a formula. So the minute must repeat no other report, no other minute may repeat the
+    report or have its title, and the repeated words must include the report's subject.
+    """
+    reports = [report for report in reports if report.recommendations and report.date in (None, minutes.date)]
+    if not 0 < len(reports) * len(minutes.items) <= limits.MAX_MATCHING_PAIRS:
+        return {}
+    names = terms_of(minutes.council) | terms_of(minutes.committee)
+    decided = [_words(" ".join(found.text for found in minute.resolutions)) for minute in minutes.items]
+    repeated: dict[int, list[Report]] = {}
+    clear = set()
+    for report in reports:
+        asked = _words(" ".join(found.text for found in report.recommendations)) - names
+        indexes = [index for index, words in enumerate(decided) if _repeats(words, asked)]
+        for index in indexes:
+            repeated.setdefault(index, []).append(report)
+        if len(indexes) == 1:
+            subject = terms_of(report.title) & asked
+            if subject and subject <= decided[indexes[0]] and not _has_other_minute(report, minutes, indexes[0]):
+                clear.add(indexes[0])
+    return {index: repeated[index] for index in clear if len({terms_of(own.title) for own in repeated[index]}) == 1}
+
+
+def _words(text: str) -> Terms:
+    return words_only(terms_of(text))
+
+
+def _repeats(decided: Terms, asked: Terms) -> bool:
+    return len(asked) >= MIN_WORDS and len(asked & decided) >= MIN_REPEATED * len(asked)
+
+
+def _has_other_minute(report: Report, minutes: Minutes, index: int) -> bool:
+    title = _words(report.title or "")
+    scores = [similarity(title, _words(minute.title or "")) for minute in minutes.items]
+    return max(scores) >= MIN_OWN_TITLE and max(scores) > scores[index]
