@@ -127,7 +127,7 @@ def test_a_planned_item_is_listed_once_with_its_latest_date(archive):
         ("Bus Shelters", 6, 7, "no_decision_found"),
         ("Moorings", 9, None, "minutes_missing"),
         ("Quay Sale", 6, 6, "lost"),
-        ("Tree Strategy", 6, None, "no_decision_found"),
+        ("Tree Strategy", 6, None, "no_item_found"),
     ]
 
 

@@ -48,7 +48,9 @@ if TYPE_CHECKING:
 
 BATCH_ROWS = 10_000
 
-_NORMALISED_COLUMNS = ("status", "kind", "outcome", "role", "vote", "direction", "basis", "severity", "colour", "state")
+_NORMALISED_COLUMNS = (
+    "status", "kind", "outcome", "role", "vote", "direction", "basis", "severity", "colour", "state", "verdict",
+)  # fmt: skip
 """How the names of columns with fixed values end. Checking a value reads its column, so no other is checked."""
 
 

@@ -26,6 +26,7 @@ _SUM = regex.compile(
 )
 _PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
 _PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
+_PENCE_IN_FULL = regex.compile(rf"({_PENCE.pattern})(?:p|\spence)")
 _RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
 
 
@@ -44,6 +45,15 @@ def sums_in(text: str | None) -> list[float]:
     return [
         round(_number(found) * SCALE[SCALE_WORDS.get(scales[found], "£")], 2) for found in numbers if found in scales
     ]
+
+
+def with_plain_sums(text: str) -> str:
+    """Write each sum of money in one way: "£2.4m" as "£2400000.00", and "40p" as "£0.40"."""
+
+    def plain(found: regex.Match[str]) -> str:
+        return f"£{sums_in(found[0])[0]:.2f}" if found["pound"] or found["word"] else found[0]
+
+    return _PENCE_IN_FULL.sub(lambda found: f"£0.{found[1]:0>2}", _SUM.sub(plain, text))
 
 
 def have_other_sums(text: str, other: str) -> bool:

@@ -35,7 +35,8 @@ _OUTCOME: Final = (
     (
         "state",
         TEXT,
-        "`decided`, `deferred`, `lost`, `no_decision_found`, `minutes_missing`, `minutes_incomplete` or `not_held`.",
+        "`decided`, `deferred`, `lost`, `no_decision_found`, `minutes_missing`, `minutes_incomplete`, `not_held` "
+        "or, for a plan, `no_item_found`.",
     ),
     ITEM_ID,
     MATTER_ID,
@@ -89,17 +90,25 @@ ATTENDANCE_RATES: Final = define_table(
 
 RECOMMENDATION_OUTCOMES: Final = define_record_table(
     "recommendation_outcomes",
-    "A recommendation to a meeting, with the outcome of its item. This is a view.",
+    "A clause of a recommendation to a meeting, with what became of it and of its item. This is a view.",
     [
         ("title", TEXT, "Title of the item, else of the report."),
-        ("recommendation", TEXT, "The text, verbatim."),
+        ("clause_label", TEXT, "Letter or number of the clause; null if the recommendation has no clauses."),
+        ("clause", TEXT, "The clause with its parts, verbatim; else the whole recommendation."),
+        ("verdict", TEXT, "`adopted`, `amended`, `rejected` or `deferred`; null if the minutes do not show it."),
+        ("evidence", TEXT, "The words of the minutes that show the verdict."),
+        ("decision_file", TEXT, "Name of the file that has these words."),
+        ("decision_page", INTEGER, "PDF page on which their decision, motion or minute starts."),
+        ("ayes", INTEGER, "Printed number of votes for that decision or motion."),
+        ("noes", INTEGER, "Printed number of votes against it."),
+        ("recommendation", TEXT, "The whole recommendation, verbatim."),
         *_OUTCOME,
         ("lead_in", TEXT, "The words that introduce the recommendation."),
         *_SOURCE,
         PAPER_NEEDS_REVIEW,
         ("report", TEXT, "The report it is in.", "reports.id"),
     ],
-    brief="title recommendation decision state",
+    brief="title clause verdict evidence state",
 )
 
 PLAN_OUTCOMES: Final = define_record_table(

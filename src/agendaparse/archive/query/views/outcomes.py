@@ -1,15 +1,15 @@
-"""What became of each item, and the view `recommendation_outcomes`."""
+"""What became of each item."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.views.gaps import Gaps
 from agendaparse.grammar.names.words import STAFF_POSTS
 from agendaparse.matching.names import committee_name
-from agendaparse.matching.titles import same_body, term_list, terms_of
+from agendaparse.matching.titles import same_body, terms_of
 
 _ONE_PERSON = terms_of(" ".join(("member holder leader chief", *STAFF_POSTS)))
 
@@ -38,12 +38,8 @@ class Outcomes:
     def of_item(self, item: Row) -> Row:
         """Return the columns that describe the outcome of an item."""
         minute = self._minutes.get(item["minute"])
-        meeting = self.minuted.get((minute or item)["meeting"])
-        decisions = [  # the record of a member's decision may be reprinted for a meeting that only reviews it
-            row
-            for row in self._decisions[item["taken_with"] or item["id"]]
-            if row["basis"] != "record" or (not meeting and row["meeting_date"] == item["meeting_date"])
-        ]
+        meeting = self._meeting_of(item)
+        decisions = self.decisions_of(item)
         return {
             "item_id": item["id"],
             "matter_id": item["matter_id"],
@@ -52,13 +48,30 @@ class Outcomes:
             "needs_review": meeting and meeting["needs_review"],
         }
 
-    def without_item(self, meeting: Row | None) -> Row:
-        """Return the same columns for business that matches no item. `meeting` is its row of `minuted`, if any."""
+    def decisions_of(self, item: Row) -> list[Row]:
+        """Return the rows of `decisions` for an item."""
+        meeting = self._meeting_of(item)
+        return [  # the record of a member's decision may be reprinted for a meeting that only reviews it
+            row
+            for row in self._decisions[item["taken_with"] or item["id"]]
+            if row["basis"] != "record" or (not meeting and row["meeting_date"] == item["meeting_date"])
+        ]
+
+    def _meeting_of(self, item: Row) -> Row | None:
+        return self.minuted.get((self._minutes.get(item["minute"]) or item)["meeting"])
+
+    def without_item(self, meeting: Row | None, state: str) -> Row:
+        """Return the same columns for business that matches no item.
+
+        Args:
+            meeting: Its row of `minuted`, if any.
+            state: Its state if those minutes were read whole.
+        """
         if meeting is None:
             return {"item_id": None, "state": "minutes_missing"}
         if not self.items:  # an early release wrote the archive, and did not link it
             return {"item_id": None, "state": None, "needs_review": True}
-        state = "minutes_incomplete" if self._gaps.in_paper_of(meeting) else "no_decision_found"
+        state = "minutes_incomplete" if self._gaps.in_paper_of(meeting) else state
         return {"item_id": None, "state": state, "needs_review": meeting["needs_review"]}
 
     def _state(self, item: Row, minutes: Row | None, decisions: Sequence[Row]) -> str:
@@ -82,30 +95,6 @@ class Outcomes:
 
 def _joined(decisions: Sequence[Row]) -> str:
     return "\n".join(row["text"] for row in decisions if row["text"])
-
-
-def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
-    """Yield each recommendation once, except those of background papers: appendices and reports to others."""
-    outcomes = Outcomes(tables)
-    reports = by_id(tables["reports"], "title", "council", "committee", "meeting_date", "written_for", "report_date")
-    appendices = {row["pack"] for row in tables["files"].rows("pack", "appendix") if row["appendix"]}
-    reprints = {key for key, report in reports.items() if _is_reprint(report)}
-    rows = tables["recommendations"].rows()
-    rows = [row for row in rows if row["pack"] not in appendices or row["report"] not in reprints]
-    main = {
-        row["id"]: row["item_id"] for row in rows if row["pack"] not in appendices and row["report"] not in reprints
-    }
-    with_main = set(main.values()) - {None}
-    rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
-    for row, *_ in grouped(rows, lambda row: (row["item_id"] or row["report"], *term_list(row["text"]))).values():
-        report = reports[row["report"]]
-        item = outcomes.items.get(row["item_id"])
-        outcome = outcomes.of_item(item) if item else outcomes.without_item(outcomes.minuted.get(row["meeting_key"]))
-        yield row | outcome | {"title": (item or report)["title"], "recommendation": row["text"]}
-
-
-def _is_reprint(report: Row) -> bool:
-    return report["report_date"] not in (None, report["meeting_date"]) or not is_body_of(report["written_for"], report)
 
 
 def is_body_of(name: str | None, row: Row) -> bool:

@@ -16,7 +16,7 @@ from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.evidence import planned_title_score
 from agendaparse.matching.items import MIN_REWORDED_SIMILARITY, MIN_SCORE
-from agendaparse.matching.titles import Terms, terms_of
+from agendaparse.matching.titles import Terms, similarity, terms_of
 
 MAX_DELAY: Final = dt.timedelta(days=300)  # after this, the same title may be next year's report
 
@@ -57,6 +57,10 @@ class _PlanEntry:
         """What the entries for one item share in every plan."""
         return terms_of(self.body) - {"committee"}, terms_of(self.title)
 
+    @cached_property
+    def summary(self) -> Terms:
+        return terms_of(self.row["summary"])
+
     @property
     def first_date(self) -> dt.date | None:
         return self.earlier_date or self.row["planned_date"] or None
@@ -89,7 +93,7 @@ def plan_outcomes(tables: Readers) -> Iterator[Row]:
         for entry in _matched(rows, business[council]):
             row = entry.row | {"first_planned_date": entry.first_date, "in_latest_plan": entry.in_latest_plan}
             if (taken := entry.taken) is None:
-                yield row | outcomes.without_item(_planned_meeting(entry, meetings[council]))
+                yield row | outcomes.without_item(_planned_meeting(entry, meetings[council]), "no_item_found")
                 continue
             if taken["id"] in outcomes.items:
                 outcome = outcomes.of_item(taken)
@@ -109,15 +113,40 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_PlanEntry]:
             entry.taken = _on_date(entry, _between(items, date, date))
     subjects = grouped(entries, lambda entry: entry.subject)
     entries = [entry for same in subjects.values() for entry in _without_repeats(same)]
+    _keep_best_claims(entries)
     claimed = {entry.taken["id"]: entry for entry in reversed(entries) if entry.taken}
+    waiting = grouped((entry for entry in entries if not entry.taken), lambda entry: entry.row["planned_date"])
     for entry in entries:
         if entry.taken is None and entry.due and entry.row["council"]:  # without a council, only the date is evidence
-            entry.taken = next(
-                (item for item in _on_other_dates(entry, entry.due, items) if item["id"] not in claimed), None
-            )
+            free = (item for item in _on_other_dates(entry, entry.due, items) if item["id"] not in claimed)
+            entry.taken = next((item for item in free if not _may_be_anothers(item, entry, waiting[_date(item)])), None)
             if entry.taken:
                 claimed[entry.taken["id"]] = entry
     return _without_relisted(_without_reworded(entries, claimed), subjects)
+
+
+def _keep_best_claims(entries: Sequence[_PlanEntry]) -> None:
+    """Leave each item to one entry of a plan: the one that fits it best, or else the first."""
+    claims = grouped(entries, lambda entry: entry.taken and (entry.plan, entry.taken["id"]))
+    for rivals in claims.values():
+        if len(rivals) > 1 and (item := rivals[0].taken):
+            scores = [(entry.score(item), _likeness(entry, item)) for entry in rivals]
+            del rivals[scores.index(max(scores))]
+            for entry in rivals:
+                entry.taken = None
+
+
+def _may_be_anothers(item: Row, entry: _PlanEntry, of_its_date: Sequence[_PlanEntry]) -> bool:
+    """Whether an entry for the item's own date resembles it. An entry with the item's very title need not give way."""
+    return terms_of(entry.title) != terms_of(item["title"]) and any(
+        other is not entry and is_body_of(other.body, item) and _likeness(other, item) >= MIN_SCORE
+        for other in of_its_date
+    )
+
+
+def _likeness(entry: _PlanEntry, item: Row) -> float:
+    council = terms_of(entry.row["council"])
+    return similarity(terms_of(entry.title) - council, terms_of(item["title"]) - council)
 
 
 def _without_relisted(
@@ -219,11 +248,16 @@ def _without_repeats(entries: Sequence[_PlanEntry]) -> list[_PlanEntry]:
     plans = grouped(entries, lambda entry: entry.plan).values()
     is_recurring = any(len({entry.row["planned_date"] for entry in plan}) > 1 for plan in plans)
     for plan in plans:
-        own_dates = {entry.row["planned_date"] for entry in plan}
-        new_dates = [later for later in kept if own_dates.isdisjoint({later.row["planned_date"], later.first_date})]
-        for entry in plan:
+        pairs = _paired_by_summary(plan, kept)
+        for entry, later in pairs.items():
+            later.earlier_date = entry.row["planned_date"] or later.earlier_date
+        rest = [entry for entry in plan if entry not in pairs]
+        own_dates = {entry.row["planned_date"] for entry in rest}
+        free = [later for later in kept if later not in pairs.values()]
+        new_dates = [later for later in free if own_dates.isdisjoint({later.row["planned_date"], later.first_date})]
+        for entry in rest:
             date = entry.row["planned_date"]
-            if repeat := next((later for later in kept if date in (later.row["planned_date"], later.first_date)), None):
+            if repeat := next((later for later in free if date in (later.row["planned_date"], later.first_date)), None):
                 repeat.earlier_date = date or repeat.earlier_date
             elif moved := _rescheduled(entry, new_dates):
                 # A rolling plan drops a regular report once it is past, and adds the next. That is not a delay.
@@ -232,7 +266,17 @@ def _without_repeats(entries: Sequence[_PlanEntry]) -> list[_PlanEntry]:
                     moved.earlier_date = date or moved.earlier_date
             else:
                 kept.append(entry)
+                free.append(entry)
     return kept
+
+
+def _paired_by_summary(plan: Sequence[_PlanEntry], kept: Sequence[_PlanEntry]) -> dict[_PlanEntry, _PlanEntry]:
+    """The later entry that continues each entry of a plan, where summaries tell several with one title apart."""
+    own, later = (grouped(entries, lambda entry: entry.summary) for entries in (plan, kept))
+    if len(own) < 2 and len(later) < 2:
+        return {}
+    unique = (summary for summary in own if summary and len(own[summary]) == len(later.get(summary, ())) == 1)
+    return {own[summary][0]: moved for summary in unique if (moved := _rescheduled(own[summary][0], later[summary]))}
 
 
 def _rescheduled(entry: _PlanEntry, later_entries: Sequence[_PlanEntry]) -> _PlanEntry | None:

@@ -1,0 +1,263 @@
+"""Read the words that decide on a recommendation without repeating it: "that recommendation (b) be deferred"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import DAY_WORDS
+from agendaparse.grammar.debates.outcome_words import CARRIED, LOST
+from agendaparse.grammar.sentences import sentences
+from agendaparse.matching.titles import terms_of
+from agendaparse.matching.verdicts.records import AskedClause, VerdictName
+
+MAX_CONTEXT_CHARS = 200  # on each side of the word "recommendation"
+
+_LABEL = r"""(?: \( (?: \d{1,2} | [a-z] | [ivx]{2,4} ) \)
+               | \d{1,2} (?:\.\d{1,2}){0,2} (?: [a-z]\b | \ ?\([a-z]\) )? (?![\d%]) \)?
+               | (?: [ivx]{2,4} | (?!a\ (?!and\b|be\b|was\b|to\b))[a-z] | one | two | three | four | five
+                   | six ) \b (?!['’]) \)? )"""
+_LABELS = rf"""(?P<label>{_LABEL})
+    (?: (?P<joint> ,\ and\ | ,\ ? | \ and\ | \ &\ | \ to\ | \ ?[-–]\ ? ) (?P<label>{_LABEL}) ){{0,20}}"""
+_ORDINAL = r"(?P<ordinal> first | second | third | fourth | fifth | sixth | last | final )"
+_IN_THE_REPORT = rf"""
+    (?: ,? \ (?: as\ )? (?: (?: set\ out | contained | detailed | outlined | listed | printed | stated | shown ) \  )?
+        (?: in | within | at | of | on ) \  (?:
+          (?: paragraph | para | section ) s? \  (?P<pointer>) {_LABELS}
+        | (?: the | this ) \ (?: [\w'’]+\  ){{0,2}}? (?: report | agenda | paper ) \b | page\ \d+ ) ,?
+      | ,?\ as\ (?: set\ out | printed | presented | submitted | written ) \b (?!\ (?:in|at|below)) | \ above
+      | \ therein ){{0,3}}"""
+_MENTION = regex.compile(
+    rf"""\b (?: (?: all | each ) \ (?:of\ )? )? (?: the\ )?
+    (?: (?: officers?['’]?s? | report['’]?s? | original | above | remaining | other | two | three | four | five
+          | remainder\ of\ the | rest\ of\ the | (?P<amended> amended | revised ) ) \  ){{0,2}}
+    (?: {_ORDINAL} (?: (?:,|\ and)\ {_ORDINAL} ){{0,5}} \  )?
+    (?: recommendation (?P<plural>s)? \b (?: \ (?: nos?\.?\ | numbers?\ )? {_LABELS} )? | (?<=the\ ) proposals? \b )
+    {_IN_THE_REPORT}""",
+    regex.IX,
+)
+_TURN = regex.compile(  # between two mentions
+    r"""(?ix) ,?\ (?= but\b | subject\ to | except | save\b | with\b | other\ than | apart\ from ) | ;
+    | (?P<weak> ,?\ and\ | ,\ )"""
+)
+_EXCEPTED = regex.compile(r"(?i)\b(?:except(?: for)?|exception of|save(?: for)?|other than|apart from|excluding) $")
+_OPENING = r"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{1,4} \)\ | \b (?: and | but | that | to | resolved | agreed | vote
+                     | cabinet | council | committee | board | panel | members | executive | taken | hands | did
+                     | otherwise
+                     | unanimously | accordingly | formally | duly | therefore | then ) \  )"""
+_APPROVE = r"(?: approv(?:e|es|ed) | agree[sd]?(?:\ (?:to|with))? | (?:accept|adopt|support)(?:s|ed)? | endorse[sd]? )"
+_VERB_BEFORE = regex.compile(
+    rf"""{_OPENING}
+    (?: (?P<rejected> (?: not\ (?:to\ )? | declined?\ to\ ) (?: {_APPROVE} | proceed\ with ) | reject(?:s|ed)?
+        | refuse[sd]?
+                    | voted\ against )
+      | (?P<deferred> (?: defer(?:s|red)? | postponed? ) (?: \ (?:\w+\ )? (?: consideration
+          | decision ) \ (?:of|on) )? )
+      | (?P<amended> amend(?:s|ed)? | reword(?:ed)? )
+      | (?P<adopted> (?<! not\ (?:to\ )? ) (?: {_APPROVE} | approval\ (?:be\ given\ to|of) ) ) ) \ $
+    | (?: ^ \W* | \b (?: approved | agreed | resolved ) \W+ )
+    (?P<adopted> (?:as\ )? per | in\ (?: accordance | line )\ with ) \ $
+    | \b (?P<rejected> contrary\ to ) \ $
+    | \b (?: (?P<amended> (?: amendments? | changes? | addition | modifications? ) \ (?: to | of | in ) )
+           | (?P<deferred> deferral\ of ) ) \ $""",
+)
+_VERB_AFTER = regex.compile(
+    rf"""(?ix) ,? (?: \ which )? (?: \ [-–] | : )?
+    (?: \ (?: be | being | was | were | is | are | should | therefore | then | duly | hereby | otherwise | declared
+        | all | \w+ly
+            | and | having\ been | (?:up)?on\ (?: being | a\ vote (?:\ being\ taken)? | a\ show\ of\ hands ) | when
+            | (?: moved | proposed | seconded ) (?: \ by (?-i: (?:\ the)? (?:\ [A-Z][\w.'’-]*){{1,4}} ) )?
+            | voted\ (?:up)?on | put (?:\ to\ (?:the|a)\ (?:vote|meeting))? | (?: noted | considered ) (?= ,|\ and )
+          ) \b ,? ){{0,14}} [ ]
+    (?: (?P<rejected> {LOST} | not\ (?:be\ )? (?: {CARRIED} | supported | endorsed | pursued | taken\ forward )
+        | refused )
+      | (?P<deferred> deferred | postponed | referred\ back | held\ over | withdrawn\b .{{0,80}}?
+          \b(?: brought\ back | return | meeting ) )
+      | (?P<amended> amended | modified | reworded | revised | changed | altered | replaced | varied | to\ read )
+      | (?P<adopted> {CARRIED} | endorsed | supported ) ) \b
+    (?! \ by\ (?: councillor | cllr | the\ (?: chair | leader | portfolio | cabinet\ member ) | officers | some
+        | several ) )"""
+)
+_VERB_OF_TOPIC = regex.compile(  # "in relation to recommendation (b), to defer a decision"
+    r"""(?ix) ,?\ (?:to\ |that\ )?
+    (?: (?P<deferred> defer | (?:\w+\ ){1,2}be\ deferred ) | (?P<rejected> take\ no\ action ) ) \b"""
+)
+_TOPIC = regex.compile(r"(?i)\b(?:in (?:relation to|respect of)|(?:with regard|as) to|regarding|on) $")
+_AS_AMENDED = regex.compile(r"(?i),? \(?as (?:amended|revised|modified)\)?,?")
+_SUBJECT = regex.compile(
+    rf"{_OPENING} (?: (?:\w+\ )? (?: consideration | decision ) \ (?:of|on) \  | subject\ to\ | with\ )? $"
+)
+_RIDER = regex.compile(
+    r"""(?ix) \b (?: subject\ to (?!\ (?:the\ )?call) | provid(?:ed|ing) | proviso | condition | except | exception
+        | save | but
+        | amend\w* | modifi\w+ | chang\w+ | in\ (?:principle|part) | with\ the | apart\ from | other\ than | only
+        | insofar ) \b"""
+)
+_ADDITION = regex.compile(
+    r"(?i)\b(?:additional|further|extra|new|addition of (?:an?|the following)) (?:recommendation|resolution)"
+)
+_OF_ANOTHER = regex.compile(
+    r"(?i) (?:of|from|made by|by|in) (?!\d|a (?:vote|majority|show)|full\b|princ|part\b|their ent)"
+)
+_NOT_TODAY = regex.compile(
+    r"""(?ix) \b (?: had | if | whether | would | should | could | previous\w* | last\ (?:meeting|month|year)
+        | its\ meeting
+        | amendment | mov(?:ed|ing)\ (?:that|to)
+        | (?: proposed | proposal | motion )\ (?:that|to) | asked | urged | suggested | said | felt
+        | be ) \b"""
+)
+_AS_RECOMMENDED = regex.compile(
+    r"""(?ix) \W* (?: (?: approved | agreed ) ,?\  )?
+    as\ (?: recommended | (?: set\ out | detailed )\ in\ the\ (?:\w+\ )? report ) \W*"""
+)
+_OF_SOME_MEMBERS = regex.compile(
+    r"""(?ix) ^ (?: councillor | cllr | s?he | mr | mrs | ms | dr ) \b (?! .* \b (?: was | were ) \b )
+    | ^ the\ (?: chair\w* | leader | mayor | portfolio | cabinet\ member ) \b (?! .* \b (?: was | were ) \b )
+    | \b (?: some | several | many | other | opposition | ward | local | two | three | number\ of ) \ members \b"""
+)
+_NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board|Group|Council|Forum|Commission)\b")
+_NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
+
+
+class Reference(NamedTuple):
+    """A statement on some recommendations, or on all.
+
+    Attributes:
+        verdict: What it does with them; None if it only sets them apart, or changes them in a way that it does not say.
+        sentence: The sentence that it is in.
+        labels: The labels that it names, with "to" between the ends of a range.
+        positions: The places that it names, as indexes: -1 for "the last recommendation".
+        is_pointer: Whether the labels are those of paragraphs, which may just be where the recommendations are.
+    """
+
+    verdict: VerdictName | None
+    sentence: str
+    labels: tuple[str, ...] = ()
+    positions: tuple[int, ...] = ()
+    is_pointer: bool = False
+
+
+def references_in_decision(text: str) -> Iterator[Reference]:
+    """Yield the statements of a decision or a motion on recommendations."""
+    lower = text.lower()
+    if _AS_RECOMMENDED.fullmatch(text):
+        yield Reference("adopted", text)
+    if "recommendation" in lower or "the proposal" in lower:
+        for _, sentence in sentences(text):
+            yield from _references(sentence)
+
+
+def references_in_narrative(text: str, names: str) -> Iterator[Reference]:
+    """Yield the statements of a minute that report what this meeting did. `names` has its council and committee."""
+    for line in text.splitlines() if "ecommendation" in text else ():
+        for _, sentence in sentences(line) if "ecommendation" in line else ():
+            if "ecommendation" in sentence and _is_act_of_meeting(sentence, names):
+                yield from (found for found in _references(sentence) if found.verdict or found.labels)
+
+
+def _is_act_of_meeting(sentence: str, names: str) -> bool:
+    """Whether a sentence is about neither a wish, nor another day, nor another body or a few members."""
+    if _NOT_TODAY.search(sentence) or _OF_SOME_MEMBERS.search(sentence):
+        return False
+    return all(terms_of(body) - {"committee"} <= terms_of(names) for body in _NAMED_BODY.findall(sentence))
+
+
+def _references(sentence: str) -> Iterator[Reference]:
+    mentions = list(_MENTION.finditer(sentence))
+    start = 0
+    for index, mention in enumerate(mentions):
+        following = mentions[index + 1] if index + 1 < len(mentions) else None
+        end = _turn(sentence, mention.end(), following.start()) if following else len(sentence)
+        before = sentence[max(start, mention.start() - MAX_CONTEXT_CHARS) : mention.start()]
+        after = sentence[mention.end() : min(end, mention.end() + MAX_CONTEXT_CHARS)]
+        start = end
+        is_numbered = bool(mention["label"] or mention["ordinal"])
+        is_read, verdict = _read(before, after)
+        if is_read or (is_numbered and _EXCEPTED.search(before)):
+            is_changed = bool(mention["amended"]) or _has_rider(before, after, sentence[end:], following)
+            if verdict == "adopted" and is_changed:
+                verdict = "amended"
+            positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
+            yield Reference(verdict, sentence, _labels(mention), positions, mention["pointer"] is not None)
+
+
+def _turn(sentence: str, start: int, end: int) -> int:
+    """Where the words on one mention end and those on the next begin."""
+    turns = list(_TURN.finditer(sentence, start, end))
+    strong = (turn for turn in turns if not turn["weak"])
+    return next(strong, turns[-1]).start() if turns else end
+
+
+def _read(before: str, after: str) -> tuple[bool, VerdictName | None]:
+    """Whether the words around a mention decide on the report's recommendations, and how."""
+    if _OF_ANOTHER.match(after):
+        return False, None
+    rest = _AS_AMENDED.sub("", after, count=1)
+    verb = None
+    if _SUBJECT.search(before) or _EXCEPTED.search(before) or after.startswith(", which w"):
+        verb = _VERB_AFTER.match(rest)
+    verb = verb or _VERB_BEFORE.search(before) or (_TOPIC.search(before) and _VERB_OF_TOPIC.match(rest))
+    if not verb:
+        return False, None
+    names: Sequence[VerdictName] = ("rejected", "deferred", "amended", "adopted")
+    return True, next(name for name in names if verb.groupdict().get(name))
+
+
+def _has_rider(before: str, after: str, rest: str, following: regex.Match[str] | None) -> bool:
+    """Whether an approval comes with a change that is neither to a numbered clause nor the addition of one."""
+    if _ADDITION.search(after + rest[:MAX_CONTEXT_CHARS]) and not _AS_AMENDED.search(after):
+        return False
+    is_located = following is not None and bool(following["label"] or following["ordinal"])
+    if is_located and _RIDER.search(before + after) is None:
+        return False
+    return _RIDER.search(before + after + ("" if is_located else rest[:MAX_CONTEXT_CHARS])) is not None
+
+
+def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
+    parts = sorted(
+        (start, text)
+        for group in ("label", "joint")
+        for start, text in zip(mention.starts(group), mention.captures(group), strict=True)
+    )
+    texts = (regex.sub(r"[() ]", "", text.lower()) for _, text in parts)
+    plain = ("to" if text in ("-", "–") else _NUMBERS.get(text, text) for text in texts)
+    return tuple(text for text in plain if text not in (",", "and", ",and", "&"))
+
+
+def clauses_named(reference: Reference, clauses: Sequence[AskedClause]) -> dict[AskedClause, bool] | None:
+    """Find the clauses of one recommendation that a statement names, each with whether it is named whole.
+
+    Returns:
+        None if the statement is about all of them.
+    """
+    if reference.positions:
+        return {clauses[index]: True for index in reference.positions if index < len(clauses)}
+    labels = [(clause.label or "").lower() for clause in clauses]
+    found = [_index_of(label, labels) for label in reference.labels]
+    if reference.is_pointer and len(found) == 1 and not (found[0] and "." in labels[found[0][0]]):
+        return None  # "in section 2" is where they all are, even if one has the label 2
+    if not found or (reference.is_pointer and not any(found)):
+        return None
+    named = {clauses[place[0]]: place[1] for place in found if place}
+    for index, label in enumerate(reference.labels):
+        if label == "to" and (first := found[index - 1]) and (last := found[index + 1]):
+            named |= dict.fromkeys(clauses[first[0] : last[0]], True)
+    is_general = reference.is_pointer and len(named) == len(clauses)
+    return None if is_general else named
+
+
+def _index_of(label: str, labels: Sequence[str]) -> tuple[int, bool] | None:
+    """The place of the clause with a label, and False if that is of a part: "4c" of "4". "2" may be "3.2"."""
+    fits = (
+        (True, [own == label for own in labels]),
+        (
+            True,
+            [
+                own.endswith(f".{label}") or (own.isalpha() and regex.sub(r"^[\d.]+", "", label) == own)
+                for own in labels
+            ],
+        ),
+        (False, [own == label[:-1] and own[-1:].isdecimal() and label[-1].isalpha() for own in labels]),
+    )
+    return next(((found.index(True), is_whole) for is_whole, found in fits if found.count(True) == 1), None)

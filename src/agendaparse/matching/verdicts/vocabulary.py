@@ -1,0 +1,113 @@
+"""The words that matter when a decision is compared with a recommendation, and those that do not."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Final, Literal
+
+import snowballstemmer
+
+from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, MONTHS
+from agendaparse.grammar.values import ONES, TENS
+
+Role = Literal[
+    "small", "joint", "word", "name", "sum", "percentage", "number", "time", "option", "appendix",
+    "approves", "notes", "considers", "refuses", "not", "defers", "onward",
+    "condition", "consultation", "exception", "amendment", "contrast", "reason",
+]  # fmt: skip
+"""What a word does. The rows: what is decided, what is done with it, and what starts a rider."""
+
+FIGURES: Final = frozenset[Role]({"sum", "percentage", "number", "time"})
+CONTENT: Final = FIGURES | frozenset[Role]({"word", "name", "option"})
+RIDERS: Final = frozenset[Role]({"condition", "consultation", "exception", "amendment", "contrast", "reason"})
+
+_SMALL_WORDS = """
+    a an any the that to of be is are was were been being it its their they them as at in on for by with this these
+    those from into upon will shall should would may can has have had having do does did s st nd rd th which who
+    there such so hereby also now then therefore further formally duly accordingly unanimously respect relation
+    regard regarding relating concerning per each every given give gives gave take takes taken took make makes made
+    set out outlined detailed described attached appended contained submitted presented circulated shown listed
+    included above below within report reports paper content contents draft proposed proposal proposals following
+    said effect go ahead proceed proceeds proceeded progressed pursued cabinet council committee sub board panel
+    member members full resolve resolves resolved decide decides decided decision recommended recommendation
+    recommendations ask asks asked request requests requested instruct instructs instructed invited councillor cllr
+    sum amount namely therein thereof herein forthwith
+"""
+_ROLES: Final[dict[Role, str]] = {
+    "small": _SMALL_WORDS,
+    "approves": """approve approves approved approving approval agree agrees agreed agreement adopt adopts adopted
+        adoption endorse endorses endorsed endorsement accept accepts accepted support supports supported granted
+        confirm confirms confirmed ratify ratifies ratified uphold upholds upheld""",
+    "notes": "note notes noted noting receive receives received acknowledge acknowledges acknowledged welcome welcomed",
+    "considers": "consider considers considered consideration reconsidered discuss discussed scrutinise scrutinised",
+    "refuses": """reject rejects rejected refuse refuses refused decline declines declined overrule overruled dismiss
+        dismissed abandon abandoned""",
+    "not": "not no never neither cannot",
+    "defers": "defer defers deferred postpone postpones postponed adjourn adjourned",
+}
+ROLE_OF_WORD: Final = {word: role for role, words in _ROLES.items() for word in words.split()}
+
+_SAME_WORDS = """
+    sell sold sale sales dispose disposal disposed; buy bought purchase purchased purchasing
+    acquire acquired acquisition;
+    pay paid payment; draw drawn; meet met; hold held; build built construct constructed construction; send sent;
+    spend spent expenditure; bring brought; keep kept retain retained retention; write written wrote; seek sought;
+    undertake undertaken; withdraw withdrawn withdrawal; choose chosen; lead led; freeze frozen; close closure;
+    start begin begun commence commenced commences commencement; demolish demolition; extend extension;
+    submit submission; publish publication; introduce introduction; create creation establish established establishment;
+    reduce reduction decrease decreased lower lowered; increase raise raised rise; vary variation; renew renewal;
+    remove removal; revise revision; expand expansion; provide provision; suspend suspension; revoke revocation;
+    delegate delegated delegates delegation authority authorise authorises authorised
+    authorize authorized authorisation;
+    chair chairman chairperson; year yearly annual annually annum; quarter quarterly q; month monthly; week weekly
+"""
+_FIRST_OF_SAME: Final = {word: group.split()[0] for group in _SAME_WORDS.split(";") for word in group.split()}
+NUMBER_OF_WORD: Final = {
+    **{word: number for number, word in enumerate(ONES)},
+    **{word: 10 * tens for tens, word in enumerate(TENS, 2)},
+    **DAY_WORDS,
+}
+MONTH_OF_WORD: Final = {word: FULL_MONTHS[number - 1].lower() for word, number in MONTHS.items()}
+
+
+@lru_cache(maxsize=65_536)
+def stem(word: str) -> str:
+    """Return what the forms of a word in lower case share, with its commonest synonyms: "sold" is like "disposal"."""
+    word = _FIRST_OF_SAME.get(word, word).replace("iz", "is")
+    return str(snowballstemmer.stemmer("english").stemWord(word))  # threads cannot share a stemmer
+
+
+def _stems(words: str) -> frozenset[str]:
+    return frozenset(map(stem, words.split()))
+
+
+PERIODS: Final = _stems("day week fortnight month quarter year")
+TIMES: Final = PERIODS | _stems(
+    "monday tuesday wednesday thursday friday saturday sunday weekday weekend spring summer autumn winter"
+)
+LIMITS: Final = _stems("only trial pilot experimental temporary initial maximum limit cap restrict principle phase")
+"""Words that narrow what is agreed."""
+COMPARISONS: Final = _stems("reduce increase revise lesser higher shorter longer period between during")
+"""Words that come with a changed figure."""
+_ENDING = _stems(
+    "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
+)
+_PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility pause delay suspend")
+_DEGREES = _stems("before after until all some more less over under minimum permanent free without")
+CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
+"""Words that change a decision, however long it is."""
+CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay delegate")
+"""Verbs that may stand for "approve": "that £500 be allocated"."""
+CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
+"""Verbs whose object is a person or a firm."""
+POSTS: Final = _stems("director head officer manager chief executive leader holder lead chair mayor clerk solicitor")
+BOILERPLATE: Final = _stems("call period expiry condition usual")
+"""A rider with only these words changes nothing: "subject to call-in"."""
+
+_RAISING = _stems("increase")
+_LOWERING = _stems("reduce cut")
+KEEPING: Final = _stems("keep remain stay continue maintain open unchanged freeze current existing present level same")
+OPPOSITES: Final = ((_ENDING, KEEPING), (_RAISING, KEEPING), (_LOWERING, KEEPING), (_RAISING, _LOWERING))
+DIRECTIONS: Final = _ENDING | _RAISING | _LOWERING | KEEPING
+INACTION: Final = _stems("action change time stage present")
+"""What a refusal may add: "that no action be taken on the tolls at this time"."""

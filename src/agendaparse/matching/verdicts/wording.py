@@ -1,0 +1,188 @@
+"""Reduce a clause or a decision to what it says, without its tense, voice, numbering or spelling of figures."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import NamedTuple, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import FULL_MONTHS, find_dates
+from agendaparse.grammar.numbers.sums import with_plain_sums
+from agendaparse.grammar.text import fold
+from agendaparse.matching.titles import Terms
+from agendaparse.matching.verdicts.vocabulary import (
+    CONTENT,
+    MONTH_OF_WORD,
+    NUMBER_OF_WORD,
+    RIDERS,
+    ROLE_OF_WORD,
+    TIMES,
+    Role,
+    stem,
+)
+
+_LABEL = r"(?: \d{1,3} (?:\.\d{1,3}){0,3} [a-z]? | [a-z] | [ivx]{2,4} ) \b"
+_PHRASE = re.compile(  # `re` is three times as fast as `regex` here
+    rf"""(?<![\w£.]) (?:
+      (?P<appendix> (?: appendi(?:x|ces) | annexe?s? ) \  {_LABEL} (?: (?:,|\ and|\ &|\ to)\ (?!a\ ){_LABEL} ){{0,9}} )
+    | (?P<option> option \  (?: {_LABEL} | (?:one|two|three|four|five)\b ) )
+    | (?P<small> (?: para(?:graph)? | section | table | recommendation ) s? \  \(? {_LABEL} \)?
+                 (?: (?:,|\ and|\ &|\ to|\ ?[-–])\ ?\d[\d.]{{0,8}} ){{0,9}}
+        | \( (?: annex | appendix | see | copy ) [^()]{{0,80}} \)   # "(see page 4)"
+        | \( (?-i:[A-Z]{{2,8}}) s? \)                                   # "(HRA)"
+        | (?: ^ \d{{1,2}}[a-z]? | \(? (?: [a-z] | [ivx]{{2,4}} ) | \(\d{{1,2}} ) [.)] (?=\s|$)   # a label
+        | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
+        | report\ (?: by | of | from )\ the (?-i: \ [A-Z]\w+ (?: (?:\ (?: of | for | and ))? \ [A-Z]\w+ ){{0,6}} )
+        | for\ the\ purposes?\ of | (?: plus | \+ )\ VAT | as\ soon\ as\ (?: possible | practicable )
+        | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
+        | or\ not\b
+        | no\.?(?=\ ?\d) | up\ to\b | as\ (?:well\ as|follows) | (?: to | of )\ the(?:se)?\ minutes
+        | agree[sd]?\ (?= that\b | to\ note | to\ receive ) )
+    | (?P<considers> (?: reviews? | examines? | comments?\ (?:up)?on | comments? )
+                     (?= (?:,|\ and)
+                         \ (?: agree | approve | note | endorse | adopt | consider | comment | recommend ) ) )
+    | (?P<defers> (?: refer(?:red)? | sent )\ (?:the\ \w+\ )? back | held\ over | stand\ over | put\ off
+        | continue (?= \ consideration | \ the\ (?: item | matter | report | application ) )
+        | continued (?= \ to\ (?:\w+\ ){{1,3}} meeting ) | (?<=no\ decision\ be\ ) (?: taken | made ) )
+    | (?P<onward> (?: recommend(?:s|ed|ation)? | refer(?:s|red)? | commend(?:s|ed)? | forward(?:ed)? )
+                  (?= (?: (?:\ [\w'’-]+){{0,8}}? \ to | \ that )
+                      \ (?:the\ )? (?:\w+\ )? (?: council | cabinet | executive )\b
+                      (?! \ member | \ director | \ tax ) ) )
+    | (?P<condition> subject\ (?:also\ )? to | provid(?:ed|ing)\ that | on\ (?:the\ )? (?: condition | understanding )
+        | conditional\ (?:up)?on | with\ the\ (?: proviso | caveat ) | (?: so | as )\ long\ as | only\ if | unless
+        | (?<=ed\ ) provided | (?<=,\ ) provided ) \b
+    | (?P<consultation> (?: in | after | following )\ (?: consultation | conjunction | agreement | liaison )\ with
+        | after\ consulting ) \b
+    | (?P<exception> except(?:ing)? | excluding | save\ (?: for | that ) | other\ than | apart\ from
+        | with\ the\ (?: exception | exclusion | omission | removal | deletion ) ) \b
+    | (?P<amendment> as\ (?: amended | modified | altered ) | with\ the\ (?: addition | inclusion )
+        | with\ (?:\w+\ ){{0,2}} (?: amendments? | modifications? | changes? | alterations? ) ) \b
+    | (?P<contrast> but ) \b
+    | (?P<reason> because | on\ the\ grounds? | in\ (?: view | light )\ of | due\ to | owing\ to | in\ order | so\ that
+        | so\ as | pending | to\ (?: allow | enable ) | for\ the\ (?:following\ )? reasons?
+        | as\ (?: it | they | there )
+        | having\ (?: considered | noted | heard | (?:had\ )? (?:due\ )? regard | taken ) | contrary\ to
+        | (?<=,\ ) noting ) \b
+    | (?P<sum> £\d+\.\d\d )
+    | (?P<percentage> \d{{1,3}} (?:\.\d{{1,4}})? ) \ ? (?: % | per\ ?cent\b )
+    | (?P<time> \d\d? (?: [.:]\d\d )? \ ? [ap]\.?m\b | \d\d:\d\d ) )
+    | (?P<number> \d{{1,3}} (?:,\d{{3}}){{1,4}} | \d{{1,12}} (?:\.\d{{1,6}})? )
+    | (?P<joint> [,&] | and\b )
+    | (?P<word> [^\W\d_]+ )""",
+    re.IGNORECASE | re.VERBOSE,
+)
+_DIGIT = re.compile(r"\d")
+_SPAN_OF_YEARS = regex.compile(r"\b(20\d\d) ?[-–/] ?(\d\d)\b")
+_MONTHS_OF_YEARS = regex.compile(r"(?i)\b(12|24|36|48|60|twelve)[ -]months?\b")
+_CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
+_DETERMINERS = frozenset("the a an of any its previously".split())  # "the approved budget", "of refuse"
+_VERBS = frozenset[Role]({"approves", "notes", "considers", "refuses", "not", "defers", "onward"})
+
+
+class Word(NamedTuple):
+    """A word or a phrase in the form for comparing, with its role and that of the rider that it is in."""
+
+    text: str
+    role: Role
+    rider: Role | None = None
+
+
+class Wording:
+    """What a text says.
+
+    Attributes:
+        words: All its words, in order.
+        terms: Those that say what is decided.
+        verbs: The roles of its verbs of deciding, without those in riders.
+        negations: How many of these verbs refuse or deny.
+    """
+
+    __slots__ = ("negations", "terms", "verbs", "words")
+
+    def __init__(self, words: tuple[Word, ...]) -> None:
+        """Summarise some words."""
+        self.words = words
+        self.terms: Terms = frozenset(word.text for word in words if word.role in CONTENT)
+        verbs = [word.role for word in words if word.role in _VERBS and word.rider is None]
+        self.verbs = frozenset(verbs)
+        self.negations = verbs.count("not") + verbs.count("refuses")
+
+    def having(self, *roles: Role) -> Terms:
+        """Return the words that have some roles."""
+        return frozenset(word.text for word in self.words if word.role in roles)
+
+    def inside(self, *riders: Role | None) -> Terms:
+        """Return the terms in some kinds of rider. None stands for the main statement."""
+        return frozenset(word.text for word in self.words if word.rider in riders and word.role in CONTENT)
+
+    def count(self, role: Role) -> int:
+        """Return how many words have a role."""
+        return sum(word.role == role for word in self.words)
+
+
+@lru_cache(maxsize=8192)
+def wording_of(text: str) -> Wording:
+    """Read a text. A rider, such as "subject to a survey", lasts until the next one or until the main verb."""
+    words: list[Word] = []
+    main: list[Word] = []
+    rider: Role | None = None
+    read = list(_words_in(_with_plain_figures(text) if _DIGIT.search(text) or "welve" in text else text))
+    for index, word in enumerate(read):
+        if word.role in RIDERS:
+            rider = word.role
+        elif rider and word.role in _VERBS and any(near.text == "be" for near in read[max(index - 1, 0) : index + 2]):
+            rider = None
+        elif rider == "reason" and word.text == "," and not any(earlier.role in CONTENT for earlier in main):
+            rider = None  # "having heard the objectors, to make the order"
+        if rider is None:
+            main.append(word)
+        if word.role in _VERBS and word.role != "not" and index and read[index - 1].text in _DETERMINERS:
+            words.append(Word(word.text, "word" if word.role in ("refuses", "defers") else "small", rider))
+        else:
+            words.append(word._replace(rider=rider) if rider else word)
+    return Wording(tuple(words))
+
+
+def _with_plain_figures(text: str) -> str:
+    for found in reversed(find_dates(text)):
+        date = f"{found.date.day} {FULL_MONTHS[found.date.month - 1]} {found.date.year}"
+        text = text[: found.start] + date + text[found.end :]
+    text = _MONTHS_OF_YEARS.sub(lambda found: f"{int(found[1]) // 12 if found[1].isdecimal() else 1} year", text)
+    return with_plain_sums(_SPAN_OF_YEARS.sub(r"\1 20\2", text))
+
+
+def _words_in(text: str) -> Iterator[Word]:
+    for found in _PHRASE.finditer(text):
+        role = cast("Role", found.lastgroup)
+        if role == "word":
+            yield _word(found[0], is_first=found.start() == 0)
+        else:
+            yield Word(_plain_form(found[role].lower(), role), role)
+
+
+def _plain_form(text: str, role: Role) -> str:
+    if role in ("number", "percentage"):
+        return f"{float(text.replace(',', '')):.12g}{'%' if role == 'percentage' else ''}"
+    if role == "option":
+        label = text.split()[-1]
+        return f"option {NUMBER_OF_WORD.get(label, label)}"
+    if role == "time" and (clock := _CLOCK.match(text)):
+        hour = int(clock[1]) % 12 + 12 if clock[3] == "p" else int(clock[1])
+        return f"{hour}:{clock[2] or '00'}"
+    return text.partition(" ")[2] if role == "appendix" else text
+
+
+@lru_cache(maxsize=65_536)
+def _word(printed: str, *, is_first: bool) -> Word:
+    word = fold(printed)
+    if word in MONTH_OF_WORD and printed[0].isupper():
+        return Word(MONTH_OF_WORD[word], "time")
+    if word in ROLE_OF_WORD:
+        return Word(word, ROLE_OF_WORD[word])
+    if word in NUMBER_OF_WORD:
+        return Word(str(NUMBER_OF_WORD[word]), "number")
+    if stem(word) in TIMES:
+        return Word(stem(word), "time")
+    return Word(stem(word), "name" if printed.istitle() and not is_first else "word")
