@@ -33,7 +33,7 @@ def parsed(data: bytes, **options) -> str:
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_random_graph_gives_a_result_or_an_error(seed):
     outcome = parsed(graphs.random_graph(seed))
-    assert RESOLUTION in outcome or outcome.startswith("DamagedError")
+    assert RESOLUTION in outcome or "document-repaired" in outcome or outcome.startswith("DamagedError")
 
 
 @pytest.mark.parametrize("use", [graphs.as_form, graphs.as_fill, graphs.as_glyph, graphs.as_mask])
@@ -64,3 +64,8 @@ def test_each_node_of_a_tree_is_read_once(name, length, has_loop):
 @pytest.mark.parametrize("name", DRAWN_TREES)
 def test_a_page_that_draws_with_a_broken_tree_is_refused(name):
     assert REFUSAL in parsed(graphs.tree(name, 30))
+
+
+@pytest.mark.parametrize(("length", "expected"), [(2, "document-repaired"), (12, "repeats the same pages")])
+def test_a_tree_of_pages_that_multiplies_is_refused(length, expected):
+    assert expected in parsed(graphs.tree("pages", length))

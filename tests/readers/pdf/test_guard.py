@@ -9,8 +9,10 @@ import pytest
 from pikepdf import Dictionary, Name, Pdf
 from pypdfium2 import PdfDocument
 
+import agendaparse
 from agendaparse import limits
 from agendaparse.errors import TooLargeError
+from agendaparse.inspection.review.pages import page_images
 from agendaparse.readers import read
 from agendaparse.readers.pdf import guard
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
@@ -160,3 +162,15 @@ def test_a_refused_page_is_not_drawn(second_page_over_the_limit):
         assert len(document) == 2
     with pytest.raises(TooLargeError, match="PDF page 2"), opened_with_covers(source, None, [2]):
         pass
+
+
+def test_a_refused_page_is_not_saved(second_page_over_the_limit, tmp_path):
+    pack = agendaparse.parse(second_page_over_the_limit, ocr=False)
+    with pytest.raises(TooLargeError, match="PDF page 2"):
+        agendaparse.save_pdf(second_page_over_the_limit, pack.sections, tmp_path / "saved.pdf", pack=pack)
+
+
+def test_the_review_page_shows_the_other_pages(second_page_over_the_limit):
+    pages = read(second_page_over_the_limit, ocr=False).pages
+    images = page_images(from_bytes("minutes.pdf", second_page_over_the_limit), None, pages)
+    assert [number for number, _ in images] == [1]

@@ -45,9 +45,23 @@ def open_structure(source: Source, password: str | None, notes: list[Notice]) ->
     return structure
 
 
-def _open_in_pikepdf(source: Source, password: str) -> pikepdf.Pdf:
+def check_page_count(source: Source, password: str | None, page_count: int) -> None:
+    """Check a file that `open_structure` gave up, as it does if a branch of the tree of pages is listed twice.
+
+    Raises:
+        DamagedError: PDFium, which takes each repeat for more pages, finds more pages than the file has objects.
+    """
+    with suppress_failures(pikepdf.PasswordError, *STRUCTURE_ERRORS):
+        with _open_in_pikepdf(source, password or "", list_pages=False) as structure:
+            objects = len(structure.objects)
+        if page_count > objects:
+            raise DamagedError(f"{source.called} is a damaged PDF: its tree of pages repeats the same pages.")
+
+
+def _open_in_pikepdf(source: Source, password: str, *, list_pages: bool = True) -> pikepdf.Pdf:
     def open_with(key: bytes) -> pikepdf.Pdf:
-        return pikepdf.open(source.path if source.path is not None else BytesIO(source.data or b""), password=key)
+        file = source.path if source.path is not None else BytesIO(source.data or b"")
+        return pikepdf.open(file, password=key, inherit_page_attributes=list_pages)
 
     with suppress(pikepdf.PasswordError):
         return open_with(b"")  # pikepdf warns about a password that was not needed

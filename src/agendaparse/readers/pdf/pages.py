@@ -15,7 +15,8 @@ from agendaparse.readers.pdf.guard import REFUSALS, Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.metadata import page_label
 from agendaparse.readers.pdf.ocr_layers import drop_repeated_layers
-from agendaparse.readers.pdf.opening import encodable_password, open_forms, open_structure, opened
+from agendaparse.readers.pdf.opening import check_page_count, encodable_password, open_forms, open_structure, opened
+from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.pdf.repairs import repaired
 from agendaparse.readers.pdf.scanner import PageScanner
 from agendaparse.readers.source import Source
@@ -57,6 +58,8 @@ def open_file(source: Source, password: str | None, notes: list[Notice]) -> Iter
         shown, hidden_layers = repaired(source, structure, notes)
         with opened(shown, password, structure, notes) as document:
             open_forms(document, structure)
+            if structure is None:
+                check_page_count(source, password, count_pages(document))
             yield OpenFile(document, structure, shown, password, hidden_layers)
 
 
