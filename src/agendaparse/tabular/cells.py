@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 FORMULA_PREFIXES: Final = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """Characters that can start a formula. The full-width forms do so in some locales."""
 
+_JSON: Final = json.JSONEncoder(ensure_ascii=False, default=str)  # `json.dumps` would build one for each cell
 _SIGNED_NUMBER = regex.compile(r"[+-]\s?[£$€]?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?\s?%?")
 
 
@@ -22,7 +23,7 @@ def flat(value: Any) -> str | int | float | bool | None:
         return value
     if isinstance(value, dt.date | dt.time):
         return value.isoformat()
-    return json.dumps(value, ensure_ascii=False, default=str)
+    return _JSON.encode(value)
 
 
 def escape_formula(text: str) -> str:

@@ -203,8 +203,9 @@ def _add_minute(meeting: RowNode, stop: Stop, concerns: Mapping[tuple[int, int],
                 node.add_text("declaration", interest)
             case models.Motion():
                 _add_motion(minute, inner)
-            case models.Resolution(text=text, motion_index=index):
-                motion = None if index is None or index >= len(item.motions) else f"{minute.id}/motions/{index}"
+            case models.Resolution(text=text, motion_index=recorded):
+                has_motion = recorded is not None and recorded < len(item.motions)
+                motion = f"{minute.id}/motions/{recorded}" if has_motion else None
                 minute.add_record(inner, motion=motion).add_text("resolution", text)
             case models.Application():
                 _add_application(minute, inner)

@@ -24,6 +24,7 @@ CHECKSUMS: Final = ".agendaparse-export"
 PRINTED_FOLDER: Final = "printed"
 
 _HEAD_BYTES: Final = 1 << 16
+_ROWS_AT_ONCE: Final = 256
 _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which may be a whole report
 _HASH: Final = re.compile(rb',"([0-9a-f]{64})"')
 _DATABASE_SIGNATURE: Final = b"SQLite format 3\0"
@@ -106,8 +107,9 @@ def database_checksum(database: sqlite3.Connection) -> int:
     checksum = zlib.crc32(ascii(schema).encode())
     for kind, name, *_ in schema:
         if kind == "table" and (name in TABLES or name == "packs"):
-            for row in database.execute(f'select * from "{name}"'):
-                checksum = zlib.crc32(ascii(row).encode(), checksum)
+            cursor = database.execute(f'select * from "{name}"')
+            while rows := cursor.fetchmany(_ROWS_AT_ONCE):
+                checksum = zlib.crc32("".join(map(ascii, rows)).encode(), checksum)
     return (checksum >> 1) or 1
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import shutil
 import sqlite3
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import closing
 from pathlib import Path
 from typing import Any, Final
+
+import pyarrow as pa
 
 from agendaparse.archive.export.ownership import database_checksum, is_users_database, journals_of
 from agendaparse.archive.export.rowsets import Rowset
@@ -101,12 +103,8 @@ def _fill_database(rowset: Rowset, tables: Sequence[ArchiveTable], temporary: Pa
         db.execute("begin")
         for table in tables:
             db.execute(_create(table, names))
-            placeholders = ", ".join("?" * len(table.columns))
-            columns = ", ".join(map(_quoted, table.names))
-            insert = f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})"
             for batch in rowset.reader(table.name).batches():
-                values = (map(flat, batch[name].to_pylist()) for name in table.names)
-                db.executemany(insert, zip(*values, strict=True))
+                _insert(db, table, batch)
         if "packs" in names:
             db.execute(_PACKS.format(reference=_reference("meetings", names)))
             db.execute(_FILL_PACKS)
@@ -116,6 +114,23 @@ def _fill_database(rowset: Rowset, tables: Sequence[ArchiveTable], temporary: Pa
         db.execute("commit")
         db.execute("analyze")
         db.execute(f"pragma user_version = {database_checksum(db)}")
+
+
+def _insert(db: sqlite3.Connection, table: ArchiveTable, batch: pa.RecordBatch) -> None:
+    """Insert some rows. A column without any value is left out, because `sqlite3` is slow to bind None."""
+    names = [name for name in table.names if batch[name].null_count < len(batch)]
+    if names:
+        columns, placeholders = ", ".join(map(_quoted, names)), ", ".join("?" * len(names))
+        rows = zip(*(_cells(batch[name]) for name in names), strict=True)
+        db.executemany(f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})", rows)
+
+
+def _cells(column: pa.Array) -> Iterable[object]:
+    """The values of a column as scalars. Most columns need no conversion."""
+    if pa.types.is_boolean(column.type):
+        column = column.cast(pa.int8())
+    values: list[object] = column.to_pylist()
+    return map(flat, values) if pa.types.is_nested(column.type) or pa.types.is_temporal(column.type) else values
 
 
 def _remove_journals(target: Path) -> None:
