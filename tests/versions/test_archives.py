@@ -65,7 +65,7 @@ def test_a_released_archive_takes_a_list_of_councillors(release, tmp_path):
     with agendaparse.open_archive(folder) as archive:
         voter = archive.tables.member_votes.where(party=None).rows("council", "name")[0]
     store = open_store(folder)
-    CouncillorList(read_councillors(pd.DataFrame([voter | {"party": "Tide", "ward": "Quay"}]))).save(store)
+    CouncillorList(read_councillors(pd.DataFrame([voter | {"party": "Tide", "ward": "Quay"}])).councils).save(store)
     update_links(store)
     with agendaparse.open_archive(folder) as archive:
         for table in ("attendance", "member_votes", "attendance_rates", "persons"):

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import datetime as dt
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
+import pyarrow as pa
+
 from agendaparse.archive.councillors.listing import CouncillorList
-from agendaparse.archive.councillors.reading import term_of
+from agendaparse.archive.councillors.terms import in_succession, terms_of
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.state import Aliases, LinkState
 from agendaparse.archive.query.persons import ArchivedPerson
@@ -42,9 +45,11 @@ class KnownPeople:
         """The councillors of a row's council, by `person_id`."""
         if (scope := self.scope(row)) not in self._by_scope:
             unnamed = self.listed.councils[""] if scope in self._scopes_of_packs else []
-            terms = map(term_of, self.listed.rows_of(row["council"] or "") or unnamed)
+            terms = terms_of(self.listed.rows_of(row["council"] or "") or unnamed)
             by_id = group_by(terms, lambda term: _person_id(scope, plain_name(term.name)))
-            self._by_scope[scope] = {key: Councillor(key, own[0].name, tuple(own)) for key, own in by_id.items()}
+            self._by_scope[scope] = {
+                key: Councillor(key, own[0].name, in_succession(own)) for key, own in by_id.items()
+            }
         return self._by_scope[scope]
 
     def councillor(self, row: Row) -> Councillor | None:
@@ -58,16 +63,25 @@ class KnownPeople:
     def key(self, row: Row, name: str | None = None) -> tuple[str, str]:
         """The council and surname of a row, or of another name there. Surnames that the user joins count as one."""
         if (scope := self.scope(row)) not in self._surnames:
-            terms = [term for one in self.councillors(row).values() for term in one.terms]
-            listed = [(term.name, form) for term in terms for form in term.spellings]
+            councillors = self.councillors(row).values()
+            listed = [(person.name, spelling) for person in councillors for spelling in person.other_spellings]
             self._surnames[scope] = _joined_surnames([*self._stated(row).items(), *listed])
         surname = surname_of(name or row["name"])
         return scope, self._surnames[scope].get(surname, surname)
 
-    def resolve(self, row: Row, mentions: Iterable[Mention]) -> list[ArchivedPerson]:
-        """Return the people among the mentions that have a row's key."""
+    def latest_days(self, people: Iterable[pa.Table]) -> dict[str, dt.date]:
+        """The last day on which some parts of `people` name anybody, by scope. Only a list needs this."""
+        latest: dict[str, dt.date] = {}
+        for part in people if self.listed.councils else ():
+            for row in part.group_by(["council", "pack"]).aggregate([("meeting_date", "max")]).to_pylist():
+                if day := row["meeting_date_max"]:
+                    latest[self.scope(row)] = max(day, latest.get(self.scope(row), day))
+        return latest
+
+    def resolve(self, row: Row, mentions: Iterable[Mention], latest: Mapping[str, dt.date]) -> list[ArchivedPerson]:
+        """Return the people among the mentions that have a row's key. `latest` is from `latest_days`."""
         namesakes = [one for one in self.councillors(row).values() if self.key(row, one.name) == self.key(row)]
-        return resolve_people(mentions, self._stated(row), namesakes)
+        return resolve_people(mentions, self._stated(row), namesakes, latest.get(self.scope(row)))
 
     def _stated(self, row: Row) -> dict[str, str]:
         return {**self.state.aliases.get("", {}), **self.state.aliases.get(row["council"] or "", {})}
@@ -97,10 +111,13 @@ def aliases_of(council: str | None, people: Mapping[str, Iterable[str]]) -> Alia
 
 
 def resolve_people(
-    mentions: Iterable[Mention], stated: Mapping[str, str] | None = None, councillors: Sequence[Councillor] = ()
+    mentions: Iterable[Mention],
+    stated: Mapping[str, str] | None = None,
+    councillors: Sequence[Councillor] = (),
+    latest: dt.date | None = None,
 ) -> list[ArchivedPerson]:
     """Return the people among the mentions of one surname in one council; see `cluster_mentions`."""
-    people = cluster_mentions(mentions, stated, councillors)
+    people = cluster_mentions(mentions, stated, councillors, latest)
     ids = _person_ids([person for person in people if not person.is_ambiguous and not person.councillor])
     return [_person(person, ids.get(person)) for person in people]
 

@@ -93,7 +93,7 @@ def run_batch(
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
             with none, are parsed again. Without one, each paper keeps the profile that it had. Its `council` is the
             default for the argument `council`.
-        councillors: A CSV file or a data frame of the council's members, with their parties and wards. The archive
+        councillors: A file or a data frame of the council's members, with their parties and wards. The archive
             keeps it, and nothing is parsed again.
         **model_options: `model` and the other options of the model reader, as in `parse`. The archive keeps the
             answers, and later runs use them whether they name a model or not.

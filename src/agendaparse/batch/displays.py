@@ -50,7 +50,8 @@ def summary_view(summary: Summary) -> DisplayPart:
         f"{summary.pages:,} {plural('page', summary.pages)}"
     )
     others = ((label, shortened(one_line(getattr(summary, name) or None))) for name, label in _LABELS.items())
-    return DisplayPart("", [Line(counts, "strong"), labelled(others), *map(Line, summary.unmatched_councillors)])
+    on_list = map(Line, (*summary.councillor_columns, *summary.unmatched_councillors))
+    return DisplayPart("", [Line(counts, "strong"), labelled(others), *on_list])
 
 
 def removal_view(removal: Removal) -> DisplayPart:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.councillors.listing import CouncillorList, store_list
-from agendaparse.archive.councillors.reading import Cells
+from agendaparse.archive.councillors.reading import ReadList
 from agendaparse.archive.councillors.unmatched import unmatched_councillors
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.linking.files import (
@@ -113,6 +113,7 @@ class Summary(Displayed):
         repaired: The missing or damaged table files and manifests that were rebuilt, as paths in the archive.
         model_rejected: How many of the parsed papers have only the rules' items, because a model's were rejected.
         unmatched_councillors: Sentences on who is only in the papers, or only on the archive's list of councillors.
+        councillor_columns: Sentences on which columns of this run's list were read as what, and which were ignored.
     """
 
     parsed: int = 0
@@ -148,6 +149,7 @@ class Summary(Displayed):
     repaired: tuple[str, ...] = ()
     model_rejected: int = 0
     unmatched_councillors: tuple[str, ...] = ()
+    councillor_columns: tuple[str, ...] = ()
 
     def _view(self) -> DisplayPart:
         return summary_view(self)
@@ -199,14 +201,15 @@ class BatchRun:
         chunk: int = FILES_PER_CHUNK,
         waiting: WaitingFiles[Any] | None = None,
         sources: Sequence[str] = (),
-        councillors: dict[str, list[Cells]] | None = None,
+        councillors: ReadList | None = None,
     ) -> None:
         """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need.
 
         The summary names the papers that have gone from the folders among the `sources`.
         """
         self._missing = MissingPapers(sources)
-        self._councillors = councillors
+        self._councillors = councillors.councils if councillors else {}
+        self._list_columns = councillors.columns if councillors else ()
         self._waiting = waiting
         self._setup = setup
         self._engine = engine
@@ -283,7 +286,7 @@ class BatchRun:
             self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
-                if self._councillors and "" in self._councillors:
+                if "" in self._councillors:
                     self._engine.submit(link, self._setup).result()  # this decides the councils of the papers
                     store_list(self._councillors[""], store, {file.source for file in found}, self._setup.council)
                 elif self._councillors:
@@ -340,6 +343,7 @@ class BatchRun:
         summary.councils = count_councils(catalogue)
         summary.conflicts, summary.corrections_hidden = files_in_conflict(catalogue)
         summary.replaced = count_replaced(catalogue)
+        summary.councillor_columns = self._list_columns
         summary.unmatched_councillors = unmatched_councillors(catalogue)
         summary.not_held = meetings_not_held(catalogue)
         summary.gone = self._missing.of(catalogue)

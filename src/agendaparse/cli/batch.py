@@ -69,7 +69,7 @@ def batch(
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
     ] = None,
     councillors: Annotated[
-        str | None, typer.Option("--councillors", metavar="FILE", help="A CSV list of members, parties and wards.")
+        str | None, typer.Option("--councillors", metavar="FILE", help="A list of members and parties: CSV or Excel.")
     ] = None,
     engine: Annotated[
         Literal["local", "dask", "ray"],
@@ -143,6 +143,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield f"Skipped because they are not papers: {kinds}."
     if summary.unmatched_entries:
         yield describe_unmatched(summary.unmatched_entries)
+    yield from summary.councillor_columns
     yield from summary.unmatched_councillors
     if summary.pictured:
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing

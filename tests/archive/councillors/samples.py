@@ -29,6 +29,6 @@ def with_list(folder, papers, *rows, council=ELMBURY):
         return archive
     frame = pd.DataFrame([dict(zip(COLUMNS, row, strict=False)) for row in rows]).assign(council=council)
     store = open_store(folder)
-    CouncillorList(read_councillors(frame)).save(store)
+    CouncillorList(read_councillors(frame).councils).save(store)
     update_links(store)
     return agendaparse.open_archive(folder)

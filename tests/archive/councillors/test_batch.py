@@ -79,8 +79,15 @@ def test_the_commands_report_the_unmatched_and_a_bad_list_writes_nothing(tmp_pat
     paper.write_text(held("March", PRESENT), "utf8")
     batch = ["batch", str(paper), "--out", str(out), "--workers", "1", "--councillors", str(listed)]
     listed.write_text("name,from\nAnn Ash,soon\n")
-    assert "'soon' in row 2" in CliRunner().invoke(app, batch).output
+    assert "'soon' in the column 'from' of row 2" in CliRunner().invoke(app, batch).output
     assert not out.exists()
     listed.write_text("name\nAnn Ash\nBo Elm\nKit Oak\n")
+    assert "name = 'name'" in CliRunner().invoke(app, batch).output
     for command in (batch, ["check", str(out)]):
         assert "C Oak = Kit Oak?" in CliRunner().invoke(app, command).output
+
+
+def test_a_later_meeting_takes_an_undated_list_from_those_who_have_long_gone(run, tmp_path):
+    assert run([ELMBURY], "Tide")[1] == [(ELMBURY, "Tide")]
+    (tmp_path / f"{ELMBURY} June.md").write_text(held("June", "Di Fir, Ed Yew and Flo Box", year=2040), "utf8")
+    assert run([ELMBURY], month="June")[1] == [(ELMBURY, None)]

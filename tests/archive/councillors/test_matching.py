@@ -30,6 +30,18 @@ CASES = {  # the names at successive meetings, the list, and the party that each
     ),
     "a new party": (["Ash", "Ash"], [UNTIL_APRIL, ("Ann Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
     "after the term": (["Ash", "Ash", "Ann Ash"], [UNTIL_APRIL], ["Tide", None, None]),
+    "joined initials": (["AM Ash", "Ann Ash"], [("Ann Mary Ash", "Tide")], ["Tide"] * 2),
+    "joined initials in the list": (["J P R Ash", "JPR Ash"], [("JPR Ash", "Tide")], ["Tide"] * 2),
+    "other joined initials": (["BM Ash"], [("Ann Mary Ash", "Tide")], [None]),
+    "a short first name": (["Mr W H Ash", "Will Ash"], [("William Henry Ash", "Tide")], ["Tide", None]),
+    "a namesake with it": (["William Ash, Will Ash", "W Ash"], [("William Ash", "Tide")], [None, "Tide", None]),
+    "known as": (["Liz Ash"], [("Elizabeth (Liz) Ash", "Tide")], ["Tide"]),
+    "wards": (
+        ["J Ash (Mill Ward)", "J Ash (Quay)", "J Ash (Quay North)"],
+        [("John Ash", "Tide", "Quay Ward"), ("Jane Ash", "Reed", "Mill")], ["Reed", "Tide", None],
+    ),
+    "a later row": (["Ash", "Ash"], [ANN, ("Ann Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
+    "its month": (["Ash"] * 3, [(*ANN, "", "2027"), ("Ann Ash", "Quay", "", "June 2030")], ["Tide", None, "Quay"]),
     "rows that contradict": (["Ann Ash"], [ANN, ("Ann Ash", "Quay")], [None]),
 }  # fmt: skip
 
@@ -106,6 +118,7 @@ def test_at_a_district_a_visitor_with_a_members_surname_has_no_party(tmp_path, e
     [
         ("Quillby District Council", "Quillby", "Tide"),
         ("Quillby Council", "Quillby Metropolitan Borough Council", "Tide"),
+        ("Royal Borough of Quillby", "Quillby", "Tide"),
         ("Quillby City Council", "Quillby, City of", "Tide"),
         ("Quillby District Council", "Quillby County Council", None),
         ("Quillby District Council", "North Quillby", None),
@@ -160,3 +173,54 @@ def test_a_vote_unfolds_by_party_in_a_meeting_and_in_a_timeline(archive):
     for page in (archive.meeting(date="2030-03-04")._repr_html_(), archive.timeline("pier")._repr_html_()):
         words = " ".join(re.sub("<.*?>", " ", page).split())
         assert "For (3) Tide (2) Ash, Elm Party not known (1) Oak Against (1) Green (1) Yew" in words
+
+
+@pytest.mark.parametrize(
+    ("names", "start", "expected"),
+    [
+        ({2012: "Ash", 2030: "Ash"}, "", [None, "Tide"]),
+        ({2012: "Ann Ash", 2030: "Di Fir"}, "", [None]),
+        ({2012: "Ann Ash", 2030: "Ash"}, "", ["Tide", "Tide"]),
+        ({2024: "Ash", 2027: "A Ash", 2030: "Ash"}, "", ["Tide"] * 3),
+        ({2012: "Ash", 2030: "Di Fir"}, "2011", ["Tide"]),
+    ],
+)
+def test_a_row_without_a_start_does_not_reach_those_last_seen_a_term_ago(tmp_path, names, start, expected):
+    papers = [held("March", OTHERS + name, year=year) for year, name in names.items()]
+    archive = with_list(tmp_path, papers, (*ANN, "", start))
+    assert parties(archive) == expected
+    assert {person.party for person in archive.person("Ash")} == set(expected)
+
+
+@pytest.mark.parametrize(
+    ("notes", "expected"), [(("Quay Ward", "Mill Ward"), {"Tide", "Reed"}), (("item 1", "item 4"), {None})]
+)
+def test_wards_make_two_people_of_one_name_in_a_list(tmp_path, notes, expected):
+    paper = held("March", "J Ash ({}), J Ash ({}) and Cy Oak".format(*notes))
+    found = parties(with_list(tmp_path, [paper], ("John Ash", "Tide", "Quay"), ("Jane Ash", "Reed", "Mill")))
+    assert (len(found), set(found)) == (len(expected), expected)
+
+
+@pytest.mark.parametrize(
+    ("printed", "listed", "is_likely"),
+    [
+        ("Gordon Ball", "Priya Bull", False),
+        ("Gordon Ball", "Priya Ball", False),
+        ("Mr T Ball", "Priya Ball", False),
+        ("Mr P Ball", "Mrs Priya Ball", False),
+        ("P Ball", "Priya Bull", True),
+        ("Bob Ball", "Robert Ball", True),
+        ("R Ball", "Bob Ball", True),
+        ("Priya Ball", "Priya Ball-Fir", True),
+    ],
+)
+def test_a_pair_is_likely_only_if_nothing_contradicts_it(tmp_path, printed, listed, is_likely):
+    lines = with_list(tmp_path, [held("March", OTHERS + printed)], (listed,)).check().unmatched_councillors
+    assert (f"{printed} = {listed}?" in lines[-1]) == is_likely
+
+
+def test_only_councillors_are_reported_as_unmatched(tmp_path):
+    absent = "Apologies: Cllr Ed Yew, Mr Gil Pine (Director of Finance) and Parish Councillor Flo Box"
+    papers = [held("March", f"{OTHERS}Di Fir\n\n{absent}"), held("June", f"{OTHERS}Di Fir\n\nApologies: Ivy Vine")]
+    (line,) = with_list(tmp_path, papers, ("Bo Elm",), ("Cy Oak",)).check().unmatched_councillors
+    assert line.endswith(": Di Fir; Ed Yew")

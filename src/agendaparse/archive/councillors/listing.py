@@ -7,7 +7,8 @@ from typing import Final, NamedTuple
 
 from pydantic import TypeAdapter
 
-from agendaparse.archive.councillors.reading import Cells, refusal
+from agendaparse.archive.councillors.elections import Cells
+from agendaparse.archive.councillors.sheets import refusal
 from agendaparse.archive.linking.files import rows_in
 from agendaparse.archive.linking.state import mark_unlinked
 from agendaparse.archive.storage.folder import Store
@@ -40,10 +41,16 @@ class CouncillorList(NamedTuple):
     def rows_of(self, council: str) -> list[Cells]:
         """The rows for a council. Either name may leave out its kind, unless that is a town or parish."""
         name = normalise_name(council)
-        own = set(name.split())
-        shared = {key: {"council", *key.split()} for key in self.councils if key}
-        found = [key for key, words in shared.items() if words ^ own <= _OPTIONAL_WORDS and words | own in (words, own)]
-        return self.councils.get(found[0] if len(found) == 1 else name, []) if name else []
+        if not name:
+            return []
+        found = [listed for listed in self.councils if listed and _is_same_council(listed, name)]
+        return self.councils.get(found[0] if len(found) == 1 else name, [])
+
+
+def _is_same_council(name: str, other: str) -> bool:
+    """Whether one normalised name is the other, with at most some words for its kind added."""
+    shorter, longer = sorted(({"council", *name.split()}, {"council", *other.split()}), key=len)
+    return shorter <= longer and longer - shorter <= _OPTIONAL_WORDS
 
 
 def store_list(rows: list[Cells], store: Store, sources: Collection[str], named: str | None) -> None:

@@ -1,133 +1,147 @@
-"""Read a list of councillors from a CSV file or a data frame, as people save them."""
+"""Read a list of councillors as it is published or typed: choose its columns, and check its rows."""
 
 from __future__ import annotations
 
-import csv
-import datetime as dt
-import io
-import os
-from functools import cache, lru_cache
-from typing import Any, Final
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from typing import Any, Final, NamedTuple
 
-from agendaparse.errors import UsageError
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.names.person import is_post_nominal
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.archive.councillors import elections
+from agendaparse.archive.councillors.days import read_days, split_term
+from agendaparse.archive.councillors.elections import Cells
+from agendaparse.archive.councillors.headers import NAME_FIELDS, field_of, likeness_to_header
+from agendaparse.archive.councillors.sheets import MAX_TITLE_ROWS, Sheet, read_sheet, refusal
 from agendaparse.matching.names import canonical_name, normalise_name
-from agendaparse.matching.people.councillors import Term
-from agendaparse.readers.source import decode, open_source
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.utils.grouping import group_pairs
 
-Cells = dict[str, str]  # a row of a list, by the keys of `_HEADERS`
+NO_VALUE: Final = frozenset(
+    {"", "-", "–", "n/a", "present", "current", "ongoing", "to date", "date", "vacant", "vacancy", "vacant seat"}
+)
+"""Cells, in lower case, that count as empty."""
 
-MAX_TITLE_ROWS: Final = 20  # above the header
+_STORED: Final = ("name", "given", "surname", "party", "ward", "from", "to", "spellings")
+_HOW_TO_RENAME: Final = "To use one, rename its header to name, council, party, group, ward, from, to or spellings."
 
-_HEADERS: Final = {  # in lower case, without spaces, and without "name" or "date"
-    "name": "councillor councillors cllr member members full person",
-    "given": "first fore given christian",
-    "surname": "sur last family",
-    "council": "council authority localauthority organisation",
-    "party": "party politicalparty group politicalgroup partygroup affiliation politicalaffiliation partyaffiliation",
-    "ward": "ward wards division electoralward electoraldivision electoralarea warddivision wardrepresented",
-    "from": "from start started since elected firstelected termstart startofterm servedfrom inofficefrom",
-    "to": "to end ended until left termend endofterm servedto inofficeto",
-    "spellings": "spelling spellings otherspellings alias aliases alsoknownas knownas",
-}
-_NAMES: Final = frozenset({"name", "surname"})
-_FIELD_OF: Final = {header: name for name, headers in _HEADERS.items() for header in headers.split()}
-_NOT_IN_HEADER: Final = regex.compile(r"names?|date|\(.*\)|[^a-z]")
-_NOT_IN_NAME: Final = regex.compile(rf"(?i:^(?:\w+\s)?{ANY_CLLR}\.?\s)|\([^()]*\)|\s[-–]\s.*")
-_SURNAME_FIRST: Final = regex.compile(r"^(?!MRS |MISS )(\p{Lu}[\p{Lu}'’-]{2,}) (?=\p{Lu}\p{Ll})")  # "ASH Ann"
-_BETWEEN_SPELLINGS: Final = regex.compile(r"[;|]|,(?=\s*\S+\s+\S)")  # not the comma of "Ash, A"
-_NO_VALUE: Final = frozenset({"", "-", "–", "n/a", "present", "current", "ongoing", "vacant", "vacancy"})
-_TO_ISO: Final = str.maketrans("/T", "- ")  # "2030/05/31T00:00"
-_REMEDY: Final = "Give a CSV file whose header has `name`, and any of council, party, ward, from, to and spellings."
+
+class ReadList(NamedTuple):
+    """A list that has been read.
+
+    Attributes:
+        councils: Its checked rows by the normalised name of their council, which is "" if it names none.
+        columns: Sentences on which column gave each field, and which were ignored.
+    """
+
+    councils: dict[str, list[Cells]]
+    columns: tuple[str, ...]
 
 
 @collector_paused()
-def read_councillors(source: Any) -> dict[str, list[Cells]]:
-    """Return the checked rows of a list by the normalised name of their council, which is "" if it names none."""
-    rows = _rows(source)
-    header = max(rows[:MAX_TITLE_ROWS], key=_likeness_to_header)
-    start, fields = rows.index(header), list(map(_field, header))
-    if repeated := [header[at] for at, field in enumerate(fields) if field and fields.count(field) > 1]:
-        raise refusal(f"has columns that mean the same: {', '.join(repeated)}", "Keep only one of them.")
-    titles = {cell.strip() for row in rows[:MAX_TITLE_ROWS] for cell in row if _field(cell) in _NAMES}  # may recur
-    council_key = cache(lambda name: normalise_name(canonical_name(name) or ""))
-    found = []
-    for number, row in enumerate(rows[start + 1 :], start + 2):
-        if "".join(row[len(fields) :]).strip():
-            raise refusal(f"has more cells in row {number} than in its header", "Quote each value that has a comma.")
-        cells = {key: cell for key, cell in zip(fields, map(str.strip, row), strict=False) if key and cell}
-        if (name := cells.get("name") or cells.get("surname", "")).lower() in _NO_VALUE or name in titles:
-            continue
-        if "council" in fields and "council" not in cells:
-            raise refusal(f"has no council in row {number}", "Fill it in, or delete the column.")
-        if _period(cells.get("from", ""), cells.get("to", "")) is None:
-            printed = " to ".join(repr(cells[key]) for key in ("from", "to") if key in cells)
-            raise refusal(f"has {printed} in row {number}, which is no day or period", "Write days as 31/05/2030.")
-        found.append((council_key(cells.pop("council", "")), cells))
-    if not found:
-        raise refusal("has no column of names, or nobody in it")
-    return group_pairs(found)
-
-
-def term_of(row: Cells) -> Term:
-    """Interpret a row. This is slow, and most rows of a national list are never needed."""
-    cells = {key: " ".join(cell.split()) for key, cell in row.items() if cell.lower() not in _NO_VALUE}
-    start, end = _period(row.get("from", ""), row.get("to", "")) or (None, None)
-    name, surname = cells.get("name") or cells.get("given", ""), cells.get("surname", "")
-    name = name if "name" in cells and surname.lower() in name.lower() else f"{name} {surname}"
-    listed = _BETWEEN_SPELLINGS.split(cells.get("spellings", ""))
-    others = tuple(filter(None, [_name(other.strip(" []'\"")) for other in listed]))  # a frame's cell may be a list
-    return Term(_name(name), cells.get("party"), cells.get("ward"), start, end, others)
-
-
-def refusal(problem: str, remedy: str = _REMEDY) -> UsageError:
-    """Return the error for a list that cannot be used."""
-    return UsageError(f"The list of councillors {problem}.", remedy=remedy)
-
-
-def _rows(source: Any) -> list[list[str]]:
-    """Split a list at the separator that gives the best header. `csv.Sniffer` is misled by a title."""
-    if isinstance(source, str | os.PathLike):
-        text = decode(open_source(source).text_content())
+def read_councillors(source: Any) -> ReadList:
+    """Read a file or a data frame, or raise a `UsageError` that names the cause."""
+    sheet = read_sheet(source)
+    header = max(sheet[:MAX_TITLE_ROWS], key=likeness_to_header, default=[])
+    if not any(likeness_to_header(header)):
+        raise refusal("has no column of names")
+    body = dict(_rows_below(header, sheet))
+    columns = _choose_columns(header, list(body.values()))
+    headers = {field: " ".join(header[at].split()) for field, at in columns.items()}
+    numbered = ((number, {field: row[at] for field, at in columns.items() if row[at]}) for number, row in body.items())
+    rows = [_checked(cells, number, headers) for number, cells in numbered if _is_councillor(cells, number, headers)]
+    if not rows:
+        raise refusal(f"has nobody in it{' who was elected to a council' if 'elected' in columns else ''}")
+    if "elected" in columns:
+        elections.end_at_next_election(rows)
     else:
-        text = source.to_csv(index=any(source.index.names)) if hasattr(source, "to_csv") else None
-    if text is None:
-        raise refusal("is neither a text file nor a pandas data frame")
-    top = text.split("\n", MAX_TITLE_ROWS)[:MAX_TITLE_ROWS]
-    try:
-        separator = max(",;\t|", key=lambda mark: max(map(_likeness_to_header, csv.reader(top, delimiter=mark))))
-        return list(csv.reader(io.StringIO(f"{text}\n"), delimiter=separator, skipinitialspace=True, strict=True))
-    except csv.Error as error:
-        raise refusal(f"is not valid CSV: {error}", "Look for a quotation mark that is not closed.") from error
+        elections.require_only_winners(rows)
+    council_key = cache(lambda name: normalise_name(canonical_name(name) or ""))
+    stored = ((council_key(row.get("council", "")), {key: row[key] for key in _STORED if key in row}) for row in rows)
+    return ReadList(group_pairs(stored), tuple(_describe(header, columns)))
 
 
-def _field(header: str) -> str | None:
-    key = _NOT_IN_HEADER.sub("", header.lower())
-    return "name" if not key and "name" in header.lower() else _FIELD_OF.get(key)
+def _rows_below(header: list[str], sheet: Sheet) -> Iterator[tuple[int, list[str]]]:
+    """Yield each row with its number, and with as many cells as the header. Titles and headers may recur."""
+    start = sheet.index(header) + 1
+    titles = {cell.strip() for row in sheet[:MAX_TITLE_ROWS] for cell in row if field_of(cell) in NAME_FIELDS}
+    for number, row in enumerate(sheet[start:], start + 1):
+        if "".join(row[len(header) :]).strip():
+            raise refusal(f"has more cells in row {number} than in its header", "Quote each value that has a comma.")
+        cells = [cell.strip() for cell in row] + [""] * (len(header) - len(row))
+        if not any(cell in titles and field_of(name) in NAME_FIELDS for name, cell in zip(header, cells, strict=False)):
+            yield number, cells
 
 
-def _likeness_to_header(row: list[str]) -> tuple[int, int]:
-    """The number of known headers, and then of filled cells, because a title such as "Councillors" is one too."""
-    fields = set(map(_field, row)) - {None}
-    return (len(fields), sum(map(bool, row))) if fields & _NAMES else (0, 0)
+def _choose_columns(header: Sequence[str], rows: Sequence[Sequence[str]]) -> dict[str, int]:
+    """The index of each field's column. Of several, it is one that is headed with the field's name, or the first."""
+    columns: dict[str, int] = {}
+    for at, name in enumerate(header):
+        field = field_of(name)
+        if field in ("elected", "election", "term"):
+            field = _field_by_values(name, field, {row[at] for row in rows} - {""})
+        if field and (field not in columns or name.strip().lower() == field):
+            columns[field] = at
+    fields = list(map(field_of, header))
+    if "election" in columns and "elected" in fields:  # until the count, the column of results is empty
+        columns.setdefault("elected", fields.index("elected"))
+    return columns
 
 
-@lru_cache(maxsize=4096)  # most terms start at a few elections
-def _period(*days: str) -> tuple[dt.date | None, dt.date | None] | None:
-    """The first and last day of a term, either of which may be open; None if the cells are no such days."""
-    start, end = dates = [parse_date(day.translate(_TO_ISO) if day[:4].isdecimal() else day) for day in days]
-    is_read = all(date or day.lower() in _NO_VALUE for date, day in zip(dates, days, strict=True))
-    return (start, end) if is_read and not (start and end and end < start) else None
+def _field_by_values(header: str, field: str, values: set[str]) -> str | None:
+    """The field of a column whose header can mean several things, as "Elected" can mean when or whether."""
+    if not values:
+        return None
+    if field == "term":
+        return field if all(map(split_term, values)) else None
+    if field == "elected" and elections.are_results(values):
+        return field
+    if field == "election" and all(map(elections.is_election_id, values)):
+        return field
+    return "from" if header.strip().lower() in ("elected", "election") and any(map(read_days, values)) else None
 
 
-def _name(text: str) -> str:
-    """A name in the usual order, without "Cllr", honours or a note."""
-    words = _SURNAME_FIRST.sub(r"\1, ", _NOT_IN_NAME.sub("", text.strip())).split()
-    kept = (word if not (at and is_post_nominal(word)) else "," * word.count(",") for at, word in enumerate(words))
-    surname, _, given = " ".join(kept).partition(",")
-    return " ".join(f"{given} {surname}".replace(",", " ").split())
+def _is_councillor(cells: Cells, number: int, headers: Mapping[str, str]) -> bool:
+    """Whether a row has a name and, in the results of elections, whether that is a winner of a council's seat."""
+    if (cells.get("name") or cells.get("surname", "")).lower() in NO_VALUE:
+        return False
+    if "election" in cells and not elections.council_of_election(cells["election"]):
+        return False
+    has_won = elections.has_won(cells.get("elected", "")) if "elected" in headers else True
+    if has_won is None:
+        place = f"in the column {headers['elected']!r} of row {number}"
+        raise refusal(f"has {cells['elected']!r} {place}, which does not say who was elected", "Write yes or no.")
+    return has_won
+
+
+def _checked(cells: Cells, number: int, headers: Mapping[str, str]) -> Cells:
+    """A row with its group as its party, and with the dates and the council that other columns imply."""
+    if cells.get("group", "").lower() not in NO_VALUE:
+        cells["party"] = cells["group"]
+    if term := split_term(cells.get("term", "")):
+        cells = {field: day for field, day in zip(("from", "to"), term, strict=True) if day} | cells
+    if "council" not in cells and (council := elections.council_of_election(cells.get("election", ""))):
+        cells["council"] = council
+    if "council" not in cells and ("council" in headers or "election" in headers):
+        column = headers.get("council") or headers["election"]
+        raise refusal(f"has no council in row {number}, in the column {column!r}", "Fill it in, or delete the column.")
+    _check_dates(cells, number, headers)
+    return cells
+
+
+def _check_dates(cells: Cells, number: int, headers: Mapping[str, str]) -> None:
+    def printed(field: str) -> str:
+        return f"{cells[field]!r} in the column {headers.get(field) or headers['term']!r} of row {number}"
+
+    for field in ("from", "to"):
+        if cells.get(field, "").lower() not in NO_VALUE and read_days(cells[field]) is None:
+            raise refusal(f"has {printed(field)}, which is no date", "Write 31/05/2030, May 2030 or 2030.")
+    start, end = read_days(cells.get("from", "")), read_days(cells.get("to", ""))
+    if start and end and end.last < start.first:
+        raise refusal(f"has {printed('to')}, which is before the term starts", "Correct one of the two dates.")
+
+
+def _describe(header: Sequence[str], columns: Mapping[str, int]) -> Iterator[str]:
+    names = [" ".join(name.split()) for name in header]
+    used = {field: at for field, at in columns.items() if field not in ("votes", "seats")}
+    yield f"Columns of the list of councillors: {', '.join(f'{field} = {names[at]!r}' for field, at in used.items())}."
+    if ignored := [repr(name) for at, name in enumerate(names) if name and at not in used.values()]:
+        yield f"Ignored columns: {', '.join(ignored)}. {_HOW_TO_RENAME}"

@@ -18,7 +18,7 @@ from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.person import is_clerk
 from agendaparse.matching.names import committee_name, is_whole_council
-from agendaparse.matching.people.posts import ATTENDING, is_principal_councillor, is_staff, may_be_member
+from agendaparse.matching.people.posts import ATTENDING, Listing
 from agendaparse.tabular.collect import Row
 from agendaparse.utils.grouping import group_by
 
@@ -158,14 +158,14 @@ def read_rosters(catalogue: Catalogue, files: Sequence[StoredFile]) -> Iterator[
 
 def _has_local_clerk(attendance: Sequence[Row]) -> bool:
     """Whether town or parish clerks are at least half of the staff. One among many officers is a visitor."""
-    posts = [row["position"] or "" for row in attendance if is_staff(row)]
+    posts = [row["position"] or "" for row in attendance if Listing.of(row).is_staff]
     clerks = [post for post in posts if is_clerk(post) and is_local_council(post)]
     return bool(clerks) and 2 * len(clerks) >= len(posts)
 
 
 def _members(attendance: Sequence[Row]) -> list[Row]:
     """The entries of members. County or district councillors are visitors, unless only they have a title."""
-    listed = [row for row in attendance if may_be_member(row)]
-    local = [row for row in listed if not is_principal_councillor(row)]
+    listed = [row for row in attendance if Listing.of(row).may_be_member]
+    local = [row for row in listed if not Listing.of(row).is_principal_councillor]
     is_principal_council = 2 * len(local) < len(listed) and not any(row["office"] for row in local)
     return listed if is_principal_council else local

@@ -14,14 +14,7 @@ from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import parse_person
 from agendaparse.matching.names import normalise_name
-from agendaparse.matching.people.posts import (
-    ATTENDING,
-    IN_ATTENDANCE,
-    MEMBER_STATUSES,
-    has_outside_post,
-    is_visitor,
-    may_be_member,
-)
+from agendaparse.matching.people.posts import ATTENDING, IN_ATTENDANCE, MEMBER_STATUSES, Listing
 
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings
@@ -63,12 +56,12 @@ class Membership:
         seats, visits = self._seats_and_visits(at_body)
         if self._is_guest(seats) if seats else (not listed and self._is_absent_guest(anywhere)):
             return False
-        has_post = any(map(has_outside_post, anywhere))
+        has_post = any(Listing.of(row).has_outside_post for row in anywhere)
         if len(visits) > len(seats):
             seats, visits = self._seats_and_visits(in_year)
             if not has_post and any(row["office"] or row["role"] for row in seats):
                 return True  # they joined or left in that year
-            return any(not has_outside_post(row) for row in seats) and len(seats) >= len(visits)
+            return any(not Listing.of(row).has_outside_post for row in seats) and len(seats) >= len(visits)
         if not has_post:
             return True
         for seats, visits in map(self._seats_and_visits, (in_year, at_body, anywhere)):
@@ -107,7 +100,7 @@ class Membership:
     def _seats_and_visits(self, entries: Sequence[Row]) -> tuple[list[Row], list[Row]]:
         """The entries in which somebody attended among the members, and those as an officer or a visitor."""
         there = (row for row in entries if row["meeting"] not in self._unread and row["status"] in IN_ATTENDANCE)
-        as_member = grouped(there, may_be_member)
+        as_member = grouped(there, lambda row: Listing.of(row).may_be_member)
         return as_member[True], as_member[False]
 
     def _is_guest(self, seats: Sequence[Row]) -> bool:
@@ -121,7 +114,8 @@ class Membership:
             return False
         if council not in self._guests:
             self._guests[council] = self._untitled_guests(council)
-        return (all(map(is_visitor, seats)) or person in self._guests[council]) and person not in self._voters
+        is_visitor = all(Listing.of(row).is_visitor for row in seats)
+        return (is_visitor or person in self._guests[council]) and person not in self._voters
 
     def _is_absent_guest(self, entries: Sequence[Row]) -> bool:
         """Whether somebody who never sat among the members is named unlike them. It takes two of three signs.

@@ -50,3 +50,8 @@ def are_forms_of_one_name(first: str, second: str) -> bool:
     if len(shorter) >= MIN_SHORT_FORM_LETTERS and longer.startswith(shorter):
         return True
     return any(first in forms and second in forms for forms in _FORMS)
+
+
+def initials_of(name: str) -> set[str]:
+    """The initials that a first name in lower case may have in another form: "b" and "r" for "bob"."""
+    return {name[0], *(form[0] for forms in _FORMS if name in forms for form in forms)}

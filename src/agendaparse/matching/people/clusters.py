@@ -16,17 +16,14 @@ from typing import Final
 
 from agendaparse.grammar.names.keys import person_key
 from agendaparse.grammar.names.parse import same_person
-from agendaparse.grammar.names.spellings import names_agree, spellings_agree
+from agendaparse.grammar.names.spellings import may_be_short_form, names_agree, spellings_agree, with_initials_apart
 from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
-from agendaparse.matching.people.councillors import Councillor, candidates_for, stated_name
+from agendaparse.matching.people.councillors import TERM, Councillor, ListedNamesakes
 from agendaparse.matching.people.mentions import Mention, MergeEvidence
 from agendaparse.utils.grouping import group_by, group_pairs
 
 _Forms = Mapping[str, Sequence[str]]
-
-TERM: Final = dt.timedelta(days=4 * 366)
-"""A term of office. After a longer gap, a name without a given name may belong to someone else."""
 
 COUNCILLOR_ROLES: Final = frozenset(
     "member chair vice_chair present apologies absent virtual substituted proposer seconder aye no abstention "
@@ -40,7 +37,10 @@ FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
 
 
 def cluster_mentions(
-    mentions: Iterable[Mention], stated: Mapping[str, str] | None = None, councillors: Sequence[Councillor] = ()
+    mentions: Iterable[Mention],
+    stated: Mapping[str, str] | None = None,
+    councillors: Sequence[Councillor] = (),
+    latest: dt.date | None = None,
 ) -> list[Cluster]:
     """Cluster the mentions of one surname in one council into people, starting with the fullest spellings.
 
@@ -48,9 +48,11 @@ def cluster_mentions(
         mentions: The mentions, in any order.
         stated: The names that a profile gives to some spellings.
         councillors: Those of that surname on the user's list.
+        latest: The last day on which the council's papers name anybody. A list without dates is taken to be of then.
     """
+    mentions = list(mentions)
     spellings = sorted(
-        _spellings(list(mentions), stated or {}, councillors),
+        _spellings(mentions, stated or {}, ListedNamesakes(councillors, mentions, latest)),
         key=lambda spelling: (
             -FULLNESS[spelling.fullness],
             -len(spelling.mentions),
@@ -94,7 +96,7 @@ def _with_same_initials(
 
 
 def _initials(name: str) -> list[str]:
-    return [word[0] for word in person_key(name).split()[:-1]]
+    return [word[0] for word in person_key(with_initials_apart(name)).split()[:-1]]
 
 
 def _serving(joined: list[tuple[Cluster, MergeEvidence]], spelling: _Spelling) -> list[tuple[Cluster, MergeEvidence]]:
@@ -202,6 +204,11 @@ class Cluster:
         """The dates of the meetings that name them."""
         return {date for spelling in self.spellings for date in spelling.dates}
 
+    @property
+    def rosters(self) -> set[tuple[str, str, bool]]:
+        """The attendance and membership lists that name them."""
+        return {roster for spelling in self.spellings for roster in spelling.rosters}
+
     def is_compatible(self, spelling: _Spelling) -> bool:
         """Whether nothing rules a spelling out: a different name or capacity, or a list that has both."""
         if self.councillor:
@@ -216,7 +223,12 @@ class Cluster:
         return True
 
     def is_rival(self, listed: Cluster, spelling: _Spelling) -> bool:
-        """Whether this is a member whom the list lacks, and who sat with one that it has. Lists go out of date."""
+        """Whether this is a member whom the list lacks, and who sat with one that it has. Lists go out of date.
+
+        "Will Ash" is no rival of the list's William Ash, unless a meeting lists both.
+        """
+        if may_be_short_form(self.name, listed.name) and self.rosters.isdisjoint(listed.rosters):
+            return False
         sat_with = listed.councillor is not None and any(map(listed.councillor.may_serve, self.dates or [None]))
         own = [one for one in self.spellings if one.within_term(spelling) or not (one.dates and spelling.dates)]
         return sat_with and not self.councillor and any("councillor" in one.capacities for one in own)
@@ -263,17 +275,17 @@ def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> b
     return any(spelling.is_at_full_council or len(spelling.meetings) > 1 for spelling in (own, other))
 
 
-def _spellings(mentions: list[Mention], stated: Mapping[str, str], listed: Sequence[Councillor]) -> Iterator[_Spelling]:
+def _spellings(mentions: list[Mention], stated: Mapping[str, str], listed: ListedNamesakes) -> Iterator[_Spelling]:
     mentions.sort(key=mention_order)
     groups: dict[tuple[str, bool, Sequence[Councillor]], _Spelling] = {}
-    given = [stated.get(plain_name(mention.name)) or stated_name(mention, listed) for mention in mentions]
+    given = [stated.get(plain_name(mention.name)) or listed.stated_name(mention) for mention in mentions]
     pairs = {(name, mention.name) for name, mention in zip(given, mentions, strict=True) if name}
     forms = group_pairs(sorted(pairs))  # the user's name → the printed names for it
     names = [name or mention.name for name, mention in zip(given, mentions, strict=True)]
     for mention, name in zip(mentions, _names_in_meeting(mentions, names, forms), strict=True):
         fullness = _fullness(name)
         is_officer = mention.part in _OFFICER_ROLES and not mention.office
-        candidates = candidates_for(mention, name, () if is_officer else listed, fullness == "given name")
+        candidates = () if is_officer else listed.candidates(mention, name, is_full=fullness == "given name")
         # A full name identifies one person. Initials and surnames are separated by capacity and by term.
         key = (plain_name(name), is_officer and fullness != "given name", candidates)
         if key in groups and (fullness == "given name" or _within_term(groups[key].mentions[-1], mention)):
@@ -365,4 +377,5 @@ def _fullness(name: str) -> str:
     """Classify a name as "surname", "initials" or "given name"."""
     if same_person(name, name) in ("surname", None) or name.partition(" ")[0] in PARTICLES:
         return "surname"
-    return "initials" if any(len(word) == 1 for word in person_key(name).split()[:1]) else "given name"
+    first_word = person_key(with_initials_apart(name)).partition(" ")[0]
+    return "initials" if len(first_word) == 1 else "given name"

@@ -26,6 +26,7 @@ class Mention(Result):
         record_table: Table of the record that names them.
         record: `id` of that record.
         citation: The page.
+        raw: The name as printed with its office and any note, such as a ward.
     """
 
     name: str
@@ -40,6 +41,7 @@ class Mention(Result):
     record_table: str
     record: str
     citation: Citation
+    raw: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

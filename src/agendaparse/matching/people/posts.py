@@ -1,9 +1,9 @@
-"""Tell from the title or post in a row of `attendance` that somebody may not be a member of the body."""
+"""Tell from the title or post with which somebody is listed that they may not be a member of the body."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from collections.abc import Mapping, Sequence
+from typing import Any, Final, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.names import is_local_council
@@ -27,44 +27,61 @@ _PRINCIPAL_COUNCILLOR: Final = regex.compile(
 )
 
 
-def is_principal_councillor(entry: Mapping[str, Any]) -> bool:
-    """Whether somebody is listed as a councillor of a county, district or the like."""
-    return any(_PRINCIPAL_COUNCILLOR.search(text) for text in (entry["office"], entry["position"]) if text)
+class Listing(NamedTuple):
+    """How somebody is listed at one meeting."""
 
+    name: str
+    status: str
+    office: str | None
+    position: str | None
+    council: str | None
+    committee: str | None
+    post_nominals: Sequence[str] | None = None
 
-def is_staff(entry: Mapping[str, Any]) -> bool:
-    """Whether somebody is listed as an officer. Those who join online are `virtual`, but have a job title."""
-    if entry["status"] == "officer":
-        return True
-    if entry["office"] or not entry["position"]:
-        return False
-    return entry["status"] == "virtual" or is_clerk(entry["position"])
+    @classmethod
+    def of(cls, row: Mapping[str, Any]) -> Listing:
+        """Take it from a row of `attendance`, which needs only the columns that will be asked about."""
+        return cls._make(map(row.get, cls._fields))
 
+    @property
+    def is_principal_councillor(self) -> bool:
+        """Whether they are listed as a councillor of a county, district or the like."""
+        return any(_PRINCIPAL_COUNCILLOR.search(text) for text in (self.office, self.position) if text)
 
-def may_be_member(entry: Mapping[str, Any]) -> bool:
-    """Whether somebody is listed among those present or absent, and not as an officer."""
-    return entry["status"] in MEMBER_STATUSES and not is_staff(entry)
+    @property
+    def is_staff(self) -> bool:
+        """Whether they are listed as an officer. Those who join online are `virtual`, but have a job title."""
+        if self.status == "officer":
+            return True
+        if self.office or not self.position:
+            return False
+        return self.status == "virtual" or is_clerk(self.position)
 
+    @property
+    def may_be_member(self) -> bool:
+        """Whether they are listed among those present or absent, and not as an officer."""
+        return self.status in MEMBER_STATUSES and not self.is_staff
 
-def has_outside_post(entry: Mapping[str, Any]) -> bool:
-    """Whether somebody is listed with the post of an officer or a visitor.
+    @property
+    def has_outside_post(self) -> bool:
+        """Whether they are listed with the post of an officer or a visitor.
 
-    Most posts show this only in a parish or town council, because the members of a board have posts of every kind.
-    """
-    if is_staff(entry):
-        return True
-    if not is_local_council(entry["council"] or entry["committee"] or ""):
-        return False
-    if is_principal_councillor(entry) or is_visitor(entry):
-        return True
-    position = entry["position"] or ""
-    return not entry["office"] and not HONORARY_POST.match(position) and post_kind(position) in ("paid", "external")
+        Most posts show this only in a parish or town council, because the members of a board have posts of every kind.
+        """
+        if self.is_staff:
+            return True
+        if not is_local_council(self.council or self.committee or ""):
+            return False
+        if self.is_principal_councillor or self.is_visitor:
+            return True
+        position = self.position or ""
+        return not self.office and not HONORARY_POST.match(position) and post_kind(position) in ("paid", "external")
 
-
-def is_visitor(entry: Mapping[str, Any]) -> bool:
-    """Whether somebody at a parish council is listed only as a county councillor, a police officer or the like."""
-    if entry["office"]:
-        return _PRINCIPAL_COUNCILLOR.search(entry["office"]) is not None
-    is_police = entry["name"].partition(" ")[0].lower().replace(".", "") in POLICE
-    is_in_parliament = not _PARLIAMENTARY.isdisjoint(entry["post_nominals"] or ())
-    return is_police or is_in_parliament or is_principal_councillor(entry)
+    @property
+    def is_visitor(self) -> bool:
+        """Whether, at a parish council, they are listed only as a county councillor, a police officer or the like."""
+        if self.office:
+            return _PRINCIPAL_COUNCILLOR.search(self.office) is not None
+        is_police = self.name.partition(" ")[0].lower().replace(".", "") in POLICE
+        is_in_parliament = not _PARLIAMENTARY.isdisjoint(self.post_nominals or ())
+        return is_police or is_in_parliament or self.is_principal_councillor

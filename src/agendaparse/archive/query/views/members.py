@@ -10,7 +10,7 @@ from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.matching.names import is_meeting_of_electors
-from agendaparse.matching.people.posts import IN_ATTENDANCE, may_be_member
+from agendaparse.matching.people.posts import IN_ATTENDANCE, Listing
 
 _ATTENDANCE_COLUMNS: Final = (
     "pack", "council", "committee", "meeting_date", "meeting", "name", "person_key", "person_id", "status",
@@ -111,7 +111,7 @@ class AttendanceCounter:
         """Yield the entries and unread meetings of each year at each body, with all the entries at that body."""
         first, last = person["first_date"], person["last_date"]
         for body, listed in grouped(entries, body_of).items():
-            if all(row["status"] in IN_ATTENDANCE and not may_be_member(row) for row in listed):
+            if all(row["status"] in IN_ATTENDANCE and not Listing.of(row).may_be_member for row in listed):
                 continue
             unread = [row for row in self._unread_by_body[body] if first and first <= row["meeting_date"] <= last]
             for rows in grouped(sorted((*listed, *unread), key=_by_date), body_and_year).values():

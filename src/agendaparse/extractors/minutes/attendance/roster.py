@@ -8,6 +8,7 @@ from typing import Literal
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.status import status_of
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.known import find_known, find_same
@@ -20,6 +21,7 @@ MAX_INITIALS = 4  # letters that stand for a name
 _MORE_SPECIFIC = (("apologies", "virtual"), ("absent", "apologies"))  # the second status replaces the first
 BodyKind = Literal["principal council", "cabinet", "other"]
 
+_PLACE = regex.compile(r"\p{Lu}[\p{L}.'’-]+(?:,?\s(?:\p{Lu}[\p{L}.'’-]+|and|&|ward|division))*")
 _ATTENDING = frozenset(("present", "also_present", "officer"))
 _ABSENT = frozenset(("apologies", "absent"))
 
@@ -142,7 +144,10 @@ class Roster:
         """Whether two people only share a surname: they are in one list, or are a member and an officer."""
         known = self.entries[at]
         evidence = same_person(new.person, known.person)
-        if evidence != "name" and list_start is not None and at >= list_start:
+        is_same_list = list_start is not None and at >= list_start
+        if is_same_list and _have_different_places(new.person, known.person):
+            return True
+        if is_same_list and evidence != "name":
             return new.person.name != known.person.name or evidence == "surname"
         pairs = ((known, new), (new, known))
         return evidence != "name" and any(
@@ -158,6 +163,12 @@ class Roster:
         elif absent is not None:
             self.entries[at].substituting_for = absent
             self.entries[at].absent_sources = sources
+
+
+def _have_different_places(a: PersonText, b: PersonText) -> bool:
+    """Whether each name has a place of its own in brackets: "J Ash (Quay Ward)" and "J Ash (Mill Ward)"."""
+    places, others = ({note for note in person.notes if _PLACE.fullmatch(note)} for person in (a, b))
+    return bool(places and others) and places.isdisjoint(others)
 
 
 def _contradict(a: AttendanceStatus, b: AttendanceStatus) -> bool:

@@ -1,0 +1,106 @@
+"""Get the rows of a list of councillors from a CSV file, a workbook, a saved web page or a data frame."""
+
+from __future__ import annotations
+
+import csv
+import io
+import os
+from collections.abc import Iterable
+from itertools import islice
+from typing import Any, Final
+
+from agendaparse.archive.councillors.headers import likeness_to_header
+from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.readers.source import Source, decode, decode_page, identify, open_source
+from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.utils.extras import how_to_install
+
+Sheet = list[list[str]]
+
+MAX_TITLE_ROWS: Final = 20  # above the header
+MAX_COLUMNS: Final = 200  # of a workbook, where formatting alone can make a row thousands of cells wide
+MAX_ROWS: Final = 500_000  # of a workbook; the United Kingdom has about 120,000 councillors of all tiers
+
+_LINE_BREAK: Final = "\u2028"  # unlike a new line, it is not in the markup already
+_REMEDY: Final = "Give a CSV file whose header has `name`, and any of council, party, ward, from, to and spellings."
+
+
+def refusal(problem: str, remedy: str = _REMEDY) -> UsageError:
+    """Return the error for a list that cannot be used."""
+    return UsageError(f"The list of councillors {problem}.", remedy=remedy)
+
+
+def read_sheet(source: Any) -> Sheet:
+    """Return the rows of a list as text. Of several sheets or tables, it is the one with the best header."""
+    if hasattr(source, "to_csv"):
+        return _csv_rows(source.to_csv(index=any(source.index.names)))
+    if isinstance(source, str | os.PathLike):
+        file = open_source(source)
+        media_type = identify(file.head)
+        if media_type == "application/zip":
+            return _best(_worksheets(file))
+        if media_type == "text/html":
+            return _best(_tables(decode_page(file.text_content(), file.name) or ""))
+        if (text := decode(file.text_content())) is not None:
+            return _csv_rows(text)
+    raise refusal("is neither a text file, an .xlsx workbook nor a pandas data frame")
+
+
+def _best(sheets: Iterable[Sheet]) -> Sheet:
+    return max(sheets, key=_best_header, default=[])
+
+
+def _best_header(sheet: Sheet) -> tuple[int, int]:
+    return max(map(likeness_to_header, sheet[:MAX_TITLE_ROWS]), default=(0, 0))
+
+
+def _csv_rows(text: str) -> Sheet:
+    """Split a text at the separator that gives the best header. `csv.Sniffer` is misled by a title."""
+    top = text.split("\n", MAX_TITLE_ROWS)[:MAX_TITLE_ROWS]
+    try:
+        separator = max(",;\t|", key=lambda mark: _best_header(list(csv.reader(top, delimiter=mark))))
+        return list(csv.reader(io.StringIO(f"{text}\n"), delimiter=separator, skipinitialspace=True, strict=True))
+    except csv.Error as error:
+        raise refusal(f"is not valid CSV: {error}", "Look for a quotation mark that is not closed.") from error
+
+
+def _worksheets(file: Source) -> list[Sheet]:
+    """The visible sheets of a workbook."""
+    try:
+        from openpyxl import load_workbook
+    except ImportError as error:
+        raise MissingExtraError("A list in a workbook needs openpyxl.", remedy=how_to_install("excel")) from error
+    try:
+        book = load_workbook(io.BytesIO(file.content()), read_only=True, data_only=True)
+        sheets = [_cells(sheet) for sheet in book.worksheets if sheet.sheet_state == "visible"]
+    except Exception as error:  # openpyxl raises whatever its zip and XML readers do
+        reraise_interruption(error)
+        raise refusal("is not an .xlsx workbook that can be read", "Save it as .xlsx or as CSV.") from error
+    if any(len(sheet) > MAX_ROWS for sheet in sheets):
+        raise refusal(f"has more than {MAX_ROWS:,} rows", "Keep only the councils that you need, or save it as CSV.")
+    return sheets
+
+
+def _cells(worksheet: Any) -> Sheet:
+    worksheet.reset_dimensions()  # the size that a file states is often wrong
+    rows = islice(worksheet.iter_rows(values_only=True), MAX_ROWS + 1)
+    return [["" if value is None else str(value) for value in row[:MAX_COLUMNS]] for row in rows]
+
+
+def _tables(markup: str) -> list[Sheet]:
+    """The tables of a web page. A cell gives its first line, because an address often follows a councillor's name."""
+    from lxml import html
+
+    page = html.document_fromstring(markup.encode(), html.HTMLParser(encoding="utf-8"))
+    return [
+        [list(map(_first_line, row.xpath("td | th"))) for row in table.xpath("tr | */tr")]
+        for table in page.iter("table")
+    ]
+
+
+def _first_line(cell: Any) -> str:
+    for block in cell.iter("p", "div", "br", "li"):
+        block.text = f"{_LINE_BREAK}{block.text or ''}"
+        block.tail = f"{_LINE_BREAK}{block.tail or ''}"
+    lines = (" ".join(line.split()) for line in cell.text_content().split(_LINE_BREAK))
+    return next(filter(None, lines), "")
