@@ -17,7 +17,7 @@ FLAGS = (
 
 
 @contextmanager
-def chromium(downloads: Path, width: int = 1400, height: int = 900, language: str = "en_US") -> Iterator[object]:
+def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[object]:
     """Start a browser that saves into a folder; the test is skipped where there is none."""
     webdriver = pytest.importorskip("selenium.webdriver")
     browser, driver = shutil.which("chromium"), shutil.which("chromedriver")
@@ -31,7 +31,7 @@ def chromium(downloads: Path, width: int = 1400, height: int = 900, language: st
         options.add_argument("--no-sandbox")  # Chromium does not start as root with it
     options.add_experimental_option("prefs", {"download.default_directory": str(downloads)})
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-    found = webdriver.Chrome(options, webdriver.ChromeService(driver, env=os.environ | {"LANGUAGE": language}))
+    found = webdriver.Chrome(options, webdriver.ChromeService(driver, env=os.environ | {"LANGUAGE": "en_US"}))
     try:
         yield found
     finally:

@@ -16,6 +16,7 @@ TAB, ENTER, SHIFT, CONTROL, ESCAPE, DOWN, BACKSPACE = (
     "\ue015",
     "\ue003",
 )
+DELETE = "\ue017"
 
 VOTE = {"ayes": {"count": 4, "people": [{"name": "Ash"}]}, "abstentions": {"count": 1, "people": [{"name": "Oak"}]}}
 ITEM = {
@@ -44,6 +45,11 @@ PACK = AgendaPack.model_validate(
 )
 MOTION = "minutes[0].items[0].motions[0]"
 COUNT = f"{MOTION}.vote.ayes.count"
+
+
+def html(lines):
+    tags = (f"<h2>{line[2:]}</h2>" if line[0] == "#" else f"<p>{line}</p>" for line in lines)
+    return f"<html><body>{''.join(tags)}</body></html>".encode()
 
 
 class Reviewer:
@@ -89,30 +95,50 @@ class Reviewer:
         return self.browser.execute_script("return document.activeElement.closest('[data-path]').dataset.path")
 
     def enter(self, path, text):
-        """Type over a field, and stay in it. A date is given as day/month/year, and a time in 24 hours."""
+        """Type over a field, and stay in it."""
         control = self.control(path)
         if control.tag_name == "select":
             control.find_element("css selector", f'[value="{text}"]').click()
-        elif control.get_dom_attribute("type") in ("date", "time"):
-            self.browser.execute_script("arguments[0].focus()", control)
-            self.keys(self._in_order_of_locale(text))
         else:
             control.click()
             control.send_keys(CONTROL, "a")
             self.keys(text or BACKSPACE)
 
-    def _in_order_of_locale(self, text):
-        is_british = self.browser.execute_script("return new Intl.DateTimeFormat().resolvedOptions().locale") == "en-GB"
-        if ":" in text:
-            hour, minute = text.split(":")
-            return hour + minute if is_british else f"{int(hour) % 12:02}{minute}{'AP'[int(hour) // 12]}"
-        day, month, year = text.split("/")
-        return day + month + year if is_british else month + day + year
+    def paste(self, path, text):
+        """Replace a field's value in one step, which is much quicker than a key at a time."""
+        script = """const control = reveal(parsePath(arguments[0])).querySelector("input, textarea, select");
+            control.focus();
+            control.value = arguments[1];
+            control.dispatchEvent(new Event("input", { bubbles: true }));"""
+        self.browser.execute_script(script, path, text)
 
     def keys(self, text):
         from selenium.webdriver import ActionChains
 
         ActionChains(self.browser).send_keys(text).perform()
+
+    def click_text(self, words):
+        """Click the first block of the paper that has some words. In a PDF, that is a part of a picture."""
+        from selenium.webdriver.common.actions.action_builder import ActionBuilder
+
+        script = """const view = [...document.querySelectorAll("#pages .page")]
+              .find(({ page }) => page.blocks.some(([, text]) => text.includes(arguments[0])));
+            const block = view.page.blocks.find(([, text]) => text.includes(arguments[0]));
+            const printed = [...view.querySelectorAll("*")].find((one) => one.block === block);
+            if (printed) printed.scrollIntoView({ block: "center" });
+            else {
+              view.scrollIntoView();
+              view.parentElement.scrollBy(0, (block[0][1] / view.page.height) * view.offsetHeight - 300);
+            }
+            const { left, top, width } = (printed ?? view).getBoundingClientRect();
+            const [x, y] = printed ? [0, 0] : block[0].map((points) => (points * width) / view.page.width);
+            return [left + x + 6, top + y + 6].map(Math.round);"""
+        actions = ActionBuilder(self.browser, duration=0)
+        actions.pointer_action.move_to_location(*self.browser.execute_script(script, words)).click()
+        actions.perform()
+
+    def is_new(self, path):
+        return self.browser.execute_script("return !originalValue(parsePath(arguments[0]))", path)
 
     def press(self, path, caption):
         """Press a button of a list or record."""

@@ -9,7 +9,7 @@ from agendaparse.corrections import with_corrections
 from agendaparse.corrections.find import steps_of, value_at
 from agendaparse.errors import UsageError
 from tests.cli.commands import run
-from tests.inspection.review.reviewing import CONTROL, COUNT, ENTER, ESCAPE, MOTION, PACK, TAB
+from tests.inspection.review.reviewing import BACKSPACE, CONTROL, COUNT, ENTER, ESCAPE, MOTION, PACK, TAB, html
 from tests.split import joining
 
 pytestmark = pytest.mark.extended
@@ -65,16 +65,11 @@ WRONG_ENTRIES = [
     (f"{ROW}.ratings", "purple", "Choose one of: red, amber"),
     ("rag_tables[0].summary", "many", "whole number"),
 ]
-everywhere = pytest.mark.parametrize("browser", ["chromium", "british", "firefox"], indirect=True)
+everywhere = pytest.mark.parametrize("browser", ["chromium", "firefox"], indirect=True)
 
 
 def value_in(pack, path):
     return value_at(pack.model_dump(mode="json"), steps_of(path))
-
-
-def html(lines):
-    tags = (f"<h2>{line[2:]}</h2>" if line[0] == "#" else f"<p>{line}</p>" for line in lines)
-    return f"<html><body>{''.join(tags)}</body></html>".encode()
 
 
 @everywhere
@@ -107,8 +102,7 @@ def test_a_wrong_entry_has_a_message_and_changes_nothing(user):
 @everywhere
 def test_a_time_that_is_partly_deleted_is_refused(user):
     user.open()
-    user.browser.execute_script("arguments[0].focus()", user.control("meeting.time"))
-    user.keys("\ue003")
+    user.control("meeting.time").send_keys(BACKSPACE)
     assert "complete time" in user.problem("meeting.time")
     assert user.is_warned_on_leaving()
     assert not user.find("#save").is_displayed()
@@ -272,8 +266,10 @@ def test_a_click_fills_in_only_the_next_record_that_is_added(user):
     user.find("#find").send_keys("lamps")  # which hides the text that was clicked
     assert add("membership", "Sought") == ""
     click_text()
-    assert add("membership", "Cited") == ""  # a sentence is no name
-    assert [member.person.name for member in user.corrected().membership if member.where] == ["Cited"]
+    assert add("membership", "Unprinted") == ""  # a sentence is no name
+    click_text()
+    assert add("membership", "The Clerk") == ""
+    assert [member.person.name for member in user.corrected().membership if member.where] == ["The Clerk"]
 
 
 def test_the_corrections_of_another_paper_are_an_error(tmp_path):

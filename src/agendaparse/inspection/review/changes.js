@@ -52,8 +52,8 @@ function savedChanges() {
 }
 
 // The records of a list, without deleted ones.
-function keptRecords(path, pack = DATA.pack) {
-  return valueAt(path, pack).filter((record, at) => record && actionAt([...path, at]) !== "strike");
+function keptRecords(path) {
+  return valueAt(path).filter((record, at) => record && actionAt([...path, at]) !== "strike");
 }
 
 // A record with the defaults of the schema. Its required texts are still to be filled in.

@@ -1,9 +1,7 @@
 // The controls for correcting: Correct, Save, and the buttons that add and delete records.
 
 const READ_ONLY = new Set(["diagnostics", "sections", "corrections"]); // these describe the parse, not the paper
-const MAX_NAME_WORDS = 5; // a longer text that was clicked is not taken as a person's name
 let editing = false;
-let lastClick = null; // the text and location that the next added record gets
 
 function canEdit(path) {
   return editing && !READ_ONLY.has(path[0]);
@@ -18,13 +16,8 @@ function canDelete(path) {
 // Adds a record to a list. It starts from the text that was clicked, if any.
 function add(path) {
   const made = [...path, valueAt(path).length];
-  const { block, number, ...place } = lastClick || {};
   const record = emptyRecord(shapeAt(made));
-  if (lastClick) record.where = [place];
-  if (number) DATA.blocks[formatPath(made)] = [number];
-  const textField = ["text", "title", "interest"].find((name) => record[name] === "" || record[name] === null);
-  if (block && textField) record[textField] = block;
-  else if (block && record.person && block.split(" ").length <= MAX_NAME_WORDS) record.person.name = block;
+  startFromClick(made, record);
   addRecord(made, record);
   forgetClick();
   return made;

@@ -1,9 +1,11 @@
 // The inputs of fields. An editor is { control, read }, where `read` gives the value as typed, valid or not.
+// Its `correctOthers`, if it has one, corrects the other fields that were typed in the same input.
 
 function editorFor(path, node) {
-  const value = valueAt(path);
+  const value = shownValue(path);
   const kind = shape(node);
   if (kind.name === "Person") return personEditor(path, kind);
+  if (path.at(-1) === "name" && shapeAt(path.slice(0, -1)).name === "Person") return voterEditor(path);
   if (kind.name === "PageRange") return pagesEditor(value);
   if (kind.kind === "value") return valueEditor(value, node);
   if (kind.kind === "list" && shape(kind.of).type === "string") return linesEditor(path);
@@ -12,7 +14,7 @@ function editorFor(path, node) {
 
 function valueEditor(value, node) {
   const control = controlFor(value, node);
-  return { control, read: () => (control.validity.badInput ? "unreadable" : typedValue(control.value, node)) };
+  return { control, read: () => typedValue(control.value, node) };
 }
 
 function controlFor(value, node) {
@@ -21,8 +23,8 @@ function controlFor(value, node) {
   if (kind.enum) return selectBox(kind.enum, value, node);
   // An input of type "number" drops the letters that are typed, so that "ten" would empty the field.
   if (kind.type === "integer") return make("input", { inputMode: "numeric", value: value ?? "" });
-  if (kind.format === "date") return make("input", { type: "date", max: "9999-12-31", value: value ?? "" });
-  if (kind.pattern) return make("input", { type: "time", value: value ?? "" });
+  if (kind.format === "date") return make("input", { placeholder: "day/month/year", value: inWords(value, kind) });
+  if (kind.pattern) return make("input", { value: value ?? "" });
   return textArea(value);
 }
 
@@ -33,7 +35,15 @@ function typedValue(typed, node) {
   if (!text) return node.anyOf ? null : "";
   if (kind.type === "boolean") return text === "yes";
   if (kind.type === "integer") return /^\d+$/.test(text) ? Number(text) : text;
+  if (kind.format === "date") return typedDate(text);
+  if (kind.pattern) return typedTime(text);
   return kind.enum ? text.toLowerCase().replaceAll(" ", "_") : text;
+}
+
+// A valid date or time in words; "" for any other value.
+function inWords(value, kind) {
+  if (!value) return "";
+  return kind.format === "date" ? formatDate(value) : kind.pattern ? formatTime(value) : "";
 }
 
 function textArea(text) {
@@ -51,11 +61,31 @@ function personEditor(path, kind) {
   const person = valueAt(path) ?? emptyRecord(kind);
   const control = textArea(person.name);
   const read = () => {
-    const name = control.value.trim();
-    if (!name) return null;
-    return name === originalValue(path)?.name ? originalValue(path) : { ...person, name, raw: null };
+    const typed = typedName(control.value);
+    if (!typed.name) return null;
+    const parsed = originalValue(path);
+    const isAsParsed = JSON.stringify({ ...parsed, ...typed }) === JSON.stringify(parsed);
+    return isAsParsed ? parsed : { ...person, ...typed, raw: null };
   };
   return { control, read };
+}
+
+// A person in a list has a field for each part of the name.
+function voterEditor(path) {
+  const control = textArea(valueAt(path));
+  let earlier = {}; // the parts that the entry has replaced
+  const correctOthers = () => {
+    const { name, ...typed } = typedName(control.value);
+    const parts = Object.entries({ ...earlier, ...typed });
+    const before = { ...valueAt(path.slice(0, -1)), ...earlier };
+    earlier = Object.fromEntries(Object.keys(typed).map((part) => [part, before[part]]));
+    for (const [part, value] of parts) {
+      const own = [...path.slice(0, -1), part];
+      correct(own, value);
+      showConsequence(own);
+    }
+  };
+  return { control, read: () => typedName(control.value).name, correctOthers };
 }
 
 function pagesEditor(range) {
@@ -92,14 +122,15 @@ function gridEditor(path, kind) {
 function editedField(path, node, editor) {
   const field = make(
     editor.control.matches("div") ? "div" : "label",
-    { className: "field", title: node.description || "" },
+    { className: "field", title: node.description || "", tabIndex: -1 },
     make("span", { className: "label" }, label(path.at(-1))),
     editor.control,
+    make("span", { className: "reading" }),
     make("span", { className: "problem", role: "status" }),
   );
   field.dataset.path = formatPath(path);
   field.addEventListener("focusin", () => field.matches(".selected") || select(path));
-  followTyping(field, path, node, editor.read);
+  followTyping(field, path, node, editor);
   if (actionAt(path) || isInsideAddition(path)) showProblem(field, problemIn(valueAt(path), node, path));
   showChange(field, path);
   showColours(field, path);
@@ -108,21 +139,23 @@ function editedField(path, node, editor) {
 
 // Makes the correction at each key, so that nothing is pending at a reload, and nothing moves under the next click.
 // A wrong entry brings back the value that the field was last left with, and not one that was typed on the way.
-function followTyping(field, path, node, read) {
+function followTyping(field, path, node, { control, read, correctOthers }) {
   let kept = valueAt(path);
-  let lastTyped = JSON.stringify(read());
-  const follow = () => {
+  const entry = () => JSON.stringify([read(), control.value]);
+  let lastTyped = entry();
+  const onEntry = () => {
     const value = read();
-    if (JSON.stringify(value) === lastTyped) return;
-    lastTyped = JSON.stringify(value);
+    if (entry() === lastTyped) return;
+    lastTyped = entry();
+    correctOthers?.();
     const problem = problemIn(value, node, path);
     correct(path, problem ? kept : value);
     field.classList.toggle("refused", Boolean(problem));
+    field.querySelector(".reading").textContent = problem ? "" : inWords(value, shape(node));
     showProblem(field, problem);
     showEdit(path);
   };
-  // A date or time that is not complete causes no input event.
-  for (const type of ["input", "change", "keyup", "focusout"]) field.addEventListener(type, follow);
+  for (const type of ["input", "change", "focusout"]) field.addEventListener(type, onEntry);
   field.addEventListener("focusout", () => {
     kept = valueAt(path) ?? kept;
   });

@@ -58,7 +58,7 @@ const HEADLINES = {
   Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), BASES[one.basis], one.text],
   Action: (one) => [one.owner, BASES[one.basis], one.text],
   Vote: (one) => [
-    Object.entries({ ayes: "for", noes: "against", abstentions: "abstaining" })
+    Object.entries(SIDES)
       .filter(([side]) => Number.isInteger(one[side]?.count))
       .map(([side, word]) => `${one[side].count} ${word}`)
       .join(", "),
@@ -164,8 +164,7 @@ function isEmpty(value) {
   return value === null || value === false || value === "" || (typeof value === "object" && !Object.keys(value).length);
 }
 
-function headline(path) {
-  const record = valueAt(path);
+function headline(path, record = shownValue(path)) {
   const type = shapeAt(path).name;
   if (record === null || typeof record !== "object" || Array.isArray(record)) return [String(record)];
   const parts = HEADLINES[type] ? HEADLINES[type](record, path) : HEADLINE_FIELDS.map((name) => record[name]);
@@ -210,8 +209,8 @@ function showSummary(element, path) {
     element.firstChild.replaceChildren(headlineView(path), make("span", { className: "cited" }, pageLabel(path)));
     element.dataset.rating = shapeAt(path).name === "RagRow" ? (value.status ?? "") : "";
   } else {
-    const count = Array.isArray(value) ? make("span", { className: "count" }, String(keptRecords(path).length)) : "";
-    element.firstChild.replaceChildren(label(path.at(-1)), count);
+    const count = Array.isArray(value) ? String(keptPaths(path).length + newDecisions(path).length) : "";
+    element.firstChild.replaceChildren(label(path.at(-1)), count && make("span", { className: "count" }, count));
   }
 }
 
@@ -233,11 +232,12 @@ function recordView(path) {
 }
 
 function fieldViews(path) {
-  const record = valueAt(path);
+  const record = shownValue(path);
   const editing = canEdit(path);
   const isWorthShowing = (name, node) => isStated(record[name], node) && !isRedundant(record, name);
+  const isChanged = (name) => actionAt([...path, name]) || newDecisions([...path, name]).length;
   const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name, node]) => name !== "where" && (editing || actionAt([...path, name]) || isWorthShowing(name, node)),
+    ([name, node]) => name !== "where" && (editing || isChanged(name) || isWorthShowing(name, node)),
   );
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
@@ -269,7 +269,7 @@ function isShownAsRecord(kind) {
 
 function fieldView(path, node) {
   const name = path.at(-1);
-  const value = valueAt(path);
+  const value = shownValue(path);
   const kind = shape(node);
   if (value && isShownAsRecord(kind)) return recordView(path);
   if (kind.kind === "list" && shape(kind.of).kind === "record") return listView(path);
@@ -296,9 +296,10 @@ function listView(path) {
   const name = path.at(-1);
   const element = lazyDetails("list", path, () => [
     ...displayOrder(value).map((at) => recordView([...path, at])),
+    ...(name === "resolutions" ? [newDecisionsView(path)] : []),
     ...(canEdit(path) ? [addButton(path)] : []),
   ]);
-  if (!SECONDARY_FIELDS.has(name) && path.length > 1 && value.length) {
+  if (!SECONDARY_FIELDS.has(name) && path.length > 1 && (value.length || newDecisions(path).length)) {
     element.fill();
     element.open = true;
   }

@@ -1,5 +1,8 @@
 // The keyboard: shortcuts, and moving the focus between facts.
 
+// In a text of several lines the arrows move the caret. In a choice they would change the value.
+const MOVES_ON = "#facts :is(summary, button, .field, select, input)";
+
 document.addEventListener("keydown", (event) => {
   const { key, target } = event;
   const isTyping = target.isContentEditable || target.matches("input, textarea, select");
@@ -9,7 +12,9 @@ document.addEventListener("keydown", (event) => {
   else if (key === "s" && (event.ctrlKey || event.metaKey) && !document.getElementById("save").hidden) save();
   else if (key === "Enter" && target.id === "find") stepThroughMatches(event.shiftKey ? -1 : 1);
   else if (step > 0 && target.id === "find") shownMatches[currentMatch ?? 0]?.button.focus();
-  else if (step && target.matches("#facts summary, #facts button")) moveFocus(target, step);
+  else if (step && !event.altKey && target.matches(MOVES_ON)) moveFocus(target.closest(".field") ?? target, step);
+  else if (key === "Enter" && target.matches(".field:not(button)")) focusFact(target);
+  else if (key === "Delete" && !isTyping && selected) deleteSelected();
   else return;
   event.preventDefault();
 });
@@ -20,8 +25,15 @@ function moveFocus(from, step) {
   const visible = [...stops].filter((stop) => stop.checkVisibility());
   const next = visible[visible.indexOf(from) + step];
   if (!next) return;
-  (next.querySelector("[contenteditable]") ?? next).focus();
+  next.focus();
   if (next.matches(".field, .record > summary")) select(parsePath(next.closest("[data-path]").dataset.path));
+}
+
+// Deletes the selected record, as its button does.
+function deleteSelected() {
+  const path = selected;
+  if (typeof path.at(-1) !== "number" || !canEdit(path) || !valueAt(path) || actionAt(path) === "strike") return;
+  reveal(path).querySelector(":scope > .body > .act:last-child").click();
 }
 
 // Puts the focus on the heading or the input of a fact, without scrolling.
@@ -30,8 +42,9 @@ function focusFact(element) {
   control.focus({ preventScroll: true });
 }
 
-// Closes Find, leaving the focus on the match that it showed, and drops the text that was clicked.
+// Leaves an input. Or closes Find, leaving the focus on the match that it showed, and drops the text that was clicked.
 function onEscape(target) {
+  if (target.matches(".field *")) return target.closest(".field").focus();
   if (target.closest("#find, #found")) {
     const element = currentMatch !== null && selected && elementAt(selected);
     closeFind();

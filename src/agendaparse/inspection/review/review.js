@@ -97,9 +97,20 @@ function factsAt(page, x, y, widest) {
       )
       .map((place) => ({ path, size: area(place.bbox) })),
   );
-  return found
-    .sort((one, other) => one.size - other.size || other.path.length - one.path.length)
-    .map(({ path }) => path);
+  return likeliestFirst(found);
+}
+
+// The paths of the facts at a click, given as { path, size }. The smallest is first, and of equals a decision or else
+// the innermost. A paragraph only holds the words, so it comes after the other facts that were read from it.
+function likeliestFirst(facts) {
+  const isDecision = ({ path }) => ["resolutions", "recommendations"].includes(path.at(-2));
+  const isParagraph = (path) => path.includes("paragraphs") || path.includes("content");
+  facts.sort((one, two) => one.size - two.size || isDecision(two) - isDecision(one) || two.path.length - one.path.length);
+  const paths = facts.map(({ path }) => path);
+  const paragraphs = paths.filter(isParagraph);
+  const holdsParagraph = (path) => paragraphs.some((own) => formatPath(own).startsWith(`${formatPath(path)}.`));
+  const others = paths.filter((path) => !isParagraph(path));
+  return [...others.filter((path) => !holdsParagraph(path)), ...paragraphs, ...others.filter(holdsParagraph)];
 }
 
 function showFirstPlace() {
@@ -118,11 +129,6 @@ function showClickedBlock(block, paths) {
     .map((path) => factLink(path, breadcrumbs(path), make("span", { className: "more" }, headline(path).join(" · "))));
   here.replaceChildren(...(block ? [make("strong", {}, state), make("p", {}, block[1])] : []), ...facts);
   if (block && editing) here.append(make("div", { className: "cited" }, "Add starts from this text. Esc drops it."));
-}
-
-function forgetClick() {
-  lastClick = null;
-  document.getElementById("here").hidden = true;
 }
 
 function breadcrumbs(path) {
@@ -144,6 +150,7 @@ function redraw() {
   lines.sort((one, other) => other.matches(".selected") - one.matches(".selected"));
   const anchors = lines.map((line) => ({ path: parsePath(line.dataset.path), top: line.getBoundingClientRect().top }));
   const folds = [...document.querySelectorAll("#groups details[open], #groups .list")];
+  renewNotes();
   showGroups();
   for (const { open, dataset } of folds) {
     const element = elementAt(parsePath(dataset.path));

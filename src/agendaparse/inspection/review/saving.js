@@ -6,30 +6,47 @@ function isUnsaved() {
   return JSON.stringify(correctionsFile().changes) !== lastSaved;
 }
 
-// A value without the gaps that undone additions leave in its lists. In a row of colours, null is a value.
+// A value as it is saved, without the gaps that undone additions leave in its lists.
 function savedValue(path) {
-  const withoutGaps = function (_, value) {
-    return Array.isArray(value) && !Array.isArray(this) ? value.filter((one) => one !== null) : value;
-  };
-  return JSON.parse(JSON.stringify(valueAt(path), withoutGaps));
+  const value = valueAt(path);
+  if (path.at(-1) === "motion_index") return savedMotionIndex(path);
+  if (value === null || typeof value !== "object" || path.at(-1) === "colours") return value;
+  if (Array.isArray(value)) return value.flatMap((one, at) => (one === null ? [] : [savedValue([...path, at])]));
+  return Object.fromEntries(Object.keys(value).map((name) => [name, savedValue([...path, name])]));
+}
+
+// An added decision is saved with the link that the page gave it.
+function savedMotionIndex(path) {
+  const index = actionAt(path) ? valueAt(path) : shownValue(path);
+  return index === null ? null : valueAt([...path.slice(0, -3), "motions"]).slice(0, index).filter(Boolean).length;
 }
 
 // The corrections file. It has enough of each record to find it again in a later version's result.
 function correctionsFile() {
-  const changes = savedChanges().map(({ action, path }) => {
-    if (action === "add") {
-      const list = path.slice(0, -1);
-      const read = keptRecords(list, original).map(mainWords);
-      return { action, path: formatPath(list), read, value: savedValue(path), ...identityOf(list.slice(0, -1)) };
-    }
-    const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
-    const known = { action, path: formatPath(path), ...identityOf(owner) };
-    if (action === "strike" && typeof path.at(-1) === "number") return known;
-    const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
-    return { ...known, action: "correct", read: originalValue(path), value };
-  });
   const { sha256, name } = DATA.pack.source;
-  return { sha256, name, agendaparse: DATA.version, changes: [...DATA.settled, ...changes], follows: DATA.follows };
+  const changes = [...DATA.settled, ...savedChanges().map(savedChange)];
+  return { sha256, name, agendaparse: DATA.version, changes, follows: DATA.follows };
+}
+
+function savedChange({ action, path }) {
+  const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
+  if (action === "add") {
+    const list = path.slice(0, -1);
+    const earlier = [...originalValue(list), ...valueAt(list).slice(originalValue(list).length, path.at(-1))];
+    const added = { read: earlier.filter(Boolean).map(mainWords), value: savedValue(path) };
+    return { action, path: formatPath(list), ...added, ...identityOf(list.slice(0, -1)), ...shownBeside(owner) };
+  }
+  const known = { action, path: formatPath(path), ...identityOf(owner) };
+  if (action === "strike" && typeof path.at(-1) === "number") return known;
+  const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
+  return { ...known, action: "correct", read: originalValue(path), value, ...shownBeside(owner) };
+}
+
+// What the page showed beside a motion, decision or action, so that `parse` neither merges nor links it otherwise.
+function shownBeside(path) {
+  if (!["motions", "resolutions", "actions"].includes(path.at(-2)) || path[0] !== "minutes") return {};
+  const { resolutions, actions } = originalValue(path.slice(0, -2));
+  return { seen: [...resolutions, ...actions].map(mainWords), decision: RECORDED.get(formatPath(path))?.text };
 }
 
 function identityOf(path) {
@@ -82,6 +99,7 @@ function restoreChanges() {
     else if (action === "correct") correct(steps, withDefaults(value, shapeAt(steps)));
     else addRecord([...steps, valueAt(steps).length], withDefaults(value, shapeAt([...steps, 0])));
   }
+  renewNotes();
   lastSaved = JSON.stringify(correctionsFile().changes);
 }
 

@@ -1,15 +1,24 @@
 // Shows the changes: at each fact, in the headings above it, and in a list that says whether they are saved.
 
+const MAX_QUOTED_CHARS = 60; // of the motion that a change is in
+
 // Updates everything that depends on a changed field or record.
 function showEdit(path) {
+  renewNotes().forEach(showConsequence);
+  showHeadings(path);
+  if (path[0] === "minutes" && path[2] === "items" && valueAt(path.slice(0, 4))?.where) showNewDecisions(path.slice(0, 4));
+  if (path.at(-1) === "colours") for (const field of elementAt(path).parentElement.children) showColours(field, path);
+  showStatus();
+}
+
+// Updates a fact and the headings above it.
+function showHeadings(path) {
   path.forEach((_, at) => {
     const own = path.slice(0, at + 1);
     const element = elementAt(own);
     if (element?.matches("details")) showSummary(element, own);
     if (element) showChange(element, own);
   });
-  if (path.at(-1) === "colours") for (const field of elementAt(path).parentElement.children) showColours(field, path);
-  showStatus();
 }
 
 // Shows a fact's change: its original value, or that it is deleted or added.
@@ -19,6 +28,7 @@ function showChange(element, path) {
   element.querySelector(":scope > .was")?.remove();
   if (action === "correct" && element.matches(".field"))
     element.append(make("span", { className: "was" }, `was: ${describeValue(originalValue(path), shapeAt(path))}`));
+  showNotes(element, path);
 }
 
 function describeValue(value, kind) {
@@ -43,25 +53,34 @@ function showStatus() {
     ...refused.map((path) => changeRow(changeLink(path, "Refused: the entry is not valid"))),
     ...savedChanges().map(({ path }) => changeRow(changeLink(path, describeChange(path)), () => undo(path))),
     ...DATA.settled.map(settledRow),
+    ...noteRows(),
   ];
   document.getElementById("changes").replaceChildren(...rows);
   document.getElementById("quality").classList.toggle("outdated", CHANGES.size > 0);
+  showWarningCount();
   showTitle();
 }
 
 function describeChange(path) {
   const action = actionAt(path);
   const kind = shapeAt(path);
-  if (action === "strike") return `Deleted: ${headline(path).join(" · ")}`;
+  if (action === "strike") return `Deleted: ${headline(path, originalValue(path)).join(" · ")}`;
   if (action === "add" || isShownAsRecord(kind)) return `Added: ${headline(path).join(" · ")}`;
   return `${describeValue(originalValue(path), kind)} → ${describeValue(valueAt(path), kind)}`;
 }
 
-function changeLink(path, description) {
+// Where a fact is: its lists, the item or person that it belongs to and, in a debate, the motion.
+function placeView(path) {
   const owners = path.slice(0, -1).map((_, end) => valueAt(path.slice(0, end + 1)));
   const owner = owners.map((record) => record.title || record.person?.name).findLast(Boolean);
-  const place = make("span", { className: "cited" }, [breadcrumbs(path), owner].filter(Boolean).join(" · "));
-  const link = factLink(path, place, make("span", { className: "headline" }, description));
+  const motion = path[4] === "motions" && path.length > 5 && valueAt(path.slice(0, 6));
+  const words = motion?.text?.length > MAX_QUOTED_CHARS ? `${motion.text.slice(0, MAX_QUOTED_CHARS)}…` : motion?.text;
+  const debate = motion && [`motion ${path[5] + 1}`, words].filter(Boolean).join(": ");
+  return make("span", { className: "cited" }, [breadcrumbs(path), owner, debate].filter(Boolean).join(" · "));
+}
+
+function changeLink(path, description) {
+  const link = factLink(path, placeView(path), make("span", { className: "headline" }, description));
   link.addEventListener("click", () => document.getElementById("changes").hidePopover());
   return link;
 }
@@ -80,8 +99,8 @@ function changeRow(link, takeBack) {
     const at = [...list.children].indexOf(button.parentElement);
     takeBack?.();
     redraw();
-    const next = list.children[at] ?? list.lastChild;
-    (next?.lastChild ?? document.getElementById("edit")).focus();
+    const buttons = [...list.querySelectorAll(".act")];
+    (buttons[at] ?? buttons.at(-1) ?? document.getElementById("edit")).focus();
   });
   return make("li", {}, link, button);
 }

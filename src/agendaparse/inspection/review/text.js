@@ -74,11 +74,8 @@ function isFurniture({ state }) {
   return state === "furniture";
 }
 
-// The paths of the records that were read from a block, the smallest record first.
+// The paths of the records that were read from a block.
 function factsFrom(number) {
-  return records()
-    .map(({ path }) => ({ path, numbers: blocksOf(path) }))
-    .filter(({ numbers }) => numbers.includes(number))
-    .sort((fact, other) => fact.numbers.length - other.numbers.length || other.path.length - fact.path.length)
-    .map(({ path }) => path);
+  const facts = records().filter(({ path }) => blocksOf(path).includes(number));
+  return likeliestFirst(facts.map(({ path }) => ({ path, size: blocksOf(path).length })));
 }

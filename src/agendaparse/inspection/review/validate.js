@@ -1,5 +1,8 @@
 // Checks values by the schema of the data model, so that the page saves only what `parse` reads in the same way.
 
+const FIRST_YEAR = 1800;
+const LAST_YEAR = 2099;
+
 // The first thing that is wrong in a value, as { path, message }; null if nothing is.
 function problemIn(value, node, path) {
   if (value === null && node.anyOf) return null;
@@ -21,8 +24,8 @@ function problemIn(value, node, path) {
 function messageFor(value, kind, path) {
   if (kind.enum) return kind.enum.includes(value) ? "" : `Choose one of: ${kind.enum.map(spaced).join(", ")}.`;
   if (kind.type === "integer") return messageForNumber(value, kind.minimum ?? 0, path);
-  if (kind.format === "date") return isRealDate(value) ? "" : "Enter a date that exists, with four digits in its year.";
-  if (kind.pattern) return new RegExp(kind.pattern).test(value) ? "" : "Enter a complete time.";
+  if (kind.format === "date") return messageForDate(value);
+  if (kind.pattern) return new RegExp(kind.pattern).test(value) ? "" : "Enter a complete time, such as 19:30 or 7.30 pm.";
   if (kind.name === "PageRange") return value?.first <= value?.last ? "" : "Enter a page, or a range such as 5-12.";
   const isRequiredText = kind.type === "string" && !("default" in kind) && !isCell(path);
   return value === null || (value === "" && isRequiredText) ? "This cannot be empty." : "";
@@ -35,9 +38,11 @@ function messageForNumber(value, least, path) {
   return motion?.outcome === "carried" ? "" : "Enter the position of a carried motion in this minute, from 0.";
 }
 
-// A browser reads a year that is typed as "19" as 0019.
-function isRealDate(text) {
-  return isDate(text) && text >= "1000" && new Date(text).toJSON()?.startsWith(text);
+function messageForDate(text) {
+  const exists = isDate(text) && new Date(text).toJSON()?.startsWith(text);
+  if (!exists) return "Enter a date that exists, with the day first and four digits in its year.";
+  const year = Number(text.slice(0, 4));
+  return FIRST_YEAR <= year && year <= LAST_YEAR ? "" : `Enter a year from ${FIRST_YEAR} to ${LAST_YEAR}.`;
 }
 
 function isCell(path) {

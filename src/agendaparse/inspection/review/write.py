@@ -22,11 +22,13 @@ from agendaparse.display.pack_views import coloured_blocks, describe_model, desc
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.document.reprint import as_printed
 from agendaparse.errors import UsageError
+from agendaparse.grammar.names.words import OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
 from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
 from agendaparse.inspection.review.pages import page_blocks, page_images
 from agendaparse.inspection.review.parts import ReviewData, combine_files
 from agendaparse.inspection.review.result import ReviewPage
-from agendaparse.models import AgendaPack
+from agendaparse.matching.substantive import source_of_wording
+from agendaparse.models import AgendaPack, Motion
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.profile import using_profile
@@ -40,10 +42,13 @@ from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.paths import expand_home
 
 SCRIPTS = (
-    "facts.js", "pages.js", "text.js", "changes.js", "validate.js", "editors.js", "saving.js", "status.js",
-    "corrections.js", "quote.js", "find.js", "keys.js", "review.js",
+    "facts.js", "pages.js", "text.js", "changes.js", "consequences.js", "clauses.js", "votes.js", "validate.js",
+    "typed.js", "editors.js", "saving.js", "status.js", "notes.js", "citing.js", "corrections.js", "quote.js",
+    "find.js", "keys.js", "review.js",
 )  # fmt: skip
 
+_KINDS_OF_COUNCILLOR = (f"{kind} {title}" for kind in OFFICE_KINDS for title in ("councillor", "cllr"))
+_OFFICES = sorted({office.rstrip(".") for office in (*OFFICES, *SHORT_MEMBER_TITLES, *_KINDS_OF_COUNCILLOR)})
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
 
@@ -147,6 +152,18 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
     return {"changes": changes, "settled": resolved, "follows": follows}
 
 
+def _repeated_wordings(pack: AgendaPack) -> Iterator[tuple[str, tuple[str, int]]]:
+    """The path of each substantive motion that has the words of another record, and that record's list and index."""
+    for paper, minutes in enumerate(pack.minutes):
+        for number, item in enumerate(minutes.items):
+            for index, motion in enumerate(item.motions):
+                source = source_of_wording(item, index)
+                if source is not None and source.text == motion.text:
+                    name = "motions" if isinstance(source, Motion) else "resolutions"
+                    path = f"minutes[{paper}].items[{number}].motions[{index}]"
+                    yield path, (name, getattr(item, name).index(source))
+
+
 def _without_text(pack: AgendaPack) -> AgendaPack:
     """The pages show the text of a pack, so its sections keep only their coloured tables."""
     tables = zip(pack.sections, coloured_blocks(pack), strict=True)
@@ -176,6 +193,9 @@ def _render_html(
         "lines": lines,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
         "fills": CELL_FILLS,
+        "offices": _OFFICES,
+        "letters": POST_NOMINALS,
+        "wordings": dict(_repeated_wordings(pack)),
         "schema": _cached_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
         **_saved_changes(pack, corrections),

@@ -1,0 +1,63 @@
+// Keeps a decision or recommendation and its clauses in one wording, by the rules of `matching/derived/clauses.py`.
+
+// Gives the clauses the words of a corrected text, or else the text the words of its corrected clauses.
+function followWording(path) {
+  const earlier = originalValue(path);
+  if (!earlier?.clauses.length) return;
+  const text = shownValue([...path, "text"]);
+  if (text === earlier.text) follow([...path, "text"], textForClauses(path, earlier), "Follows its clauses.");
+  else followText(path, earlier, text);
+}
+
+function textForClauses(path, earlier) {
+  return spansOf(earlier).reduceRight((text, { start, end }, at) => {
+    const own = [...path, "clauses", at];
+    const before = earlier.clauses[at].text;
+    const words = actionAt(own) === "strike" ? before : valueAt(own).text;
+    const wasCutShort = words.includes(before) && earlier.text.includes(words);
+    return wasCutShort ? text : text.slice(0, start) + words + text.slice(end);
+  }, earlier.text);
+}
+
+function followText(path, earlier, text) {
+  const clauses = keptPaths([...path, "clauses"]);
+  const texts = cutAtLabels(earlier, text);
+  if (texts.length) {
+    const untouched = clauses.filter((own) => originalValue(own) && !actionAt([...own, "text"]));
+    for (const own of untouched) follow([...own, "text"], texts[own.at(-1)], "Follows the whole text.");
+  } else if (!clauses.some(isWritten) && !clauses.every((own) => text.includes(valueAt(own).text))) {
+    for (const own of clauses) drop(own, "Goes, because the text no longer has these clauses.");
+  }
+}
+
+// Where each clause is in the text. There are none if any is not in it.
+function spansOf({ text, clauses }) {
+  const spans = [];
+  for (const clause of clauses) {
+    const start = text.indexOf(clause.text, spans.at(-1)?.end ?? 0);
+    if (start < 0) return [];
+    spans.push({ start, end: start + clause.text.length });
+  }
+  return spans;
+}
+
+// The words of each clause in a new text. There are none unless it has the same labels and closing words.
+function cutAtLabels(earlier, text) {
+  const spans = spansOf(earlier);
+  if (!spans.length) return [];
+  const closing = earlier.text.slice(spans.at(-1).end);
+  const first = earlier.text.slice(0, Math.max(spans[0].start - 1, 0)).lastIndexOf(" ") + 1;
+  const labels = spans.map((span, at) => findAgain(earlier.text, at ? spans[at - 1].end : first, span.start, text));
+  if (!text.endsWith(closing) || labels.includes(null)) return [];
+  const texts = labels.map(({ end }, at) => text.slice(end, labels[at + 1]?.start ?? text.length - closing.length).trim());
+  return texts.every(Boolean) ? texts : [];
+}
+
+// Where a new text has what stood before a clause of the old one, such as " and (b) ", if it has it as often.
+function findAgain(old, start, end, text) {
+  if (end === 0) return { start, end };
+  const label = old.slice(start, end);
+  if (!label.trim() || old.split(label).length !== text.split(label).length) return null;
+  const found = text.split(label).slice(0, old.slice(0, start).split(label).length).join(label).length;
+  return { start: found, end: found + label.length };
+}

@@ -1,0 +1,43 @@
+// Finds where a corrected vote contradicts itself. It can still be saved, because minutes do that too.
+
+const SIDES = { ayes: "for", noes: "against", abstentions: "abstaining" };
+const WARNINGS = new Map(); // formatted path → { path, note }
+
+function findWarnings() {
+  WARNINGS.clear();
+  const changed = new Set([...CHANGES.values()].map(({ path }) => formatPath(path.slice(0, 6))));
+  const motions = changedRecords("minutes", "items").flatMap((minute) => keptPaths([...minute, "motions"]));
+  for (const motion of motions.filter((path) => changed.has(formatPath(path)) || !originalValue(path))) {
+    const vote = [...motion, "vote"];
+    if (!valueAt(vote) || actionAt(vote) === "strike") continue;
+    const found = [...countWarnings(vote), ...voterWarnings(vote), ...outcomeWarnings(vote)];
+    for (const warning of found) WARNINGS.set(formatPath(warning.path), warning);
+  }
+}
+
+function countWarnings(vote) {
+  return Object.entries(SIDES).flatMap(([side, word]) => {
+    const path = [...vote, side, "count"];
+    const named = keptPaths([...vote, side, "people"]).length;
+    const differs = valueAt(path) !== null && named > 0 && named !== valueAt(path);
+    return differs ? [{ path, note: `${valueAt(path)} counted ${word}, but ${named} named.` }] : [];
+  });
+}
+
+function voterWarnings(vote) {
+  const voters = Object.keys(SIDES).flatMap((side) => keptPaths([...vote, side, "people"]));
+  return voters.flatMap((path) => {
+    const { name } = valueAt(path);
+    const isTwice = name && voters.some((other) => other.at(-3) !== path.at(-3) && valueAt(other).name === name);
+    return isTwice ? [{ path, note: `${name} is named on more than one side.` }] : [];
+  });
+}
+
+function outcomeWarnings(vote) {
+  const path = [...vote.slice(0, -1), "outcome"];
+  const votesOf = (side) => valueAt([...vote, side, "count"]) ?? (keptPaths([...vote, side, "people"]).length || null);
+  const [ayes, noes] = ["ayes", "noes"].map(votesOf);
+  if ([valueAt(path), ayes, noes].includes(null) || ayes === noes) return [];
+  const differs = valueAt(path) !== (ayes > noes ? "carried" : "lost");
+  return differs ? [{ path, note: `The outcome is ${spaced(valueAt(path))}, but ${ayes} voted for and ${noes} against.` }] : [];
+}

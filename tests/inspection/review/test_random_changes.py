@@ -1,0 +1,143 @@
+"""After any sequence of changes, `parse` gives the records that the page showed, and the page reopens as it was."""
+
+import random
+from pathlib import Path
+
+import pytest
+
+from tests.inspection.review.reviewing import html
+from tests.split import joining
+
+pytestmark = pytest.mark.extended
+
+STEPS = 20
+READ_RECORDS = Path(__file__).with_name("shown.js").read_text("utf8")
+KEPT_PATHS = """const isKept = (path) => !path.some((_, end) => actionAt(path.slice(0, end + 1)) === "strike");
+    return records().map(({ path }) => path).filter(isKept).map(formatPath);"""
+HEADINGS = """const all = [...document.querySelectorAll("#groups summary")];
+    return Object.fromEntries(all.map((one) => [one.parentElement.dataset.path, one.textContent]));"""
+LISTED = "return [...document.querySelectorAll('#changes li')].map((row) => row.textContent).sort()"
+
+PAPER = [
+    "# Orlemoor District Council", "# CABINET", "Minutes of the meeting held on 2 April 2035",
+    "Present: Councillors Ash (Chair), Elm, Oak and Yew",
+    "# 1. Pier", "Councillor Elm moved, seconded by Councillor Ash, that the pier be let.",
+    "The motion was carried on a recorded vote.", "For: Councillors Ash and Elm", "Against: Councillor Yew",
+    "# 2. Green", "It was agreed that a bench be bought.", "The Clerk will write to the school.",
+    "ACTION: Clerk to order the bench.",
+    "# 3. Fees", "RESOLVED that: (a) the fees rise; and (b) the dues be reviewed in May.",
+    "# 4. Lamps", "Councillor Oak moved, seconded by Councillor Yew, that the lamps be painted.",
+    "Councillor Elm moved an amendment, seconded by Councillor Ash, that the lamps be sold.",
+    "The amendment was lost.", "The substantive motion was carried.",
+]  # fmt: skip
+
+# Wordings that are like those of the paper, and so could be taken for them.
+TEXTS = [
+    "that a plaque be bought for the bench", "that a bench be bought.", "that the pier be let.",
+    "that the kiosk on the pier not be let.", "that the item be deferred.", "Clerk to write to the school.",
+    "that: (a) the fees fall; and (b) the dues be reviewed in June.", "that the lamps be painted blue.",
+]  # fmt: skip
+NAMES = ["Ash", "Cllr. Elm", "Councillor Di Fir OBE", "Yew"]
+# What may be typed in a record, by the name of its list. An added record gets the first field, and perhaps the second.
+ENTRIES = {
+    "minutes": {"date": ["10012035", "3 May 2035"]},
+    "attendance": {"person": NAMES, "status": ["present", "apologies"]},
+    "items": {"title": ["Pier", "Kiosk"], "number": ["2", "5"]},
+    "motions": {
+        "text": TEXTS,
+        "outcome": ["carried", "carried", "lost"],
+        "kind": ["original", "amendment", "substantive", "procedural"],
+        "proposer": NAMES,
+    },
+    "people": {"name": NAMES},
+    "resolutions": {"text": TEXTS, "kind": ["resolved", "recommended"], "basis": ["cue", "narrative", "motion"]},
+    "clauses": {"text": ["the fees fall;", "the dues be waived."], "label": ["a", "c"]},
+    "actions": {"text": TEXTS, "owner": ["Clerk", "Cllr Oak"]},
+}
+LISTS = {"minutes": ["attendance", "items"], "items": ["motions", "resolutions", "actions"], "resolutions": ["clauses"]}
+
+
+def list_of(path):
+    return path.rpartition("[")[0].rpartition(".")[2] if path.endswith("]") else None
+
+
+class RandomReviewer:
+    def __init__(self, user, seed):
+        self.user, self.random = user, random.Random(seed)
+
+    def choose(self, lists):
+        """A record of one of some lists. Each list is as likely, however long."""
+        paths = [path for path in self.user.browser.execute_script(KEPT_PATHS) if list_of(path) in lists]
+        name = self.random.choice(sorted(set(map(list_of, paths))))
+        return self.random.choice([path for path in paths if list_of(path) == name])
+
+    def enter(self, path, field):
+        self.user.paste(f"{path}.{field}", self.random.choice(ENTRIES[list_of(path)][field]))
+
+    def edit(self):
+        path = self.choose(ENTRIES)
+        self.enter(path, self.random.choice(list(ENTRIES[list_of(path)])))
+
+    def add(self):
+        parent = self.choose(LISTS)
+        name = self.random.choice(LISTS[list_of(parent)])
+        if self.random.random() < 0.5:
+            self.user.click_text(self.random.choice(["that the pier", "a bench", "The Clerk", "Present"]))
+        self.user.press(f"{parent}.{name}", "Add")
+        path = self.user.focused_path.rpartition(".")[0]
+        for field in list(ENTRIES[name])[: 2 if name == "clauses" else self.random.randint(1, 2)]:
+            self.enter(path, field)
+
+    def delete(self):
+        path = self.choose(ENTRIES.keys() - {"minutes"})
+        self.user.press(path, "Undo" if self.user.is_new(path) else "Delete")
+
+    def undo(self):
+        if self.user.find("#status").is_displayed():
+            self.user.find("#status").click()
+            self.random.choice(self.user.find_all("#changes .act")).click()
+            self.user.browser.execute_script("document.getElementById('changes').hidePopover()")
+
+    def work(self):
+        for step in self.random.choices([self.edit, self.add, self.delete, self.undo], [5, 4, 2, 1], k=STEPS):
+            step()
+        self.user.paste("minutes[0].venue", "The Quay")  # so that there is something to save
+
+
+def differences(shown, parsed):
+    """What the page showed and the result lacks, and the reverse. An added record may be anywhere in its list."""
+    if isinstance(shown, list) and isinstance(parsed, list):
+        missing, others = [], list(parsed)
+        for record in sorted(shown, key=lambda record: len(record["open"])):
+            same = next((other for other in others if not differences(record, other)), None)
+            others.remove(same) if same else missing.append(record)
+        if len(missing) == len(others) == 1:
+            return differences(missing[0], others[0])
+        return {"shown": missing, "parsed": others} if missing or others else {}
+    if isinstance(shown, dict) and isinstance(parsed, dict):
+        names = {*shown, *parsed} - {"open", *shown.get("open", ())}
+        return {name: found for name in names if (found := differences(shown.get(name), parsed.get(name)))}
+    return {} if shown == parsed else {"shown": shown, "parsed": parsed}
+
+
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("write", [joining.pdf, joining.word, html])
+def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):
+    run = user.browser.execute_script
+    paper = write(PAPER)
+    user.open(paper)
+    RandomReviewer(user, f"{write.__name__} {seed}").work()
+    file = user.save()
+    listed, headings = run(LISTED), run(HEADINGS)
+    user.find("#edit").click()  # which draws the facts afresh
+    shown = run(READ_RECORDS)
+    assert {
+        path: (headings[path], text) for path, text in run(HEADINGS).items() if headings.get(path, text) != text
+    } == {}
+    result = user.corrected(file)
+
+    user.open(paper, corrections=file, correcting=False)
+    assert run(LISTED) == listed
+    assert differences(shown, run(READ_RECORDS)) == {}
+    user.open(result, correcting=False)
+    assert differences(shown, run(READ_RECORDS)) == {}
