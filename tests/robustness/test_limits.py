@@ -135,7 +135,7 @@ def test_oversized_input(name, tmp_path):
 
 
 def test_the_docs_state_every_limit():
-    stated = dict(re.findall(r"`(MAX_\w+)` \| ([\d,]+(?: MB)?)", (ROOT / "docs/input-sizes.md").read_text("utf-8")))
+    stated = dict(re.findall(r"`(MAX_\w+)` \| ([\d,]*\d(?: MB)?)", (ROOT / "docs/input-sizes.md").read_text("utf-8")))
     values = {name: getattr(limits, name) for name in dir(limits) if name.startswith("MAX_")}
     assert stated == {
         name: f"{value // limits.MB} MB" if name.endswith("BYTES") else f"{value:,}" for name, value in values.items()

@@ -16,6 +16,7 @@ from agendaparse.inspection.review.pages import page_images
 from agendaparse.readers import read
 from agendaparse.readers.pdf import guard
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
+from agendaparse.readers.pdf.repairs import repaired
 from agendaparse.readers.source import from_bytes
 from tests.robustness import pdf_graphs as graphs
 
@@ -174,3 +175,16 @@ def test_the_review_page_shows_the_other_pages(second_page_over_the_limit):
     pages = read(second_page_over_the_limit, ocr=False).pages
     images = page_images(from_bytes("minutes.pdf", second_page_over_the_limit), None, pages)
     assert [number for number, _ in images] == [1]
+
+
+@pytest.mark.filterwarnings("error")
+def test_the_repaired_copy_gives_no_warning_about_a_field_outside_the_form():
+    file = graphs.File()
+    for _ in range(2):  # the form lists only the first
+        graphs.as_field(file, file.content, graphs.form_of(file, []))
+    labels = file.reserve()
+    file.close(labels, file.add(f"<< /Kids [{labels}] >>"))
+    file.catalogue["PageLabels"] = labels
+    with Pdf.open(BytesIO(data := file.save())) as structure:
+        shown, _ = repaired(from_bytes("minutes.pdf", data), structure, [])
+    assert shown.content() != data

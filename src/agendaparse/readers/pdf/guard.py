@@ -63,7 +63,7 @@ class Guard:
         self._estimator = Estimator()
         self._counter = StepCounter()
         self._document = document
-        self._pages = [] if structure is None else structure.pages
+        self._pages = () if structure is None else structure.pages
         self._form = None if structure is None else entry(structure.Root, "/AcroForm")
         with pdfium_lock():
             self._is_disputed = document is not None and len(document) != len(self._pages)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from io import BytesIO
 
 import pikepdf
@@ -12,6 +13,7 @@ from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.entries import as_list, entry
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.layers import HIDDEN_NAME, name_hidden_layers
+from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.trees import ObjectWalk
 from agendaparse.readers.source import Source, from_bytes
 from agendaparse.runtime.interruptions import suppress_failures
@@ -63,11 +65,13 @@ def _widgets(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
 
 
 def _copy(source: Source, structure: pikepdf.Pdf) -> Source:
-    structure.save(
-        copy := BytesIO(),
-        encryption=False,
-        compress_streams=False,
-        stream_decode_level=pikepdf.StreamDecodeLevel.none,
-        fix_metadata_version=False,
-    )
+    with pdfium_lock(), warnings.catch_warnings():  # the lock, because all threads share the filters
+        warnings.filterwarnings("ignore", ".*form widget")  # advice to whoever would publish the copy
+        structure.save(
+            copy := BytesIO(),
+            encryption=False,
+            compress_streams=False,
+            stream_decode_level=pikepdf.StreamDecodeLevel.none,
+            fix_metadata_version=False,
+        )
     return from_bytes(source.name, copy.getvalue())

@@ -13,7 +13,7 @@ import pikepdf
 from pikepdf import Object
 
 from agendaparse import limits
-from agendaparse.readers.pdf.entries import as_list, entry
+from agendaparse.readers.pdf.entries import as_list, entries, entry
 
 _MAX_RATIO = 1032  # the best that deflate can do
 _CHUNK_BYTES = 1 << 12  # expands to at most 4 MB
@@ -124,7 +124,6 @@ def _decode_with_qpdf(data: bytes, name: str, parameters: Object | None) -> byte
     """Undo one filter. The result is empty if that fails."""
     with pikepdf.new() as scratch, suppress(pikepdf.PdfError, pikepdf.DataDecodingError, RuntimeError, ValueError):
         stream = scratch.make_stream(data, Filter=pikepdf.Name(name))
-        if isinstance(parameters, pikepdf.Dictionary):
-            stream.DecodeParms = {key: value for key, value in parameters.items() if isinstance(value, int)}
+        stream.DecodeParms = {key: value for key, value in entries(parameters).items() if isinstance(value, int)}
         return bytes(stream.read_bytes(pikepdf.StreamDecodeLevel.specialized))
     return b""
