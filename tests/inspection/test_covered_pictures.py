@@ -10,7 +10,7 @@ from PIL import Image
 from agendaparse.document import Box
 from agendaparse.inspection.evidence.boxes import draw_boxes
 from agendaparse.inspection.picture import draw_page
-from agendaparse.inspection.review.pages import page_images
+from agendaparse.inspection.review.page_images import page_images
 from agendaparse.readers import read
 from agendaparse.readers.source import open_source
 from tests.readers.pdf.build import pdf_of, text, with_annotations

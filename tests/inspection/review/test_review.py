@@ -17,7 +17,8 @@ import agendaparse
 from agendaparse.api import parse_layout
 from agendaparse.corrections import with_corrections
 from agendaparse.document import Page
-from agendaparse.inspection.review.pages import page_blocks, page_images
+from agendaparse.inspection.review.page_images import page_images
+from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read

@@ -12,7 +12,7 @@ from pypdfium2 import PdfDocument
 import agendaparse
 from agendaparse import limits
 from agendaparse.errors import TooLargeError
-from agendaparse.inspection.review.pages import page_images
+from agendaparse.inspection.review.page_images import page_images
 from agendaparse.readers import read
 from agendaparse.readers.pdf import guard
 from agendaparse.readers.pdf.covered_pages import opened_with_covers

@@ -1,17 +1,11 @@
-"""The data for the left pane of the review page: an image of each page, and its blocks of text."""
+"""The blocks of text in the left pane of the review page."""
 
 from __future__ import annotations
 
-from base64 import b64encode
-from collections import deque
-from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import Future
-from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator, Sequence
+from typing import Any
 
-import pypdfium2
-
-from agendaparse.document import Block, Box, DocumentLayout, Item, Page, SourceLine, Table
+from agendaparse.document import Block, Box, DocumentLayout, Item, SourceLine, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.document.typed_labels import as_typed, labels_on
@@ -21,22 +15,9 @@ from agendaparse.inspection.blocks.tracing import has_boxes
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.coverage import RecordIndex
 from agendaparse.readers import FORMS
-from agendaparse.readers.pdf.covered_pages import opened_with_covers
-from agendaparse.readers.pdf.guard import REFUSALS
-from agendaparse.readers.pdf.rendering import render_page
-from agendaparse.readers.source import Source
-from agendaparse.runtime.workers import WorkerPool
 
-if TYPE_CHECKING:
-    from PIL.Image import Image
-
-PIXELS_PER_POINT = 1.5  # small print stays legible, at about 50 kB a page
-MAX_PIXELS = 2000  # of the longer side, for posters
-PALETTE_SIZE = 32  # enough for text, rules and RAG colours; photographs become JPEG
-ENCODERS = 2  # threads that compress images while the next page is rendered, which takes half as long
 MAX_LABEL_WORDS = 3
 MAX_LEAD_IN_WORDS = 10  # of a line that ends in a colon
-MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
 
 
 def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
@@ -147,54 +128,3 @@ def _page(number: int | None, label: str | None, width: float, height: float) ->
 
 def _edges(box: Box | None) -> list[float] | None:
     return None if box is None else [round(edge, 1) for edge in box]
-
-
-def page_images(
-    source: Source, password: str | None, pages: list[Page], progress: Callable[[int, int], None] | None = None
-) -> Iterator[tuple[int, str]]:
-    """Render pages of a PDF in the orientation in which they were read.
-
-    Args:
-        source: The PDF.
-        password: The password of an encrypted document.
-        pages: The pages to render.
-        progress: Called after each page with the number done and the total.
-
-    Yields:
-        The number of each page that can be rendered, and its image as a data URL.
-    """
-    pages = [page for page in pages if page.problem not in REFUSALS]
-    numbers = [page.number for page in pages]
-    with opened_with_covers(source, password, numbers) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
-        started: deque[tuple[int, Future[str]]] = deque()
-        for done, page in enumerate(pages, 1):
-            scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
-            try:
-                rendered = render_page(document, page.number, scale)
-            except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
-                continue
-            started.append((page.number, pool.submit(_data_url, rendered.rotate(-page.ocr_rotation, expand=True))))
-            if len(started) > ENCODERS:
-                number, encoded = started.popleft()
-                yield number, encoded.result()
-            if progress is not None:
-                progress(done, len(pages))
-        yield from ((number, encoded.result()) for number, encoded in started)
-
-
-def _data_url(page: Image) -> str:
-    from PIL import Image
-
-    for kind, rendered, options in (
-        (
-            "png",
-            page.quantize(PALETTE_SIZE, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE),
-            {"compress_level": 4},
-        ),
-        ("jpeg", page, {"quality": 55}),
-    ):
-        file = BytesIO()
-        rendered.save(file, kind, **options)
-        if file.tell() < MAX_PNG_BYTES:
-            break
-    return f"data:image/{kind};base64,{b64encode(file.getvalue()).decode()}"

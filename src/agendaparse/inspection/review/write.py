@@ -24,7 +24,8 @@ from agendaparse.document.reprint import as_printed
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.words import OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
 from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
-from agendaparse.inspection.review.pages import page_blocks, page_images
+from agendaparse.inspection.review.page_images import page_images
+from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.inspection.review.parts import ReviewData, combine_files
 from agendaparse.inspection.review.result import ReviewPage
 from agendaparse.matching.substantive import source_of_wording

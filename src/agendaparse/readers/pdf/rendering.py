@@ -39,7 +39,9 @@ def render_region(page: pypdfium2.PdfPage, scale: float, region: Box | None, mod
     with pdfium_lock():
         width, height = page.get_size()
         x0, top, x1, bottom = region or (0, 0, width, height)
-        with closing(page.render(scale=scale, crop=(x0, height - bottom, width - x1, top))) as bitmap:
+        crop = (x0, height - bottom, width - x1, top)
+        # Pillow can use four bytes in the order RGBX as they are, so the only copy is the conversion.
+        with closing(page.render(scale=scale, crop=crop, rev_byteorder=True, prefer_bgrx=True)) as bitmap:
             picture: Image = bitmap.to_pil().convert(mode)  # a copy, which outlives the bitmap
     return picture
 

@@ -1,0 +1,81 @@
+"""The image of each page in the left pane of the review page."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections import deque
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future
+from io import BytesIO
+from typing import TYPE_CHECKING
+
+import pypdfium2
+
+from agendaparse.document import Page
+from agendaparse.readers.pdf.covered_pages import opened_with_covers
+from agendaparse.readers.pdf.guard import REFUSALS
+from agendaparse.readers.pdf.rendering import render_page
+from agendaparse.readers.source import Source
+from agendaparse.runtime.workers import WorkerPool
+
+if TYPE_CHECKING:
+    from PIL.Image import Image
+
+PIXELS_PER_POINT = 1.5  # small print stays legible, at about 50 kB a page
+MAX_PIXELS = 2000  # of the longer side, for posters
+PALETTE_SIZE = 32  # enough for text, rules and RAG colours; photographs become JPEG
+ENCODERS = 2  # threads that compress images while the next page is rendered, which takes half as long
+MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
+SAMPLED_COLUMNS = 4  # the palette is chosen from one column of pixels in so many
+
+
+def page_images(
+    source: Source, password: str | None, pages: list[Page], progress: Callable[[int, int], None] | None = None
+) -> Iterator[tuple[int, str]]:
+    """Render pages of a PDF in the orientation in which they were read.
+
+    Args:
+        source: The PDF.
+        password: The password of an encrypted document.
+        pages: The pages to render.
+        progress: Called after each page with the number done and the total.
+
+    Yields:
+        The number of each page that can be rendered, and its image as a data URL.
+    """
+    pages = [page for page in pages if page.problem not in REFUSALS]
+    numbers = [page.number for page in pages]
+    with opened_with_covers(source, password, numbers) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
+        started: deque[tuple[int, Future[str]]] = deque()
+        for done, page in enumerate(pages, 1):
+            scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
+            try:
+                rendered = render_page(document, page.number, scale)
+            except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
+                continue
+            if page.ocr_rotation:
+                rendered = rendered.rotate(-page.ocr_rotation, expand=True)
+            started.append((page.number, pool.submit(_data_url, rendered)))
+            if len(started) > ENCODERS:
+                number, encoded = started.popleft()
+                yield number, encoded.result()
+            if progress is not None:
+                progress(done, len(pages))
+        yield from ((number, encoded.result()) for number, encoded in started)
+
+
+def _data_url(page: Image) -> str:
+    kind, file = "png", BytesIO()
+    _with_palette(page).save(file, kind, compress_level=4)
+    if file.tell() >= MAX_PNG_BYTES:
+        kind, file = "jpeg", BytesIO()
+        page.save(file, kind, quality=55)
+    return f"data:image/{kind};base64,{b64encode(file.getvalue()).decode()}"
+
+
+def _with_palette(page: Image) -> Image:
+    """Reduce the colours. Choosing them is the slow part, so it uses a sample, with every row for a thin underline."""
+    from PIL.Image import Dither, Quantize, Resampling
+
+    sample = page.resize((max(page.width // SAMPLED_COLUMNS, 1), page.height), Resampling.NEAREST)
+    return page.quantize(palette=sample.quantize(PALETTE_SIZE, Quantize.FASTOCTREE), dither=Dither.NONE)
