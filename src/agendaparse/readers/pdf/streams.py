@@ -124,6 +124,7 @@ def _decode_with_qpdf(data: bytes, name: str, parameters: Object | None) -> byte
     """Undo one filter. The result is empty if that fails."""
     with pikepdf.new() as scratch, suppress(pikepdf.PdfError, pikepdf.DataDecodingError, RuntimeError, ValueError):
         stream = scratch.make_stream(data, Filter=pikepdf.Name(name))
-        stream.DecodeParms = {key: value for key, value in entries(parameters).items() if isinstance(value, int)}
+        if numbers := {key: value for key, value in entries(parameters).items() if isinstance(value, int)}:
+            stream.DecodeParms = numbers
         return bytes(stream.read_bytes(pikepdf.StreamDecodeLevel.specialized))
     return b""
