@@ -15,6 +15,7 @@ from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.meetings.nouns import COMMITTEE, MEETING_NOUN
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.text import POSTCODE
+from agendaparse.grammar.vocabulary import cached
 
 MAX_HEADING_CHARS = 400
 
@@ -115,6 +116,7 @@ def split_council_and_title(text: str) -> list[str]:
     return [first_word, name, rest] if first_word.lower() == "draft" else [council, rest]
 
 
+@cached(maxsize=256)  # it is asked again whenever a pack is copied, loaded or linked
 def council_in_letterhead(text: str) -> str | None:
     """The council that a line is the name of, alone, before its address or beside a dash: "Ambry Council - Notice"."""
     for part in map(_without_address, _PARTS.split(text.strip(" .,:"))):
