@@ -38,11 +38,13 @@ PUBLISHED = [
     f'<div style="opacity:0;transform:translateY(2em)">{WORDS}</div>',
     f'<div style="opacity:0" data-step="1">{WORDS}</div>',
     f'<div style="visibility:hidden;animation-name:none">{WORDS}</div>',
+    f"<button>Rents</button><div {NONE}>{WORDS}</div>",
     f"<details><summary>Rents</summary>{WORDS}</details>",
 ]
 HIDDEN = [
     f"<div {NONE}>{WORDS}</div>",
     f"<div hidden>{WORDS}</div>",
+    f'<div id="Panel1" class="panel" {NONE}>{WORDS}</div>',
     f'<div style="opacity:0">{WORDS}</div>',
     f'<div style="visibility:hidden">{WORDS}</div>',
     f'<div style="display:none;opacity:0" data-step="1">{WORDS}</div>',
@@ -74,10 +76,13 @@ def test_a_closed_block(markup):
         ("<h2><button>Moorings</button></h2>", True),
         ('<button class="accordion">Moorings</button>', True),
         ('<input type="checkbox"><label class="tab-label">Moorings</label>', True),
+        ('<button aria-expanded="false">Moorings</button>', True),
+        ('<div><button data-toggle="collapse">Moorings</button></div>', True),
+        ('<button aria-expanded="false">Moorings</button><div class="menu"></div>', False),
         ("<button>Moorings</button>", False),
         ('<button class="toggle">Moorings</button><hr>', False),
     ],
 )
 def test_the_title_of_a_panel_is_read_and_another_button_is_not(control, is_read):
-    texts = [block.text for block in read(page(f'{control}<div class="panel">{WORDS}</div>')).items]
+    texts = [block.text for block in read(page(f'{control}<div class="collapse">{WORDS}</div>')).items]
     assert ("Moorings" in texts) == is_read

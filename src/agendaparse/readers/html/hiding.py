@@ -16,6 +16,7 @@ MIN_OFF_SCREEN = {"em": 100, "rem": 100, "px": 1000, "pt": 1000, "%": 1000}  # t
 
 # What an accordion, a tab or an animation changes.
 _SWITCHES = frozenset({"display", "visibility", "opacity", "height", "max-height", "transform"})
+_OUT_OF_SIGHT = frozenset({"opacity", "overflow", "position", "text-indent", "clip-path", "transform"})
 _MOTIONS = ("transition", "transition-property", "transition-duration", "animation", "animation-name")
 
 
@@ -41,8 +42,9 @@ def is_unseen(element: HtmlElement, declared: Declarations) -> bool:
     """Whether an element is not drawn, or is drawn where it cannot be seen and does not move."""
     if declared.get("display") == "none" or element.get("hidden") is not None:
         return True
-    is_out_of_sight = _is_clear(declared) or _is_collapsed(declared) or _is_off_screen(declared) or _is_cut(declared)
-    return is_out_of_sight and not _moves(declared)
+    if _OUT_OF_SIGHT.isdisjoint(declared) or _moves(declared):
+        return False
+    return _is_clear(declared) or _is_collapsed(declared) or _is_off_screen(declared) or _is_cut(declared)
 
 
 def _is_block(element: HtmlElement) -> bool:

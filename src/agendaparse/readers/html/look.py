@@ -47,6 +47,8 @@ class Look(NamedTuple):
 def look_within(element: HtmlElement, declared: Declarations, around: Look, *, has_external_rules: bool) -> Look:
     """The look of the text in an element, from its declarations and the look of the text around it."""
     may_be_restyled = has_external_rules and element.tag in ALL_BLOCK_TAGS
+    if not (declared or may_be_restyled or element.tag == "a"):  # as most elements are
+        return around
     colour = _colour(element, declared, around, may_be_restyled)
     return Look(
         colour=Paint.UNKNOWN if _has_effect(declared) else colour,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.elements import HEADING_LEVELS
+from agendaparse.readers.html.elements import HEADING_LEVELS, is_site_furniture
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -15,9 +15,10 @@ _CONTROLS = (
     " | //a/@href[starts-with(., '#') or starts-with(., 'javascript:')]"
 )
 _NAME = regex.compile(r"[\w-]++")
-_WIDGET = regex.compile(r"accordion|collaps|toggle|(?<![a-z])(?:tabs?|tabcontent|panel|slide)(?![a-z])", regex.I)
+_WIDGET = regex.compile(r"accordion|collaps|toggle|(?<![a-z])(?:tabs?|tabcontent|slide)(?![a-z])", regex.I)
 _CONTAINERS = ("div", "section", "article", "dd")
-_TITLES = (*HEADING_LEVELS, "button", "label", "a", "dt")
+_TITLES = (*HEADING_LEVELS, "label", "a", "dt")
+_TOGGLING = ("aria-expanded", "aria-controls", "data-toggle", "data-bs-toggle")
 
 
 def open_panels(root: HtmlElement) -> set[HtmlElement]:
@@ -30,20 +31,30 @@ def open_panels(root: HtmlElement) -> set[HtmlElement]:
     for control in list(root.iter("button", "label")):
         if control.getparent().tag in HEADING_LEVELS:  # <h2><button>4. Grants</button></h2>
             control.tag = "span"
-        elif control.getnext() in panels and _is_widget(control):  # <button class="accordion">4. Grants</button>
+        elif _is_title(control, panels):
             control.tag = "div"
     return panels
 
 
 def _is_marked_as_panel(element: HtmlElement) -> bool:
-    """Whether an element is a panel by its role or class, or follows a title in an accordion."""
+    """Whether an element is a panel by its role or class, or follows a button or a title in an accordion."""
     if element.get("role") == "tabpanel" or element.get("hidden") == "until-found":
         return True
     if element.tag not in _CONTAINERS:
         return False
+    if _is_widget(element):
+        return True
     title = element.getprevious()
-    has_title = title is not None and title.tag in _TITLES
-    return _is_widget(element) or (has_title and (_is_widget(title) or _is_widget(element.getparent())))
+    if title is None:
+        return False
+    return title.tag == "button" or (title.tag in _TITLES and (_is_widget(title) or _is_widget(element.getparent())))
+
+
+def _is_title(control: HtmlElement, panels: set[HtmlElement]) -> bool:
+    """Whether a control opens the panel below it, as `<button class="accordion">4. Grants</button>` does."""
+    below = control.getparent().getnext() if control.getnext() is None else control.getnext()
+    is_toggle = _is_widget(control) or any(name in control.attrib for name in _TOGGLING)
+    return is_toggle and below in panels and not is_site_furniture(below)
 
 
 def _is_widget(element: HtmlElement) -> bool:
