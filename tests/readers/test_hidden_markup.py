@@ -55,6 +55,7 @@ OUTLINE = '<e:textOutline xmlns:e="urn:effects">{}</e:textOutline>'
         (sentence(colour("808080") + shading("808080")), False),
         (sentence(colour("FFFF00") + '<w:highlight w:val="yellow"/>'), False),
         (sentence(colour("D9D9D9"), shading("D9D9D9")), False),
+        (sentence(colour("808080") + shading("808080") + '<w:highlight w:val="none"/>'), False),
         (cell(sentence(WHITE)), False),
         (cell(sentence(colour("D9E2F3")), shading("D9E2F3")), False),
         (shape("line") + sentence(WHITE), False),
@@ -147,6 +148,16 @@ EXTERNAL = '</style><link rel="stylesheet" href="site.css"><style>'
         ("", "font-size:5%", True),
         ("", "font-size:-1px", True),
         ("", "left:-9999px;clip-path:inset(50% 0 0 0)", True),
+        ("", "display:/* for now */none", False),
+        ("", "font:700 0/0 serif", False),
+        ("", "font:[bold] 12px serif", True),
+        ("", "color:currentcolor;background:black", False),
+        ("", "font:calc(1em + 2px)/0 serif", True),
+        ("", "display:inline-block;transform:translate(0)", True),
+        ("", "position:absolute;clip:rect(0, auto, auto, 0)", True),
+        ("", "display:block;height:2em;overflow:hidden", True),
+        (":root { --ink: #000 } td { --ink: #fff }", "color:var(--ink)", True),
+        (f":root {{ --ink: rgb(255, 255, {'0' * 100}255) }}", "color:var(--ink)", True),
         ("", "font-size:1px", False),
         ("", "background:currentColor", False),
         ("", "position:absolute;left:-9999px", False),
@@ -222,6 +233,15 @@ def test_web_page(rules, style, is_seen):
         ('<div style="font-size:0"><font size=3>Quigley</font></div>', True),
         ('<link rel=stylesheet href=a.css><div style="font-size:0"><div class=column>Quigley</div></div>', True),
         ("<style>#arrears { display: none }</style><a aria-controls=arrears>More</a><p id=arrears>Quigley</p>", True),
+        ('<p><font color="fff">Quigley</font></p>', True),  # nearly black in a browser
+        ("<table><tr><td bgcolor=silver><font color=silver>Quigley</font><td>Mill Lane</table>", False),
+        ('<table><tr bgcolor=navy><td>Plot<td>7<tr><td style="color:white">Quigley<td>Mill Lane</table>', False),
+        ("<p>Quigley<!-- a comment --> of Mill Lane</p>", True),
+        ("<p>Quigley</p><button><b hidden>Close</b></button>", True),
+        ("<p>Quigley</p><nav><b hidden>Skip to the content</b></nav>", True),
+        ('<link rel=stylesheet href=a.css><p><b style="background:black">Quigley</b></p>', False),
+        ('<link rel=stylesheet href=a.css><p style="background:#fff;color:#fff"><b class=a>Quigley</b></p>', False),
+        ('<link rel=stylesheet href=a.css><div style="background:#fff;color:#fff"><p>Quigley</p></div>', False),
         ('<p><font color="ffffff">Quigley</font></p>', False),
         ("<table><tr><td bgcolor=000000>Quigley</td><td>Mill Lane</td></tr></table>", False),
         ('<p style="color:white"><mark style="background:black">Quigley</mark></p>', False),
@@ -250,17 +270,39 @@ def test_a_link_on_a_web_page_goes_with_any_of_its_words(style, links):
     assert block.links == links
 
 
-def test_a_link_outlives_a_hint_for_screen_readers():
-    link = '<a href="https://example.org/rents.pdf">Rents<span hidden> (opens a PDF)</span></a>'
+@pytest.mark.parametrize("hint", ["<span hidden> (opens a PDF)</span>", '<span style="font-size:0"> </span>'])
+def test_a_link_outlives_a_hint_for_screen_readers_or_a_hidden_space(hint):
+    link = f'<a href="https://example.org/rents.pdf">Rents{hint}</a>'
     (block,) = read(f"<html><body><p>{link}</p></body></html>".encode()).items
     assert (block.text, block.links) == ("Rents", ("https://example.org/rents.pdf",))
 
 
-def test_a_link_in_word_goes_with_any_of_its_words():
-    words = text_run("Mr ") + text_run("Quigley", '<w:highlight w:val="black"/>')
+@pytest.mark.parametrize(("covered", "has_link"), [("Quigley", False), (" ", True)])
+def test_a_link_in_word_goes_with_any_of_its_words(covered, has_link):
+    words = text_run("Mr ") + text_run(covered, '<w:highlight w:val="black"/>')
     link = (
         '<w:r><w:fldChar w:fldCharType="begin"/><w:instrText>HYPERLINK "https://example.org/quigley"</w:instrText>'
         '<w:fldChar w:fldCharType="separate"/></w:r>{}<w:r><w:fldChar w:fldCharType="end"/></w:r>'
     )
-    covered, plain = (read(docx(p(link.format(runs)))).pages[0].runs for runs in (words, text_run("Mr Quigley")))
-    assert [any(run.link for run in runs) for runs in (covered, plain)] == [False, True]
+    assert any(run.link for run in read(docx(p(link.format(words)))).pages[0].runs) == has_link
+
+
+@pytest.mark.parametrize(
+    ("text", "fill", "is_kept"),
+    [
+        ("Green", "green", True),
+        ("12", "green", True),
+        ("Quigley", "green", False),
+        ("12", "gray", False),
+        ("12", "#101030", False),
+    ],
+)
+def test_a_status_in_the_colour_of_its_fill_is_kept(text, fill, is_kept):
+    page = f'<html><body><p>Rated <b style="color:{fill};background:{fill}">{text}</b></p></body></html>'
+    (block,) = read(page.encode()).items
+    assert block.text == (f"Rated {text}" if is_kept else "Rated")
+
+
+def test_the_note_counts_the_hidden_words():
+    (note,) = read(b"<html><body><p>Tenant <b hidden>Ann Quigley</b></p></body></html>").notes
+    assert note.message == "The file has 2 invisible or covered words, left out."

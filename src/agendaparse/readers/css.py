@@ -66,7 +66,7 @@ def declarations_in(block: str | list[Node]) -> Declarations:
 def parts_of(value: str) -> tuple[Node, ...]:
     """The words, numbers, functions and separators of a value."""
     with suppress(*UNREADABLE):
-        return tuple(part for part in tinycss2.parse_component_value_list(value, True) if part.type != "whitespace")
+        return tuple(tinycss2.parse_component_value_list(value, skip_comments=True))
     return ()
 
 

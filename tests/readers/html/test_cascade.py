@@ -18,6 +18,8 @@ HIDING = [
     "span { &.private { display: none } }",
     "span { p & { display: none } }",
     "p { > span { body & { display: none } } }",
+    "body, p { > & span { display: none } }",
+    f"{'p, ' * 19}p {{ span {{ display: none }} }}",
     "body { p { span { font-size: 0 } } }",
     "span { @media screen { display: none } }",
     "span { display: inline; @media screen { display: none } }",
@@ -99,6 +101,13 @@ def test_rules_that_do_not_hide(rules):
 @pytest.mark.parametrize("importance", ["", "!important"])
 def test_the_style_of_an_element_beats_a_layer(importance):
     assert is_read(page(f"@layer a {{ span {{ display: none {importance} }} }}", f"display: inline {importance}"))
+
+
+def test_a_selector_of_a_class_that_the_page_lacks_is_not_compiled(monkeypatch):
+    compiled = Mock(wraps=selectors.compile_selector_list)
+    monkeypatch.setattr(selectors, "compile_selector_list", compiled)
+    assert not is_read(page(".absent b { color: red } .private { display: none }"))
+    assert compiled.call_count == 1
 
 
 def test_a_long_list_is_not_compiled_for_each_nested_block(monkeypatch):

@@ -47,6 +47,8 @@ CASES = [
     (lines("font-size:0", PICTURE), False),
     (lines(""), True),
     (lines("color:white", NAVY), True),
+    (lines("").replace("<body>", '<body style="visibility:hidden">'), True),  # until a script has loaded
+    (prose("").replace("<body>", '<body style="visibility:hidden">'), True),
     (POPPLER, True),
     (lines("font-size:1px;transform:matrix(16,0,0,16,0,0)"), True),
     (prose("color:white"), False),

@@ -55,6 +55,7 @@ HIDDEN = [
     f'<a href="https://example.org/rents">Rents</a><div id="rents" {NONE}>{WORDS}</div>',
     closed("display: none", '<div role="tabpanel"><p>The tenant is <b class="part">Quigley</b>.</p></div>'),
     closed("position: absolute; clip: rect(0 0 0 0)"),
+    closed("display: none; color: white"),
     closed("color: white"),
 ]
 

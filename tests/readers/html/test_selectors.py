@@ -60,6 +60,11 @@ def test_a_long_table_with_stripes_is_not_refused():
     assert (tenant.text, len(payments.rows)) == ("Tenant", 2000)
 
 
+def test_variables_take_no_steps(monkeypatch):
+    monkeypatch.setattr(limits, "MAX_STYLE_STEPS", 10_000)
+    assert texts(f"* {{ {'--gap: 0;' * 100} }}", FLAT) == {"Tenant", "The pier was let."}
+
+
 def test_a_larger_page_may_take_more_steps(monkeypatch):
     monkeypatch.setattr(limits, "MAX_STYLE_STEPS", 100)
     monkeypatch.setattr(limits, "MAX_SELECTOR_STEPS", 100)

@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from agendaparse.readers.css import parse_declarations, read_colour
+from agendaparse.readers.css import parse_declarations, read_colour, words_of
 from agendaparse.readers.html.styles import StyleSheet
 
 
@@ -16,6 +16,7 @@ from agendaparse.readers.html.styles import StyleSheet
         ("rgb(300, 0, 0)", 0xFF0000),
         ("hsl(120, 100%, 25%)", 0x008000),
         ("url(red.png) seagreen", 0x2E8B57),
+        ("url('red.png') seagreen", 0x2E8B57),
         ("linear-gradient(#f00, #a00)", 0xFF0000),
         ("rgba(0, 0, 0, 0)", None),
         ("currentcolor", None),
@@ -25,6 +26,10 @@ from agendaparse.readers.html.styles import StyleSheet
 )
 def test_colours(value, colour):
     assert read_colour(value) == colour
+
+
+def test_the_keywords_of_a_value():
+    assert words_of("1px SOLID #000") == ["solid"]
 
 
 def test_an_important_declaration_wins():

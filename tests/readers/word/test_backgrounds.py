@@ -66,7 +66,19 @@ def on_page(background: str, colour: str, settings: str = "<w:displayBackgroundS
     return packed({part: xml.replace("<w:body>", f"{background}<w:body>") for part, xml in parts.items()})
 
 
-OLD_SHAPE = old_shape(PLACE, style="z-index:0").removeprefix("<w:r>").removesuffix("</w:r>")
+def without_part(data: bytes, kind: str) -> bytes:
+    with zipfile.ZipFile(io.BytesIO(data)) as archive:
+        return packed({part: archive.read(part).decode() for part in archive.namelist() if kind not in part})
+
+
+def old_group(style: str) -> str:
+    """A group of a line, and a navy box with the white name."""
+    text = f"<v:textbox><w:txbxContent>{name()}</w:txbxContent></v:textbox>"
+    members = f'<v:line style="position:absolute"/><v:rect fillcolor="navy" style="{style}">{text}</v:rect>'
+    return p(old_shape(PLACE, content=members, kind="group"))
+
+
+OLD_SHAPE = old_shape(PLACE, 'fillcolor="black"', style="z-index:0").removeprefix("<w:r>").removesuffix("</w:r>")
 OLD_COPY = f'<mc:AlternateContent><mc:Choice Requires=""/><mc:Fallback>{OLD_SHAPE}</mc:Fallback></mc:AlternateContent>'
 COLUMN_BANDS = '<w:tblStyleColBandSize w:val="1"/>'
 HEADED, PLAIN, ALL = 'w:val="0420"', 'w:val="0600"', 'w:val="01E0"'
@@ -90,6 +102,9 @@ HIDDEN = {
     ),
     "old box that is not drawn": file_of(old_box('fillcolor="navy"').replace("z-index", "visibility:hidden;z-index")),
     "shape behind that is not drawn": file_of(not_drawn(p(floating(shape(), PLACE, behind=1))) + name()),
+    "member of an old group that is not drawn": file_of(old_group("visibility:hidden")),
+    "picture in the line": file_of(p(inline(picture("photo"), 200, 100)) + name()),
+    "header that the file lacks": without_part(file_of(name(), header=p()), "header"),
     "old frame behind": file_of(p(old_shape(PLACE, 'filled="f"', style="z-index:-1")) + name()),
     "old logo in a header": file_of(name(), header=p(old_shape((0, 0, 60, 60), 'fillcolor="black"'))),
     "navy on a box in the name of that colour": file_of(old_box('fillcolor="navy"', "000080")),
@@ -126,6 +141,10 @@ SEEN = {
     "clear box on shading": file_of(box(NO_FILL) + p("", SHADING) * 6),
     "clear box on a shaded style": file_of(box(NO_FILL) + p("", '<w:pStyle w:val="Banner"/>') * 6),
     "clear box on a header": file_of(box(NO_FILL), header=p("", SHADING)),
+    "member of an old group": file_of(old_group("")),
+    "box in a colour that the theme lacks": file_of(box(solid("accent6"))),
+    "box in an unusual old shape": file_of(old_box("").replace("v:rect", "v:arc")),
+    "page in an automatic colour": on_page('<w:background w:color="auto"/>', "FFFFFF"),
     "old navy box": file_of(old_box('fillcolor="navy"')),
     "old box that its fill colours": file_of(old_box("", fill='<v:fill color="navy"/>')),
     "old clear box on shading": file_of(old_box('filled="False"') + p("", SHADING) * 6),
@@ -168,3 +187,25 @@ def test_text_on_its_background(case):
 def test_an_icon_has_no_size_of_type():
     icon = inline(shape(), 10, 10).replace("<w:r>", '<w:r><w:rPr><w:sz w:val="2"/></w:rPr>')
     assert len(read(file_of(p(icon))).pages[0].shapes) == 1
+
+
+@pytest.mark.parametrize("drawing", [inline(shape(), 10, 10), inline(shape(text=name()), 200, 40)], ids=["icon", "box"])
+@pytest.mark.parametrize("mark", ["<w:vanish/>", "<w:strike/>"])
+def test_a_drawing_goes_with_its_run(drawing, mark):
+    data = file_of(p(text_run("Rated ") + drawing.replace("<w:r>", f"<w:r><w:rPr>{mark}</w:rPr>", 1)))
+    (page,) = read(data).pages
+    assert not page.shapes
+    assert "Quigley" not in [run.text for run in page.runs]
+
+
+def test_a_small_text_box_is_no_icon():
+    (page,) = read(file_of(p(inline(shape(text=name()), 50, 20)))).pages
+    assert not page.shapes
+    assert "Quigley" in [run.text for run in page.runs]
+
+
+def test_the_copy_of_a_text_box_for_old_readers_is_not_read():
+    text = f"<wps:txbx><w:txbxContent>{name()}</w:txbxContent></wps:txbx>"
+    both = f'<mc:Choice Requires="wps">{text}</mc:Choice><mc:Fallback>{text}</mc:Fallback>'
+    data = file_of(box(solid(NAVY)).replace(text, f"<mc:AlternateContent>{both}</mc:AlternateContent>"))
+    assert [run.text for run in read(data).pages[0].runs].count("Quigley") == 1

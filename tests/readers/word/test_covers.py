@@ -66,6 +66,7 @@ COVERED = {
     "old bar in short digits": over(old_shape(NAME, 'fillcolor="#000"')),
     "old opaque bar": over(old_shape(NAME, OLD_BLACK, '<v:fill opacity="65536f"/>')),
     "old bar upside down": over(old_shape(NAME, OLD_BLACK, style="rotation:11796480fd")),
+    "old bar that is askew": over(old_shape(NAME, OLD_BLACK, style="rotation:65536fd")),
     "old bar in pixels": over(old_shape(NAME, OLD_BLACK, style="WIDTH: 56px")),
     "rounded bar": over(floating(shape(outline="roundRect"), NAME)),
     "bar from the paragraph above": p(floating(shape(), NEXT_NAME)) + p(WORDS),
@@ -91,6 +92,12 @@ SEEN = {
     "bar with much lightness": over(floating(shape(HSL.format(80000)), NAME)),
     "bar in a tint of black": over(floating(shape(solid("000000", '<a:tint val="20000"/>')), NAME)),
     "bar that shades to white": over(floating(shape(GRADIENT.format("FFFFFF")), NAME)),
+    "bar in a pale grey": over(floating(shape(solid("FFFFFF", '<a:lumMod val="95%"/>')), NAME)),
+    "bar that is centred on its line": over(
+        BAR.replace("<wp:posOffset>0</wp:posOffset>", "<wp:align>center</wp:align>")
+    ),
+    "old transparent bar": over(old_shape(NAME, 'fillcolor="transparent"')),
+    "bar whose opacity is missing": over(floating(shape(solid("000000", "<a:alpha/>")), NAME)),
     "slanting bar": over(floating(shape(turn=30), NAME)),
     "bar that is not drawn": over(BAR.replace("<wp:docPr", '<wp:docPr hidden="1"')),
     "old bar that is not drawn": over(old_shape(NAME, OLD_BLACK, style="visibility:hidden")),
@@ -198,3 +205,9 @@ def test_a_floating_status_is_still_an_icon(words, fill, width):
     status = floating(shape(solid(f"{fill:06X}")), (200, 0, width, 18))
     (page,) = read(file_of(p(status + words))).pages
     assert [one.fill for one in page.shapes] == [fill]
+
+
+def test_an_icon_stays_in_a_paragraph_that_has_a_bar_elsewhere():
+    drawings = floating(shape(), (300, 0, 42, 13)) + inline(shape(solid("FF0000")), 10, 10)
+    (page,) = read(file_of(p(WORDS + drawings))).pages
+    assert [one.fill for one in page.shapes] == [0xFF0000]

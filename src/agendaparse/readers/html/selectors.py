@@ -126,7 +126,7 @@ class Selectors(Generic[Declaration]):
             yield pseudo_element, declarations, selector not in self._too_slow
 
     def _bounded(self, test: Callable[[ElementWrapper], bool], selector: str) -> Callable[[ElementWrapper], bool]:
-        """A test that gives up for good once it is too slow. Any element may then match."""
+        """A test that gives up when it runs out of steps. The element may then match."""
         steps = self.root.steps
         weight = 1 + len(selector) // SELECTOR_CHARS_PER_STEP
         left = steps.for_each_selector
@@ -135,7 +135,7 @@ class Selectors(Generic[Declaration]):
             nonlocal left
             steps.of_selector = left
             try:
-                return selector in self._too_slow or test(node)
+                return test(node)
             except _TooSlowError:
                 self._too_slow.add(selector)
                 return True

@@ -38,8 +38,6 @@ class Backgrounds:
             if (fill := self._fill(holder)) is not None:
                 return fill
         root = paragraph.getroottree().getroot()
-        if root.tag in (f"{W}p", f"{W}tbl"):  # converted from an embedded file
-            return self._paper
         if root not in self._papers:
             self._papers[root] = UNKNOWN if self._has_shape_behind(root) else self._paper
         return self._papers[root]

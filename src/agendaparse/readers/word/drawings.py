@@ -13,7 +13,7 @@ from agendaparse.document import Box
 from agendaparse.readers.invisible import UNKNOWN, is_black
 from agendaparse.readers.word.fills import fill_of
 from agendaparse.readers.word.markup import W
-from agendaparse.readers.word.shapes import Floating, floating
+from agendaparse.readers.word.shapes import Floating
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -24,16 +24,15 @@ MAX_COVER_HEIGHT = 850.0  # a page
 MAX_TILT = 2.0  # degrees by which a hand-drawn bar may be askew
 
 
-def cover_of(drawing: Element, left: float, theme: Mapping[str, int]) -> Box | None:
+def cover_of(bar: Floating, left: float, theme: Mapping[str, int]) -> Box | None:
     """The place of a floating bar of redaction, from the top of its paragraph; None for any other drawing.
 
     Args:
-        drawing: A drawing that takes no room.
+        bar: A drawing that takes no room.
         left: Where the text starts.
         theme: The theme's colours.
     """
-    bar = floating(drawing)
-    if bar is None or bar.is_behind or bar.outline != "block" or not _looks_like_redaction(bar.shape, theme):
+    if bar.is_behind or bar.outline != "block" or not _looks_like_redaction(bar.shape, theme):
         return None
     box = _place(bar, left)
     if box is None or box.width < MIN_COVER_WIDTH or not MIN_COVER_HEIGHT <= box.height <= MAX_COVER_HEIGHT:

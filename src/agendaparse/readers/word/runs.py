@@ -14,7 +14,7 @@ from agendaparse.readers.word.icons import Icon, icon_of, read_picture
 from agendaparse.readers.word.markup import MC, R, W, attribute_of, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import Numbering
 from agendaparse.readers.word.package import Package
-from agendaparse.readers.word.shapes import VML_SHAPES, is_hidden, takes_room
+from agendaparse.readers.word.shapes import is_hidden, takes_room
 from agendaparse.readers.word.styles import RunFormat, Styles
 from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 
@@ -27,7 +27,6 @@ PAGE = "\f"
 ICON = "\ufffc"  # the placeholder for a drawing
 MAX_FIELD_DEPTH = 40
 
-_GROUP_MEMBERS = ("}wsp", "}grpSp", *VML_SHAPES)
 _BOX = f"{W}txbxContent"
 _NOTE_REFERENCES = {f"{W}footnoteReference": "footnote", f"{W}endnoteReference": "endnote"}
 _NOTE_NUMBERS = (f"{W}footnoteRef", f"{W}endnoteRef")  # at the start of the note itself
@@ -185,7 +184,7 @@ class RunReader:
             elif child.tag == f"{MC}AlternateContent":
                 found = [box for choice in child.findall(f"{MC}Choice") for box in self._text_boxes(choice)]
                 yield from found or [box for old in child.findall(f"{MC}Fallback") for box in self._text_boxes(old)]
-            elif child.tag.endswith(_GROUP_MEMBERS) and is_hidden(child):
+            elif is_hidden(child):
                 self._leave_out(child)
             else:
                 yield from self._text_boxes(child)

@@ -16,7 +16,7 @@ from agendaparse.readers.word.lines import PageStrip, moved_down, set_paragraph,
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
-from agendaparse.readers.word.shapes import takes_room
+from agendaparse.readers.word.shapes import floating
 from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting
 from agendaparse.readers.word.tables import TableOutline, TableSetter, only_cell, outline_of
 from agendaparse.runtime.deadline import checkpoint
@@ -183,9 +183,10 @@ class Story:
     def _anchors(self, paragraph: Element, left: float, top: float) -> PageStrip:
         """An empty strip with the covers of a paragraph that starts `top` below it. They may lie on its picture."""
         drawings, self.runs.drawings = self.runs.drawings, []
-        if any(map(takes_room, drawings)):
+        shapes = [shape for shape in map(floating, drawings) if shape is not None]
+        if len(shapes) < len(drawings):  # one takes room
             return PageStrip(starts_anew=True)
-        found = (cover_of(drawing, left, self._styles.theme_colours) for drawing in drawings)
+        found = (cover_of(shape, left, self._styles.theme_colours) for shape in shapes)
         covers = [moved_down(cover, top) for cover in found if cover is not None]
         return PageStrip(covers=covers, starts_anew=_has(paragraph, f"{W}lastRenderedPageBreak"))
 
