@@ -262,11 +262,11 @@ def chain_of_forms(use: Use, length: int, repeats: int = 2, *, first: Use = as_f
     return file.save()
 
 
-def loop_of_forms(use: Use) -> bytes:
-    """A page with a form that draws itself twice."""
+def loop_of_forms(use: Use, repeats: int = 2) -> bytes:
+    """A page with a form that draws itself."""
     file = File()
     form = file.reserve()
-    file.close(form, form_of(file, [(use, form)] * 2))
+    file.close(form, form_of(file, [(use, form)] * repeats))
     as_form(file, file.content, form)
     return file.save()
 

@@ -42,6 +42,11 @@ def test_a_short_chain_is_read(use):
 
 
 @pytest.mark.parametrize("engine", ["auto", "pdfplumber"])
+def test_a_form_that_draws_itself_once_is_read(engine):
+    assert RESOLUTION in parsed(graphs.loop_of_forms(graphs.as_form, repeats=1), engine=engine)
+
+
+@pytest.mark.parametrize("engine", ["auto", "pdfplumber"])
 def test_no_engine_opens_a_refused_page(engine):
     assert REFUSAL in parsed(graphs.chain_of_forms(graphs.as_form, 26), engine=engine)
 

@@ -135,6 +135,13 @@ def test_the_content_of_a_page_is_measured_whole(filters, encode, listings, size
     assert (guard.Guard(pdf).check(1).problem in guard.REFUSALS) == refused
 
 
+def test_a_font_with_a_damaged_filter_does_not_lose_the_page():
+    file = graphs.File()
+    font = f"<< /Subtype /Type1 /ToUnicode {file.stream('/Filter /Flate#AFecode', 'x')} >>"
+    file.content.add("Font", font, "BT {} 9 Tf (Pier) Tj ET")
+    assert not is_refused(file.save())
+
+
 def test_a_page_that_only_pdfium_finds_is_checked():
     document = PdfDocument(graphs.loop_of_forms(graphs.as_form))
     assert guard.Guard(None, document).check(1).problem in guard.REFUSALS

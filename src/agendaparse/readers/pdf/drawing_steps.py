@@ -108,7 +108,7 @@ class StepCounter:
         """Start with nothing known."""
         self.steps: float = 0
         self.has_patterns = False
-        self._depth = 0
+        self._open: list[tuple[int, int]] = []  # the drawings that are being read, from the outermost
         self._lookups = 0
         self._nested = ObjectWalk(*NESTED_KEYS)
         self._on_any_page: dict[object, float] = {}  # the steps of drawings that use no resources
@@ -122,7 +122,7 @@ class StepCounter:
             TooManyStepsError: It would draw too much.
             StreamTooLargeError: It uses a stream that is too large.
         """
-        self.steps, self._depth, self.has_patterns, self._on_this_page = 0, 0, False, {}
+        self.steps, self._open, self.has_patterns, self._on_this_page = 0, [], False, {}
         resources = _Resources(inherited(page, "/Resources"))
         self._read(content, resources, _Brush())
         self._load(entry(page, "/Group"))
@@ -226,19 +226,21 @@ class StepCounter:
         return USE_STEPS + self._draw(drawing, resources, brush)
 
     def _draw(self, drawing: Stream, resources: _Resources, brush: _Brush) -> float:
-        """Add the steps of a stream of instructions, and return them. A loop ends at the limit on depth."""
-        anywhere = drawing.objgen, brush
+        """Add the steps of a stream of instructions, and return them. PDFium cuts a loop off, and so does this."""
+        anywhere = drawing.objgen, brush, len(self._open)
         here = anywhere, (resources.outer or resources) if "/Resources" in drawing else resources
         if steps := self._on_any_page.get(anywhere) or self._on_this_page.get(here):
             self._add(steps)
             return steps
-        if self._depth >= limits.MAX_DRAWING_DEPTH:
+        if len(self._open) >= limits.MAX_DRAWING_DEPTH:
+            if drawing.objgen in self._open:
+                return 0
             raise TooManyStepsError
         before, lookups = self.steps, self._lookups
-        self._depth += 1
+        self._open.append(drawing.objgen)
         self._load(drawing)
         self._read(decode(drawing).data, resources.of(drawing), brush)
-        self._depth -= 1
+        self._open.pop()
         steps = self.steps - before
         if self._lookups == lookups:
             self._on_any_page[anywhere] = steps

@@ -59,7 +59,7 @@ def decode(stream: Object) -> Content:
     stored_bytes = len(data)
     is_damaged = False
     parameters = as_list(entry(stream, "/DecodeParms"))
-    for position, name in enumerate(map(str, as_list(entry(stream, "/Filter")))):
+    for position, name in enumerate(as_list(entry(stream, "/Filter"))):
         own = parameters[position] if position < len(parameters) else None
         decoded = b""
         if name in _DEFLATE:
@@ -120,10 +120,10 @@ def _inflate_until_damage(raw: bytes) -> bytes:
     return b"".join(parts)
 
 
-def _decode_with_qpdf(data: bytes, name: str, parameters: Object | None) -> bytes:
+def _decode_with_qpdf(data: bytes, name: Object, parameters: Object | None) -> bytes:
     """Undo one filter. The result is empty if that fails."""
     with pikepdf.new() as scratch, suppress(pikepdf.PdfError, pikepdf.DataDecodingError, RuntimeError, ValueError):
-        stream = scratch.make_stream(data, Filter=pikepdf.Name(name))
+        stream = scratch.make_stream(data, Filter=pikepdf.Name(str(name)))
         if numbers := {key: value for key, value in entries(parameters).items() if isinstance(value, int)}:
             stream.DecodeParms = numbers
         return bytes(stream.read_bytes(pikepdf.StreamDecodeLevel.specialized))
