@@ -54,9 +54,9 @@ def chart_picture():
     return picture_of(axis + bars, (440, 100))
 
 
-def report_with(picture) -> bytes:
+def report_with(picture, on_it: str = "") -> bytes:
     prose = text("Progress of the action plan", y=700) + text("That the progress be noted.", y=500)
-    return pdf_of(prose + "q 440 0 0 100 80 560 cm /P Do Q", picture=picture)
+    return pdf_of(prose + "q 440 0 0 100 80 560 cm /P Do Q " + on_it, picture=picture)
 
 
 def scan(extra_content: str = "") -> bytes:
@@ -98,6 +98,12 @@ def test_a_scan_with_typed_stamps_is_recognised():
 def test_a_pasted_table_is_reported_without_ocr():
     (note,) = read(report_with(table_picture()), ocr=False).notes
     assert (note.code, note.page, note.box) == ("picture-not-read", 1, (80, 140, 520, 240))
+
+
+@pytest.mark.parametrize(("mode", "is_looked_at"), [("3 Tr", True), ("0 Tr", False)])
+def test_hidden_text_on_a_pasted_table_does_not_keep_it_from_ocr(mode, is_looked_at):
+    data = report_with(table_picture(), text("Repair the harbour wall", 124, 618, mode))
+    assert ("picture-not-read" in [note.code for note in read(data, ocr=False).notes]) == is_looked_at
 
 
 def test_a_pasted_chart_is_not_reported():

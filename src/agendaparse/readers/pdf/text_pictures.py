@@ -70,7 +70,7 @@ def large_pictures(page: Page) -> Iterator[Box]:
         box = Box(max(x0, 0), max(top, 0), min(x1, page.width), min(bottom, page.height))
         large = box.width >= MIN_WIDTH * min(page.width, page.height) and box.height >= MIN_HEIGHT_PT
         in_body = box.bottom > MARGIN * page.height and box.top < (1 - MARGIN) * page.height
-        if large and in_body and not any(box.contains(run.box.mid_x, run.box.mid_y) for run in page.runs):
+        if large and in_body and not any(box.contains(run.box.mid_x, run.box.mid_y) for run in page.shown_runs):
             yield box
 
 
