@@ -101,6 +101,38 @@ def test_a_scribble_that_is_an_annotation(step, expected):
     assert words_of(with_annotations(pdf_of(LINE), ink)) == (expected, expected != SENTENCE)
 
 
+@pytest.mark.parametrize(("height", "expected"), [(14, (WITHOUT_NAME, True)), (200, (SENTENCE, False))])
+def test_a_dark_picture_under_dark_words_is_a_bar_unless_it_is_tall(height, expected):
+    content = f"q 36.5 0 0 {height} 149.5 696 cm /P Do Q {LINE}"
+    assert words_of(pdf_of(content, picture=Image.new("RGB", (2, 2), "black"))) == expected
+
+
+def test_white_words_are_read_only_as_far_as_their_background_goes():
+    assert words_of(pdf_of(f"0 0 1 rg 90 690 59 30 re f 1 g {LINE}")) == ("The tenant", True)
+
+
+@pytest.mark.parametrize("rotate", [0, 90])
+def test_covered_punctuation_goes_with_its_word(rotate):
+    content = text("The tenant (Quigley) has paid no rent") + "149 694 43.5 17 re f"
+    assert words_of(pdf_of(content, rotate=rotate)) == (WITHOUT_NAME, True)
+
+
+@pytest.mark.parametrize(("x", "expected"), [(98, WITHOUT_NAME), (108, f"{WITHOUT_NAME} ***")])
+def test_a_line_without_letters_is_left_out_only_if_all_of_it_is_covered(x, expected):
+    assert words_of(pdf_of(f"{LINE} {BOX} f {text('***', y=600)} {x} 595 30 16 re f")) == (expected, True)
+
+
+def test_a_covered_word_of_one_letter_is_left_out():
+    assert words_of(pdf_of(text("Flat I is let") + "118.5 696 5.5 14 re f")) == ("Flat is let", True)
+
+
+@pytest.mark.parametrize("rotate", [0, 90])
+def test_a_cover_is_found_after_the_fills_of_a_large_table(rotate, monkeypatch):
+    monkeypatch.setattr("agendaparse.readers.pdf.suspects.MAX_COMPARISONS", 100)
+    rows = "".join(f"0.9 g 90 {y - 4} 200 14 re f 0 g {text('Paid', y=y)}" for y in range(200, 600, 20))
+    assert "Quigley" not in words_of(pdf_of(f"{rows} {LINE} {BOX} f", rotate=rotate))[0]
+
+
 def test_the_lines_of_a_map_are_no_scribbles():
     contours = f"q 1 0 0 1 0 -300 cm {zigzag(1, 5) * MAX_SCRIBBLES} Q "
     assert words_of(pdf_of(LINE + contours + zigzag(1, 1.2))) == (SENTENCE, False)

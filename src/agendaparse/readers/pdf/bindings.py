@@ -57,7 +57,6 @@ mcid_of = _bind(c.FPDFPageObj_GetMarkedContentID, c_int, _PTR)
 font_of = _bind(c.FPDFTextObj_GetFont, _PTR, _PTR)
 get_font_size = _bind(c.FPDFTextObj_GetFontSize, c_int, _PTR, _PTR)
 render_mode = _bind(c.FPDFTextObj_GetTextRenderMode, c_int, _PTR)
-set_render_mode = _bind(c.FPDFTextObj_SetTextRenderMode, c_int, _PTR, c_int)
 get_font_name = _bind(c.FPDFFont_GetBaseFontName, ctypes.c_size_t, _PTR, _PTR, ctypes.c_size_t)
 
 clip_of = _bind(c.FPDFPageObj_GetClipPath, _PTR, _PTR)

@@ -48,7 +48,7 @@ from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 from agendaparse.readers.pdf.superscripts import split_superscripts
-from agendaparse.readers.pdf.suspects import Paint, Stretches, find_outlined, find_suspects
+from agendaparse.readers.pdf.suspects import Paint, find_suspects
 from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 
@@ -344,27 +344,15 @@ class PageScanner:
 
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:
-    """Move the text that nobody can see to the page's `invisible`, and show hidden text that is printed as outlines."""
-    render = partial(Raster, page.handle, page.result, forms)
-    if found := find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result):
-        from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
+    """Move the text that nobody can see to the page's `invisible`."""
+    found = find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result)
+    if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
+        return texts
+    from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
 
-        suspects = [(suspect, texts[suspect.position][0]) for suspect in found]
-        texts = _visible_stretches(texts, split_by_visibility(suspects, render, page.characters, page.to_page), page)
-    if found := find_outlined([part[0] for part, _ in texts], page.paints, page.result):
-        from agendaparse.readers.pdf.visibility import split_by_outlines
-
-        suspects = [(suspect, texts[suspect.position][0]) for suspect in found]
-        texts = _visible_stretches(texts, split_by_outlines(suspects, render, page.characters, page.to_page), page)
-    return texts
-
-
-def _visible_stretches(
-    texts: list[DrawnText], splits: Iterable[tuple[int, Stretches]], page: OpenPage
-) -> list[DrawnText]:
-    """Replace the text at each position by its visible stretches, and add the others to the page's `invisible`."""
     kept = [[text] for text in texts]
-    for at, (visible, invisible) in splits:
+    render = partial(Raster, page.handle, page.result, forms)
+    for at, (visible, invisible) in split_by_visibility(suspects, render, page.characters, page.to_page):
         kept[at] = [(part, texts[at][1]) for part in visible]
         page.result.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

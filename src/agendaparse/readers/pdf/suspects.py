@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Literal, NamedTuple
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.document.source import MIN_IMAGE_SHARE
 from agendaparse.readers.invisible import WHITE, is_same_colour, names_its_fill
-from agendaparse.readers.pdf.gaps import Part
 from agendaparse.utils.grouping import group_pairs
 
 SIDEWAYS = (90, 270)
@@ -19,9 +17,6 @@ MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
 MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
 MAX_COMPARISONS = 500_000  # of paint with text on one page
-
-Stretches = tuple[list[Part], list[Part]]
-"""The visible and the invisible stretches of a part."""
 
 
 class Paint(NamedTuple):
@@ -85,23 +80,6 @@ def find_suspects(
     boxes = list(enumerate(run.box for run in texts))
     overprinted = {low for low, high in _crossings(texts, boxes) if places[low] < places[high]}
     return [suspect._replace(is_overprinted=at in overprinted) for at, suspect in enumerate(suspects)]
-
-
-def find_outlined(runs: Sequence[Run], paints: Sequence[Paint], page: Page) -> list[Suspect]:
-    """The hidden runs that are no scan's, and have a drawing at their place which may be the outlines of their letters.
-
-    Example: a drawing program prints the labels of a plan as shapes, with an invisible copy for searching.
-    """
-    hidden = [index for index, run in enumerate(runs) if run.hidden]
-    if not hidden or replace(page, runs=list(runs)).has_text_layer:
-        return []
-    boxes = [(at, paint.box) for at, paint in enumerate(paints) if paint.kind != "scribble"]
-    crossing = group_pairs((hidden[at], paints[paint]) for at, paint in _crossings([runs[at] for at in hidden], boxes))
-    return [
-        Suspect(index, here, [], frozenset(), is_layer=False)
-        for index, here in crossing.items()
-        if any(paint.kind == "drawing" for paint in here)
-    ]
 
 
 def _suspects(
@@ -195,28 +173,35 @@ def _crossings(runs: Sequence[Run], paints: Sequence[tuple[int, Box]]) -> Iterat
     if not paints:
         return
     boxes = [run.box for run in runs]
-    sideways = [index for index, run in enumerate(runs) if run.rotation in SIDEWAYS]
-    level = [index for index, run in enumerate(runs) if run.rotation not in SIDEWAYS]
-    heights = [(box.top + box.bottom) / 2 for box in boxes]
-    level.sort(key=heights.__getitem__)
-    heights = [heights[index] for index in level]
+    level = _Lines((boxes[index].mid_y, index) for index, run in enumerate(runs) if run.rotation not in SIDEWAYS)
+    sideways = _Lines((boxes[index].mid_x, index) for index, run in enumerate(runs) if run.rotation in SIDEWAYS)
     comparisons = 0
     for at, paint in paints:
         x0, top, x1, bottom = paint
-        near = level[bisect_left(heights, top) : bisect_left(heights, bottom)] + sideways
+        near = level.between(top, bottom) + sideways.between(x0, x1)
         if (comparisons := comparisons + len(near)) > MAX_COMPARISONS:
             return
         for index in near:
-            if boxes[index].x0 < x1 and boxes[index].x1 > x0 and _crosses(paint, runs[index]):
+            if boxes[index].x0 < x1 and boxes[index].x1 > x0 and _reaches_into(paint, runs[index]):
                 yield index, at
 
 
-def _crosses(paint: Box, run: Run) -> bool:
-    box = run.box
-    length = MIN_CROSSING_EMS * run.style.size
-    if run.rotation in SIDEWAYS:
-        return paint.x0 <= box.mid_x <= paint.x1 and paint.overlap_y(box) >= min(length, box.height / 2)
-    return paint.overlap_x(box) >= min(length, box.width / 2)
+class _Lines:
+    """The indices of some parallel runs, in the order of their middles."""
+
+    def __init__(self, middles: Iterable[tuple[float, int]]) -> None:
+        ordered = sorted(middles)
+        self._middles = [middle for middle, _ in ordered]
+        self._indices = [index for _, index in ordered]
+
+    def between(self, low: float, high: float) -> list[int]:
+        return self._indices[bisect_left(self._middles, low) : bisect_left(self._middles, high)]
+
+
+def _reaches_into(paint: Box, run: Run) -> bool:
+    """Whether paint overlaps enough of the length of a run to hide a letter."""
+    overlap = paint.overlap_y(run.box) if run.rotation in SIDEWAYS else paint.overlap_x(run.box)
+    return overlap >= min(MIN_CROSSING_EMS * run.style.size, length_along(run, run.box) / 2)
 
 
 def _is_picture_of_page(paint: Paint, page: Page) -> bool:

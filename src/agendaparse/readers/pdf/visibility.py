@@ -9,12 +9,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import contextmanager
 from dataclasses import replace
 from functools import cache, partial
 from itertools import groupby
-
-import pypdfium2.raw as c
 
 from agendaparse.document import Box, Run
 from agendaparse.readers.invisible import SAME_COLOUR
@@ -25,7 +22,7 @@ from agendaparse.readers.pdf.masks import Mask, Rendering, switched_off
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.scan_text import MIN_BLANK, Scan, surroundings
-from agendaparse.readers.pdf.suspects import SIDEWAYS, Stretches, Suspect, along, is_letter, length_along, middle_of
+from agendaparse.readers.pdf.suspects import SIDEWAYS, Suspect, along, is_letter, length_along, middle_of
 from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.utils.grouping import group_pairs
 
@@ -36,6 +33,9 @@ Render = Callable[..., Raster]
 
 _RenderWithout = Callable[..., Rendering]
 """Takes the page objects to leave out, and whether to draw `annotations`."""
+
+Stretches = tuple[list[Part], list[Part]]
+"""The visible and the invisible stretches of a part."""
 
 _Suspected = tuple[Suspect, Part]
 
@@ -70,7 +70,7 @@ def split_by_visibility(
         if has_stand_ins:
             seen &= Mask.of_strokes(shown, scan.is_sideways, SAME_COLOUR)
         for suspect, part in group:
-            if has_stand_ins and not _has_blank(part[0], seen):  # which saves looking at each letter of a scan
+            if not _has_blank(part[0], seen):  # which saves looking at each letter
                 continue
             boxes = dict(_character_boxes(part, characters, to_page))
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
@@ -81,36 +81,6 @@ def split_by_visibility(
                 unseen -= likeness().redrawn(in_doubt, part[0].style.size)
             if lost := _lost_characters(suspect, part, boxes, unseen):
                 yield suspect.position, _split(part, boxes, lost)
-
-
-def split_by_outlines(
-    suspects: Sequence[_Suspected], render: Render, characters: TextPage, to_page: Matrix
-) -> Iterator[tuple[int, Stretches]]:
-    """Yield the position and the stretches of each hidden suspect of which the page shows some words after all.
-
-    The arguments are those of `split_by_visibility`.
-    """
-    region = Box.around(_with_margin(run) for _, (run, _, _) in suspects)
-    with _filled(_text_objects(suspects, characters)):
-        likeness = _likeness(suspects, partial(_render_without, render, region), characters)
-    for suspect, (run, raw, start) in suspects:
-        part = replace(run, hidden=False), raw, start
-        boxes = dict(_character_boxes(part, characters, to_page))
-        if shown := likeness.redrawn(boxes, run.style.size):
-            yield suspect.position, _split(part, boxes, boxes.keys() - shown)
-
-
-@contextmanager
-def _filled(texts: Collection[int]) -> Iterator[None]:
-    """Draw the letters of some text objects meanwhile, although they are set to be invisible."""
-    modes = {text: bindings.render_mode(text) for text in texts}
-    try:
-        for text in texts:
-            bindings.set_render_mode(text, c.FPDF_TEXTRENDERMODE_FILL)
-        yield
-    finally:
-        for text, mode in modes.items():
-            bindings.set_render_mode(text, mode)
 
 
 def _with_margin(run: Run) -> Box:
