@@ -83,6 +83,7 @@ def results(archive):
         archive.person(archive.tables.attendance.rows()[0]["name"]), archive.person("Nobody"),
         archive.rag_history(archive.tables.rag_rows.rows()[0]["ref"]), archive.rag_history("Z 99"),
         Summary(parsed=2, failed={"damaged": 1}), SavedPdf(Path("report.pdf"), (3, 4), ()),
+        agendaparse.ClauseVerdict("a", "That the pier be mended.", "adopted"),
         agendaparse.EarlierDecision("Cabinet", first["meeting_date"], "That the pier be mended.", "minutes.pdf"),
         agendaparse.remove_papers(archive.store.url, first["pack"], dry_run=True),
     ]  # fmt: skip

@@ -9,6 +9,7 @@ from agendaparse.display.business import recommendation_outline
 from agendaparse.display.concerns import concerns
 from agendaparse.display.printed_lines import printed_lines, split_lines
 from agendaparse.display.record_tables import applications_table
+from agendaparse.display.verdicts import verdict_lines
 from agendaparse.display.view import (
     Content,
     DisplayPart,
@@ -67,11 +68,13 @@ def item_body(papers: ItemPapers) -> Iterator[Content]:
     """What the papers of an item ask and report, and where to read them."""
     yield Line(joined(_marks(papers)), "badge")
     yield applications_table(papers.item.applications, "note")
+    yield from verdict_lines(papers.verdicts)
+    is_judged = bool(papers.verdicts)
     if len(papers.reports) == 1:
-        yield from _asked(papers.reports[0])
+        yield from _asked(papers.reports[0], is_judged)
     else:
         for report in papers.reports:
-            body = [Line(joined(_report_marks(report)), "badge"), *_asked(report), *_further_reading(report)]
+            body = [Line(joined(_report_marks(report)), "badge"), *_asked(report, is_judged), *_further_reading(report)]
             yield Entry(report.title or "Report", body, style="nested")
     yield from concerns(papers.rag_tables, file_name(papers.item))
     yield from _earlier(papers.earlier)
@@ -114,13 +117,15 @@ def _report_marks(report: Report, *, is_item_exempt: bool = False) -> Iterator[s
     yield f"Wards: {report.wards}" if report.wards and names_wards(report.wards) else None
 
 
-def _asked(report: Report) -> Iterator[Content]:
+def _asked(report: Report, is_judged: bool) -> Iterator[Content]:
     """What a report recommends or records, and its cost. Its summary is in sight only if there is nothing else."""
     for index, recommendation in enumerate(report.recommendations):
         outline = recommendation_outline(recommendation)
         place = cited(recommendation.where)
         if any(_is_repeat(recommendation, first) for first in report.recommendations[:index]):
             yield screen_fold("Printed again, in other words", [outline], place)
+        elif is_judged:  # the verdicts have its clauses
+            yield screen_fold("Recommendation as printed", [outline], place)
         else:
             yield outline._replace(cue=joined((outline.cue, place)))
     if report.decision:

@@ -25,7 +25,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.correction import Correction, CorrectionAction
 from agendaparse.models.diagnostic import Diagnostic, DiagnosticCode
-from agendaparse.models.item_papers import EarlierDecision, ItemPapers
+from agendaparse.models.item_papers import ClauseVerdict, EarlierDecision, ItemPapers
 from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeldReason
 from agendaparse.models.minutes import (
     Action,
@@ -80,6 +80,7 @@ __all__ = [
     "BackgroundPaper",
     "ChairRole",
     "Clause",
+    "ClauseVerdict",
     "Consideration",
     "Contact",
     "Correction",

@@ -46,6 +46,35 @@ class EarlierDecision(Result):
 
 
 @dataclass(frozen=True, slots=True)
+class ClauseVerdict(Result):
+    """What a meeting did with a clause of a recommendation, as in the table `recommendation_outcomes`.
+
+    Attributes:
+        label: Its letter or number; None if the recommendation has no clauses.
+        clause: Its text, verbatim.
+        verdict: `adopted`, `amended`, `rejected` or `deferred`; None if the minutes do not show it.
+        evidence: The words of the minutes that show the verdict.
+        decision_file: The name of the file that has these words.
+        decision_page: The PDF page on which their decision, motion or minute starts.
+        ayes: The printed number of votes for that decision or motion.
+        noes: The printed number of votes against it.
+        dropped: The words of an amended clause that the decision lacks.
+        added: The words of the decision that an amended clause lacks.
+    """
+
+    label: str | None
+    clause: str
+    verdict: str | None
+    evidence: str | None = None
+    decision_file: str | None = None
+    decision_page: int | None = None
+    ayes: int | None = None
+    noes: int | None = None
+    dropped: tuple[str, ...] = ()
+    added: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class ItemPapers(MarkdownMixin, Result):
     """Everything that a pack or an archive holds for one agenda item and its sub-items.
 
@@ -61,6 +90,7 @@ class ItemPapers(MarkdownMixin, Result):
         attachments: The sections of its appendices, assessments, draft decisions and copies of reports.
         draft_decisions: The attachments that say whether it is a key decision, read as reports.
         earlier: In an archive, the decisions of the latest earlier meeting on the same matter.
+        verdicts: In an archive, its recommended clauses, if the minutes show what became of any.
     """
 
     item: AgendaItem
@@ -72,6 +102,7 @@ class ItemPapers(MarkdownMixin, Result):
     attachments: Records[Section] = EMPTY
     draft_decisions: Records[Report] = EMPTY
     earlier: Records[EarlierDecision] = EMPTY
+    verdicts: Records[ClauseVerdict] = EMPTY
 
     @property
     def appendices(self) -> RecordTuple[Section]:
@@ -95,6 +126,7 @@ class FiledRecords:
     rag_tables: list[RagTable] = field(default_factory=list)
     work_plans: list[WorkPlan] = field(default_factory=list)
     earlier: list[EarlierDecision] = field(default_factory=list)
+    verdicts: list[ClauseVerdict] = field(default_factory=list)
 
 
 class ListedItem(NamedTuple):
@@ -203,6 +235,7 @@ class MeetingPapers:
             attachments=RecordTuple(section for section in others if section.kind in _ATTACHED_KINDS),
             draft_decisions=RecordTuple(report for report in attached if is_draft_decision(report, self.date)),
             earlier=RecordTuple(records.earlier),
+            verdicts=RecordTuple(records.verdicts),
         )
 
 

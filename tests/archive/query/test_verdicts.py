@@ -6,7 +6,8 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.archive.papers import archive_of, minutes, report
+from agendaparse.matching.verdicts.changed_words import changed_words
+from tests.archive.papers import archive_of, minutes, report, saved_page
 
 VERDICTS = {"A": "adopted", "M": "amended", "R": "rejected", "D": "deferred", "-": None}
 
@@ -63,3 +64,49 @@ def test_the_verdict_on_each_clause(rows, case):
         assert bool(row["evidence"]) == bool(row["verdict"])
         assert all(line in " ".join(case.minute.split()) for line in (row["evidence"] or "").splitlines())
         assert row["decision_file"] == (row["verdict"] and f"{case.name} minutes.md")
+
+
+def meeting_of(folder, title):
+    """The meeting of a case, which has an agenda."""
+    (case,) = (case for case in CASES if case.title == title)
+    papers = papers_of(case) | {"page.html": saved_page(("Apologies", ""), (title, ""))}
+    return archive_of(folder, papers).meeting("Elmbury", "Cabinet", "2030-06-04")
+
+
+def words(result):
+    return " ".join(str(result).split())
+
+
+def test_an_items_view_folds_what_was_adopted_and_shows_the_changed_words(tmp_path):
+    papers = meeting_of(tmp_path, "Crematorium Fees").papers_for(2)
+    assert [(clause.label, clause.verdict) for clause in papers.verdicts] == [("1", "amended"), ("2", "adopted")]
+    assert "Adopted: 1 clause (2)" in words(papers)
+    assert papers.verdicts[0].decision_file == "Crematorium Fees minutes.md"
+    assert "chapel" not in words(papers)
+    assert "Dropped: “8%”" in words(papers)
+    assert "Added: “5%”" in words(papers)
+
+
+def test_a_meetings_view_starts_with_a_rejection_and_its_vote(tmp_path):
+    meeting = meeting_of(tmp_path, "Bandstand Sale")
+    (row,) = meeting.tables["recommendation_outcomes"].rows()
+    assert (row["ayes"], row["noes"]) == (2, 7)
+    assert row["evidence"].endswith("the motion was lost by 2 votes to 7.")
+    start = words(meeting).partition("Attendance")[0]
+    assert all(part in start for part in ("Not as recommended", "Bandstand Sale", "Rejected", "2 for, 7 against"))
+
+
+def test_a_meeting_that_did_as_recommended_has_no_such_part(tmp_path):
+    assert "Not as recommended" not in words(meeting_of(tmp_path, "Tenancy Policy"))
+
+
+@pytest.mark.parametrize(
+    ("clause", "decided", "dropped", "added"),
+    [
+        ("Spend £2 million on the pier.", "that £3m be spent on the pier", ("£2 million",), ("£3m",)),
+        ("Sell the pier.", "that the pier be sold, subject to a survey of its legs", (), ("survey of its legs",)),
+        ("Sell the pier.", "that the recommendation be approved as amended", (), ()),
+    ],
+)
+def test_the_changed_words_ignore_tense_and_voice(clause, decided, dropped, added):
+    assert changed_words(clause, decided) == (dropped, added)

@@ -10,6 +10,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation
+from agendaparse.archive.query.clause_verdicts import judged_items
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
@@ -25,6 +26,8 @@ def meeting_papers(records: StoredRecords, agenda: TableReader, date: dt.date | 
     filed = _filed(records)
     for item_id, decisions in _earlier_decisions(records.tables, date).items():
         filed[item_id].earlier += decisions
+    for item in judged_items(records.tables):
+        filed[item.item_id].verdicts += item.verdicts
     listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
     first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
     return MeetingPapers([entry for entry in listed if first_entries[entry.key or id(entry)] is entry], filed, date)

@@ -14,6 +14,7 @@ from agendaparse.matching.verdicts.passages import Passage, statements_in, takes
 from agendaparse.matching.verdicts.records import AskedClause, Verdict, VerdictName
 from agendaparse.matching.verdicts.vocabulary import CONTENT, FIGURES, Role
 from agendaparse.matching.verdicts.wording import Word, Wording, wording_of
+from agendaparse.utils.grouping import group_by
 
 MIN_REPEATED = 0.6  # share of a clause's terms that a shortened decision still has
 MIN_PART = 0.6  # share of a further passage's terms that are in the clause, for it to be a part of it
@@ -97,7 +98,7 @@ def compare(asked: Asked, passages: Sequence[Passage], elsewhere: Terms) -> Verd
 def _verdict(name: VerdictName | None, passages: Sequence[Passage]) -> Verdict:
     """Quote passages of one decision with what is printed between them."""
     quotes = []
-    for record, own in groupby(passages, key=lambda passage: passage.record):
+    for record, own in group_by(passages, lambda passage: passage.record).items():
         spans = [(start := record.text.find(passage.text), start + len(passage.text)) for passage in own]
         quotes.append(record.text[max(min(spans)[0], 0) : max(end for _, end in spans)])
     return Verdict(name, "\n".join(quotes), passages[0].record.source)

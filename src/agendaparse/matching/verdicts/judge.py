@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 
@@ -52,12 +53,13 @@ def verdicts_on(clauses: Sequence[AskedClause], item: MinutedItem) -> list[Verdi
 
 def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
     """Add to the words of a lost motion the sentence that says it was lost."""
-    if verdict.evidence and any(
-        motion.source == verdict.source and motion.outcome == "lost" for motion in item.motions
-    ):
-        for minute in item.minutes:
-            lines = minute.text.partition(verdict.evidence)[2].splitlines()
-            if result := next((text for line in lines for _, text in sentences(line) if _LOST.search(text)), None):
+    if not any(motion.source == verdict.source and motion.outcome == "lost" for motion in item.motions):
+        return verdict
+    motion = re.compile(r"\s+".join(map(re.escape, verdict.evidence.split())))
+    for minute in item.minutes:
+        if found := motion.search(minute.text):
+            later = (text for line in minute.text[found.end() :].splitlines() for _, text in sentences(line))
+            if result := next((text for text in later if _LOST.search(text) and "amendment" not in text), None):
                 return verdict._replace(evidence=f"{verdict.evidence}\n{result.lstrip('.,; ')}")
     return verdict
 

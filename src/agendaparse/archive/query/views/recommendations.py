@@ -18,26 +18,31 @@ _CITED: Final = ("id", "item_id", "pack", "page", "page_file")
 
 def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
     """Yield each clause once, except those of background papers: appendices and reports to others."""
+    yield from judged_clauses(tables, tables["files"].rows(*FILE_COLUMNS, "appendix"))
+
+
+def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
+    """Return the rows of the view for the tables of an archive or of one meeting, given the rows of their `files`."""
     outcomes = Outcomes(tables)
     reports = by_id(tables["reports"], "title", "council", "committee", "meeting_date", "written_for", "report_date")
     rows = []
-    for row in _recommendations(tables, reports):
+    for row in _recommendations(tables, reports, files):
         item = outcomes.items.get(row["item_id"])
         meeting = outcomes.minuted.get(row["meeting_key"])
         outcome = outcomes.of_item(item) if item else outcomes.without_item(meeting, "no_decision_found")
         whole = row | outcome | {"title": (item or reports[row["report"]])["title"], "recommendation": row["text"]}
         rows += _clause_rows(whole)
-    minutes = _Minutes(tables, outcomes)
+    minutes = _Minutes(tables, outcomes, files)
     items = (outcomes.items.get(row["item_id"]) for row in rows)
     keys = {item["id"]: item["taken_with"] or item["id"] for item in items if item}  # one minute may record several
     for key, own in grouped(rows, lambda row: keys.get(row["item_id"])).items():
         if key in outcomes.items:
             minutes.add_verdicts(own, outcomes.items[key])
-    yield from rows
+    return rows
 
 
-def _recommendations(tables: Readers, reports: dict[str, Row]) -> list[Row]:
-    appendices = {row["pack"] for row in tables["files"].rows("pack", "appendix") if row["appendix"]}
+def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[Row]) -> list[Row]:
+    appendices = {row["pack"] for row in files if row["appendix"]}
     reprints = {key for key, report in reports.items() if _is_reprint(report)}
     rows = tables["recommendations"].rows()
     rows = [row for row in rows if row["pack"] not in appendices or row["report"] not in reprints]
@@ -70,9 +75,9 @@ def _clause_rows(row: Row) -> list[Row]:
 class _Minutes:
     """What the minutes of an archive record under each item."""
 
-    def __init__(self, tables: Readers, outcomes: Outcomes) -> None:
+    def __init__(self, tables: Readers, outcomes: Outcomes, files: Sequence[Row]) -> None:
         self._outcomes = outcomes
-        self._files = files_by_pack(tables["files"].rows(*FILE_COLUMNS), {})
+        self._files = files_by_pack(files, {})
         self._clauses = by_id(tables["resolutions"], "clauses")
         votes = {row["motion"]: row for row in tables["votes"].rows("motion", "ayes", "noes")}
         motions = tables["motions"].rows(*_CITED, "text", "kind", "outcome")

@@ -1,0 +1,41 @@
+"""The verdicts on the recommendations to one meeting, as records."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.stored_files import FILE_COLUMNS
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.views.recommendations import judged_clauses
+from agendaparse.matching.verdicts.changed_words import changed_words
+from agendaparse.models import ClauseVerdict
+
+
+class JudgedItem(NamedTuple):
+    """An item with a verdict on at least one of its clauses."""
+
+    item_id: str
+    title: str | None
+    verdicts: list[ClauseVerdict]
+
+
+def judged_items(tables: Tables) -> list[JudgedItem]:
+    """Judge the clauses in the tables of a meeting, in the order of its items. The view would judge every meeting's."""
+    if not len(tables["recommendations"]) or not len(tables["minutes"]):
+        return []
+    files = Tables(tables.catalogue)["files"]  # they are of no meeting
+    rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
+    items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
+    return [
+        JudgedItem(item["id"], item["title"], list(map(_record, rows[item["id"]])))
+        for item in items
+        if any(row.get("verdict") for row in rows[item["id"]])
+    ]
+
+
+def _record(row: Row) -> ClauseVerdict:
+    verdict = row.get("verdict")
+    dropped, added = changed_words(row["clause"], row["evidence"]) if verdict == "amended" else ((), ())
+    shown = {name: row.get(name) for name in ("evidence", "decision_file", "decision_page", "ayes", "noes")}
+    return ClauseVerdict(row["clause_label"], row["clause"], verdict, **shown, dropped=dropped, added=added)
