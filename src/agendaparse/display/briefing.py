@@ -51,7 +51,7 @@ def briefing(meeting: MeetingPapers) -> list[Content]:
     unlisted: list[Content] = list(map(item_entry, meeting.unlisted))
     content += [section("Not matched to an item of this agenda", unlisted)] if meeting.items else unlisted
     if has_papers:
-        content.append(_other_papers(meeting.other_papers, "of no item"))
+        content.append(_other_papers(meeting.other_papers, "of no item" if meeting.items else ""))
     return content
 
 

@@ -32,6 +32,13 @@ def test_an_appendix_is_an_attachment_and_keeps_its_rows(archive):
     assert len(meeting.tables["reports"]) == 4
 
 
+def test_a_meeting_without_an_agenda_has_an_entry_for_each_report(tmp_path):
+    reports = {path: text for path, text in NEXT.items() if "Agenda" not in path}
+    text = str(archive_of(tmp_path, reports, COUNCIL).meeting())
+    assert (text.count("[Recommendation"), text.count("Ferry Slipway Lease.md")) == (3, 1)
+    assert "Not matched" not in text
+
+
 def test_an_item_can_be_opened(archive):
     meeting = archive.meeting()
     papers = meeting.papers_for("3")

@@ -69,7 +69,8 @@ def _briefing(meeting: ArchivedMeeting) -> list[Content]:
     papers = meeting._papers
     counts = joined((counted(len(papers.items), "item"), counted(len(papers.reports), "report")))
     opening = _opening(meeting, counts, Line("No minutes of this meeting were read.", "faint"))
-    return [*opening, *briefing(papers), *_sources(meeting)]
+    is_only_reports = papers.unlisted and not papers.agenda  # each of them names its own file
+    return [*opening, *briefing(papers), *([] if is_only_reports else _sources(meeting))]
 
 
 def _titles(meeting: ArchivedMeeting, why: Line) -> list[Content]:
