@@ -36,6 +36,7 @@ PAPERS = 1_000
 MAX_SECONDS = 1.0
 RUNS = 3
 MEETING = 7  # whose views are timed
+UNMINUTED = 6  # whose minutes are left out, so that its view is a briefing
 SUBJECT = "harbour dues"  # which the first debate of every fourth meeting decides
 ITEMS = (20, 200)
 MAX_GROWTH = 15
@@ -92,6 +93,8 @@ def with_debates(minutes: m.Minutes) -> m.Minutes:
 def papers(count: int) -> Iterator[tuple[str, m.AgendaPack]]:
     for number in range(count // linking.FILES_PER_MEETING):
         for path, pack in linking.papers(number):
+            if any(minutes.date == linking.meeting_date(UNMINUTED) for minutes in pack.minutes):
+                continue
             yield path, m.AgendaPack(**dict(pack) | {"minutes": tuple(map(with_debates, pack.minutes))})
 
 
@@ -110,6 +113,7 @@ def _pack(archive: Archive, name: str) -> m.AgendaPack:
 QUERIES: dict[str, Callable[[Archive], Any]] = {
     "archive": lambda archive: archive,
     "meeting": lambda archive: archive.meeting(**linking.meeting_name(MEETING)),
+    "briefing": lambda archive: archive.meeting(**linking.meeting_name(UNMINUTED)),
     "person": lambda archive: archive.person(linking.minutes(MEETING).attendance[0].person.name)[0],
     "timeline": lambda archive: archive.timeline(SUBJECT),
     "search hits": lambda archive: archive.search(SUBJECT),
