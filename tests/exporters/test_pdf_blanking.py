@@ -142,10 +142,23 @@ def test_a_part_that_its_own_mask_hides_is_blanked(save):
     def with_hole(pdf, picture):
         with_soft_mask(pdf, picture)
         mask = Image.new("L", SIZE, "white")
-        mask.paste(0, (20, 20, 80, 40))
+        mask.paste(0, (18, 18, 82, 42))
         picture.SMask.write(mask.tobytes())
 
     assert all(map(is_blank, save(changed(page(PICTURE), with_hole))))
+
+
+def test_the_fine_lines_of_a_transparent_logo_keep_their_width(save):
+    lines = Image.new("L", SIZE)
+    for x in range(10, 200, 31):
+        lines.paste(255, (x, 10, x + 4, 90))
+
+    def as_logo(pdf, picture):
+        with_soft_mask(pdf, picture)
+        picture.SMask.write(lines.tobytes())
+
+    pictures = save(changed(page("q 100.3 0 0 50.3 400.6 400.6 cm /P Do Q"), as_logo))
+    assert lines.tobytes() in [picture.tobytes() for picture in pictures]
 
 
 def with_whole_picture_on_next_page(pdf, picture):

@@ -116,6 +116,11 @@ def test_a_picture_keeps_the_letters_of_any_alphabet(letters, save):
     assert (pictured, stored_words(saved)) == ((1,), f"{WITHOUT_NAME} T{letters}")
 
 
+@pytest.mark.parametrize(("shown", "pictured"), [("\\24324,663", ()), ("\\24324,000", (1,))])
+def test_a_field_that_formats_its_number_hides_nothing(shown, pictured, save):
+    assert save(with_annotations(pdf_of(TITLE), field("24663", shown)))[0] == pictured
+
+
 def test_a_hidden_layer_stays_hidden(save):
     _, saved = save(on_hidden_layer(LINE))
     assert stored_words(saved) == "Report on the allotments"

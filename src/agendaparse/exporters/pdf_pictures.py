@@ -70,13 +70,14 @@ def _is_in_body(run: Run, page: Page) -> bool:
 
 
 def _shows_all(page: Page, texts: Sequence[str]) -> bool:
-    """Whether the visible text of a page contains each of some texts, with any spacing."""
-    shown = "".join(_without_spaces(run.text) for run in page.shown_runs)
-    return all(_without_spaces(text) in shown for text in texts)
+    """Whether the visible text of a page contains each of some texts, with any spaces and commas."""
+    shown = "".join(_without_separators(run.text) for run in page.shown_runs)
+    return all(_without_separators(text) in shown for text in texts)
 
 
-def _without_spaces(text: str) -> str:
-    return "".join(text.split())
+def _without_separators(text: str) -> str:
+    """A form field stores 24663 and shows £24,663."""
+    return "".join(text.replace(",", "").split())
 
 
 def _has_layer(page: Object, layers: set[tuple[int, int]]) -> bool:

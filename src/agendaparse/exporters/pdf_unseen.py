@@ -31,6 +31,7 @@ from agendaparse.utils.grouping import group_pairs
 MIN_UNSEEN_PT: Final = 4.0  # the side of a square that can hold a letter. A frame or typed text covers little of one
 MIN_SIDE_PT: Final = 2.0  # a thinner picture may fall between the pixels of a rendering
 MIN_LETTER_PX: Final = 8  # a picture with fewer pixels in both directions is a plain colour or a gradient
+MASK_RIM_PX: Final = 2  # kept around what a mask shows: pictures are moved to whole pixels, and fine lines would thin
 
 _COLOUR_STEP: Final = 0x9E3779  # odd, so that no colour repeats, and large in each channel
 _NOT_ZERO: Final = [0, *[255] * 255]
@@ -61,12 +62,13 @@ def unseen_parts(pdf: Pdf) -> Iterator[tuple[Object, Image.Image]]:
     if not pictures:
         return
     probe, keys = _probe(pdf)
+    rims = {key: MASK_RIM_PX if _has_mask(picture) else 0 for picture, key in zip(pictures, keys, strict=True)}
     unseen: dict[bytes, Image.Image | None] = {}  # None once all of a picture has been seen
     with opened_with_covers(from_bytes("", probe), None, range(1, len(pdf.pages) + 1)) as document:
         for index, original in enumerate(pdf.pages):
             if child(original.Resources, "/XObject").keys():
                 with pdfium_lock(), closing(document[index]) as page:
-                    _look_at(page, frozenset(keys), unseen)
+                    _look_at(page, rims, unseen)
     for picture, key in zip(pictures, keys, strict=True):
         if (parts := unseen.get(key)) is not None:
             yield picture, parts
@@ -105,6 +107,10 @@ def _saved(pdf: Pdf) -> bytes:
     return file.getvalue()
 
 
+def _has_mask(picture: Object) -> bool:
+    return "/SMask" in picture or "/Mask" in picture or _is_its_own_mask(picture)
+
+
 def _is_its_own_mask(picture: Object) -> bool:
     """Whether the pixels of a picture say where it is transparent, so that a plain one would cover more."""
     return bool(picture.get("/ImageMask") or picture.get("/SMaskInData")) or isinstance(picture.get("/Mask"), Array)
@@ -117,12 +123,12 @@ def _fill(picture: Object, colour: int) -> None:
     picture.Decode = [0, 1] * 3
 
 
-def _look_at(page: PdfPage, keys: frozenset[bytes], unseen: dict[bytes, Image.Image | None]) -> None:
-    """Reduce the `unseen` parts of each picture by what a page shows of it."""
+def _look_at(page: PdfPage, rims: Mapping[bytes, int], unseen: dict[bytes, Image.Image | None]) -> None:
+    """Reduce the `unseen` parts of each picture by what a page shows of it, with a rim of some pixels."""
     for key, placements in _placements(page).items():
-        if key not in keys or (key in unseen and unseen[key] is None):
+        if key not in rims or (key in unseen and unseen[key] is None):
             continue
-        for parts in _unseen_on_page(page, placements):
+        for parts in _unseen_on_page(page, placements, rims[key]):
             if (before := unseen.setdefault(key, parts)) is not None:
                 both = ImageChops.darker(before, parts.resize(before.size, Image.Resampling.NEAREST))
                 unseen[key] = both if both.getbbox() else None
@@ -142,14 +148,14 @@ def _to_user_space(one: PdfObject) -> PdfMatrix:
     return matrix if one.container is None else matrix.multiply(_to_user_space(one.container))
 
 
-def _unseen_on_page(page: PdfPage, placements: Sequence[_Placement]) -> Iterator[Image.Image]:
+def _unseen_on_page(page: PdfPage, placements: Sequence[_Placement], rim: int) -> Iterator[Image.Image]:
     """For each placement of one picture, a grey picture that is white where the page does not show it."""
     region = Box.around(placement.box for placement in placements)
     size = Page(0, *page.get_size())
     shown = Raster(page.raw, size, None, region, annotations=True)
     with switched_off([placement.handle for placement in placements]):
         without = Raster(page.raw, size, None, region, annotations=True)
-    seen = _changed_pixels(shown, without)
+    seen = _changed_pixels(shown, without).filter(ImageFilter.BoxBlur(rim)).point(_NOT_ZERO)
     left, top, _, _ = shown.nearest_pixels(Box(0, 0, 0, 0))
     to_pixels = (shown.scale, 0, 0, shown.scale, left, top)
     for placement in placements:

@@ -83,6 +83,7 @@ POOR_SCANS = {
     "blurred": SCAN.filter(ImageFilter.GaussianBlur(1)),
     "on paper that became dots": SCAN.convert("L").point(lambda value: 0.92 * value).convert("1"),
     "shifted": ImageChops.offset(SCAN, 50, 12),
+    "shifted, on dots": ImageChops.offset(SCAN, 50, 12).convert("L").point(lambda value: 0.92 * value).convert("1"),
     "skewed": SCAN.rotate(1, Image.Resampling.BICUBIC, fillcolor="white"),
 }
 
