@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import chain, groupby, pairwise, product
+from itertools import chain, groupby, pairwise, product, takewhile
 
 from rapidfuzz.distance import OSA
 
@@ -125,7 +125,7 @@ def _turns_down(asked: Asked, passage: Passage) -> VerdictName | None:
         is_reversed = _is_opposite(terms, passage.wording.terms)  # "not be closed" agrees with "be kept open"
         return "rejected" if not extra and (is_denied or is_allowed) and not is_reversed else None
     if _is_opposite(terms, passage.wording.terms) and not _only_notes(passage):
-        return None if extra - words.DIRECTIONS - passage.wording.having("sum") else "rejected"
+        return None if extra - words.DIRECTIONS - passage.wording.having("sum", "percentage") else "rejected"
     return None
 
 
@@ -172,7 +172,10 @@ class _Difference:
         if self._asked.only_notes:
             return "adopted" if not (self._lost and self._gained) or self._is_reworded() else None
         if self._has_other_scope():
-            return None if self._lost & self._elsewhere else "amended"
+            may_be_abridged = _is_one_of_two_verbs(self._old, self._lost) or _is_one_of_two_verbs(
+                self._new, self._gained
+            )
+            return None if may_be_abridged or self._lost & self._elsewhere else "amended"
         return "adopted" if self._is_reworded() else None
 
     @cached_property
@@ -254,8 +257,10 @@ class _Difference:
         """Whether the decision adds a condition, an exception or a limit to what it repeats."""
         new, gained = self._new, self._gained
         in_main = gained & new.inside(None)
-        if self._lost and in_main - words.LIMITS - words.COMPARISONS - words.KEEPING - new.having(*FIGURES):
+        if self._lost and in_main - words.LIMITS - words.COMPARISONS - words.KEEPING - new.having("name", *FIGURES):
             return False
+        if self._has_new("exception") and new.inside(None).isdisjoint(self._old.terms):
+            return False  # the clause is what is excepted
         if self._has_new("exception", "amendment"):
             return self._repeats_enough(self._lost)
         if any(self._has_new(rider) and gained & new.inside(rider) - words.BOILERPLATE for rider in _CONDITIONS):
@@ -291,7 +296,7 @@ class _Difference:
             return False
         if self._missing & self._old.having("name") and self._extra & self._new.having("name"):
             return False
-        if not lost and gained & _passive_verbs(self._new) - words.CARRYING_OUT:
+        if gained & _governing_words(self._new, self._old.terms) - words.CARRYING_OUT - words.FILLERS:
             return False  # it does something else with the same thing
         if not gained:
             return self._repeats_enough(lost) and not _is_beside_comma(self._old, lost)
@@ -353,8 +358,11 @@ def _chosen(wording: Wording) -> Terms:
     return frozenset(chosen)
 
 
-def _passive_verbs(wording: Wording) -> Terms:
-    return frozenset(word.text for before, word in pairwise(wording.words) if before.text == "be")
+def _governing_words(wording: Wording, repeated: Terms) -> Terms:
+    """The words that may say what is done with some repeated terms: those before them all, and those after "be"."""
+    opening = takewhile(lambda word: word.text not in repeated, wording.words)
+    passive = (word for before, word in pairwise(wording.words) if before.text == "be")
+    return frozenset(word.text for word in chain(opening, passive) if word.role == "word")
 
 
 def _places(wording: Wording, terms: Terms) -> set[tuple[str, str]]:
@@ -393,6 +401,16 @@ def _is_joined_to_verb(nearby: Sequence[Word]) -> bool:
     """Whether the "and" beside some words joins them to a verb of deciding: "be approved and signed"."""
     first, last = nearby[:2], nearby[:-3:-1]
     return any(len(pair) == 2 and pair[0].role == "approves" and _is_and(pair[1]) for pair in (first, last))
+
+
+def _is_one_of_two_verbs(wording: Wording, terms: Terms) -> bool:
+    """Whether some terms may be just a verb beside another: "to negotiate and sign the lease"."""
+    all_words = wording.words
+    return any(
+        before.text in ("to", "be") and _is_and(joint) and first.role == "word" and terms <= {first.text, second.text}
+        for before, first, joint, second in zip(all_words, all_words[1:], all_words[2:], all_words[3:], strict=False)
+        if terms
+    )
 
 
 def _is_and(word: Word) -> bool:

@@ -27,7 +27,7 @@ from agendaparse.utils.grouping import group_by
 _OFFERS_A_CHOICE = regex.compile(
     r"""(?ix) \b (?: (?: consider | decide | determine | debate | advise | indicate ) s?
         \ (?:on\ )? (?: whether | which | if | how )
-    | one\ of\ the\ following | the\ following\ options ) \b
+    | one\ of\ the\ following | the\ following\ options | (?: identify | identifies | suggests? )\ any ) \b
     | (?: ^ | \b (?: to | that | should | may | approves? | agrees? ) \  ) either \b | \b either \W*$ | [,;]\ or \W*$"""
 )
 _ADOPTS_QUESTION = regex.compile(
@@ -75,6 +75,7 @@ class _Judge:
         self._about = passages_by_clause(clauses, specific)
         self._named: dict[AskedClause, Verdict] = {}
         self._general: list[Verdict] = []
+        self._singled_out: set[AskedClause] = set()
         for reference, record in self._references():
             self._add(reference, record)
 
@@ -143,6 +144,9 @@ class _Judge:
         if all(len(group) == 1 and not group[0].label for group in groups):
             groups = {"": list(self._clauses)}.values()  # each is printed by itself
         found = [clauses_named(reference, group) for group in groups]
+        if not reference.is_understood:
+            self._singled_out.update(clause for named in found for clause in named or ())
+            return
         if all(named is None for named in found):
             self._general.append(verdict)
             return
@@ -263,6 +267,8 @@ class _Judge:
         """What the meeting did with all the recommendations that it did not single out."""
         if found := self._noted(asked):
             return found
+        if asked.clause in self._singled_out:
+            return None
         if not self._general:
             return self._bare_decision(asked)
         found = self._general_verdict

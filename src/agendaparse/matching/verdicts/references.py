@@ -25,7 +25,9 @@ _IN_THE_REPORT = rf"""
     (?: ,? \ (?: as\ )? (?: (?: set\ out | contained | detailed | outlined | listed | printed | stated | shown ) \  )?
         (?: in | within | at | of | on ) \  (?:
           (?: paragraph | para | section ) s? \  (?P<pointer>) {_LABELS}
-        | (?: the | this ) \ (?: [\w'’]+\  ){{0,2}}? (?: report | agenda | paper ) \b | page\ \d+ ) ,?
+        | (?: the | this ) \ (?: [\w'’]+\  ){{0,2}}? (?: report | agenda | paper ) \b | page\ \d+ )
+        (?: \ and\ (?: the\ | its\ )? (?: addendum | appendices | update | supplement\w* )
+            (?: \ report | \ sheet )? )? ,?
       | ,?\ as\ (?: set\ out | printed | presented | submitted | written ) \b (?!\ (?:in|at|below)) | \ above
       | \ therein ){{0,3}}"""
 _MENTION = regex.compile(
@@ -55,7 +57,8 @@ _VERB_BEFORE = regex.compile(
       | (?P<deferred> (?: defer(?:s|red)? | postponed? ) (?: \ (?:\w+\ )? (?: consideration
           | decision ) \ (?:of|on) )? )
       | (?P<amended> amend(?:s|ed)? | reword(?:ed)? )
-      | (?P<adopted> (?<! not\ (?:to\ )? ) (?: {_APPROVE} | approval\ (?:be\ given\ to|of) ) ) ) \ $
+      | (?P<adopted> (?<! not\ (?:to\ )? ) (?: {_APPROVE} | approval\ (?:be\ given\ to|of)
+          | voted\ (?:unanimously\ )? (?: in\ favour\ of | for ) ) ) ) \ $
     | (?: ^ \W* | \b (?: approved | agreed | resolved ) \W+ )
     (?P<adopted> (?:as\ )? per | in\ (?: accordance | line )\ with ) \ $
     | \b (?P<rejected> contrary\ to ) \ $
@@ -129,6 +132,7 @@ class Reference(NamedTuple):
         labels: The labels that it names, with "to" between the ends of a range.
         positions: The places that it names, as indexes: -1 for "the last recommendation".
         is_pointer: Whether the labels are those of paragraphs, which may just be where the recommendations are.
+        is_understood: False if it does something unknown with numbered clauses, such as delete them.
     """
 
     verdict: VerdictName | None
@@ -136,6 +140,7 @@ class Reference(NamedTuple):
     labels: tuple[str, ...] = ()
     positions: tuple[int, ...] = ()
     is_pointer: bool = False
+    is_understood: bool = True
 
 
 def references_in_decision(text: str) -> Iterator[Reference]:
@@ -174,12 +179,15 @@ def _references(sentence: str) -> Iterator[Reference]:
         start = end
         is_numbered = bool(mention["label"] or mention["ordinal"])
         is_read, verdict = _read(before, after)
-        if is_read or (is_numbered and _EXCEPTED.search(before)):
+        if is_read or is_numbered:
+            is_understood = is_read or _EXCEPTED.search(before) is not None
             is_changed = bool(mention["amended"]) or _has_rider(before, after, sentence[end:], following)
             if verdict == "adopted" and is_changed:
                 verdict = "amended"
             positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
-            yield Reference(verdict, sentence, _labels(mention), positions, mention["pointer"] is not None)
+            yield Reference(
+                verdict, sentence, _labels(mention), positions, mention["pointer"] is not None, is_understood
+            )
 
 
 def _turn(sentence: str, start: int, end: int) -> int:

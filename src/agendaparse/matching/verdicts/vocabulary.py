@@ -41,8 +41,8 @@ _ROLES: Final[dict[Role, str]] = {
     "notes": "note notes noted noting receive receives received acknowledge acknowledges acknowledged welcome welcomed",
     "considers": "consider considers considered consideration reconsidered discuss discussed scrutinise scrutinised",
     "refuses": """reject rejects rejected refuse refuses refused decline declines declined overrule overruled dismiss
-        dismissed abandon abandoned""",
-    "not": "not no never neither cannot",
+        dismissed abandon abandoned oppose opposes opposed""",
+    "not": "not no never neither cannot unable",
     "defers": "defer defers deferred postpone postpones postponed adjourn adjourned",
 }
 ROLE_OF_WORD: Final = {word: role for role, words in _ROLES.items() for word in words.split()}
@@ -98,6 +98,8 @@ CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
 CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay delegate")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
+FILLERS: Final = _stems("officer revise update new final current latest relevant necessary appropriate")
+"""Words that a clerk may put before a subject without changing it."""
 CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
 """Verbs whose object is a person or a firm."""
 POSTS: Final = _stems("director head officer manager chief executive leader holder lead chair mayor clerk solicitor")

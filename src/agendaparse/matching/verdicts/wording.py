@@ -35,6 +35,8 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
         | (?: ^ \d{{1,2}}[a-z]? | \(? (?: [a-z] | [ivx]{{2,4}} ) | \(\d{{1,2}} ) [.)] (?=\s|$)   # a label
         | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
         | report\ (?: by | of | from )\ the (?-i: \ [A-Z]\w+ (?: (?:\ (?: of | for | and ))? \ [A-Z]\w+ ){{0,6}} )
+        | (?! approved | agreed | noted | refused | rejected | deferred ) [a-z]{{3,20}}ed
+          (?= \ (?: in | at )\ (?: section | para | appendix | table | th(?:e|is)\ report ) )  # "costed in table 2"
         | for\ the\ purposes?\ of | (?: plus | \+ )\ VAT | as\ soon\ as\ (?: possible | practicable )
         | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
         | or\ not\b
