@@ -6,7 +6,7 @@
     pytest PATH, -k or -m                 all tests that match; with `--all-cases`, the quick ones
 
 The short run takes a few test functions from each file that has quick ones, evenly spaced, and the first case of each.
-So neither a new row in a table nor a new function in a long file lengthens it.
+So neither a new row in a table nor a new function in a long file lengthens it. It leaves out the known limits.
 
 A test is quick unless it is marked:
 
@@ -65,10 +65,11 @@ def is_slow(item: pytest.Item) -> bool:
 
 
 def short_run(items: list[pytest.Item]) -> list[pytest.Item]:
-    """The first cases of at most `TESTS_PER_FILE` test functions of each file."""
+    """The first cases of at most `TESTS_PER_FILE` test functions of each file, apart from known limits."""
     first_cases: defaultdict[Path, dict[str, pytest.Item]] = defaultdict(dict)
     for item in items:
-        first_cases[item.path].setdefault(item.nodeid.partition("[")[0], item)
+        if not item.get_closest_marker("xfail"):
+            first_cases[item.path].setdefault(item.nodeid.partition("[")[0], item)
 
     chosen = []
     for path, by_function in first_cases.items():
