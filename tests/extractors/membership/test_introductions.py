@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.extractors.membership.test_typed_lists import THREE, members
+from tests.extractors.membership.sheets import THREE, members
 
 NAMES = "Councillors Ann Ash (Chair), Bo Elm and Cy Oak"
 

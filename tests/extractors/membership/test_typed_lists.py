@@ -5,14 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.document import Block
 from tests.extractors.front_sheets import context, printed, read_membership
-from tests.extractors.membership.sheets import front_sheet
-
-THREE = [("Ann Ash", "chair"), ("Bo Elm", "member"), ("Cy Oak", "member")]
-
-
-def members(text, committee="Parks Committee"):
-    title = f"Hazelmoor District Council\n\n{committee}\n\nDate: 4 March 2031"
-    return agendaparse.parse_text(f"{title}\n\n{text}\n\nAGENDA\n\n1. Apologies\n\n2. Minutes\n\n3. Pier\n").membership
+from tests.extractors.membership.sheets import THREE, front_sheet, members
 
 
 def described(found):
