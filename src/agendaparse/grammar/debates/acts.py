@@ -107,8 +107,10 @@ def _places(clause: _Clause, own: set[str], shared: set[str]) -> set[int | str]:
     A place is a kind of detail, or else how many shared terms precede it. All names and figures have one more place.
     """
     counts = zip(clause.terms, accumulate(term in shared for term in clause.terms), strict=True)
-    names = {"name" for term in own - _KINDS_OF_DETAIL.keys() if not clause.terms[term].islower()}
-    return {_KINDS_OF_DETAIL.get(term, count) for term, count in counts if term in own} | names
+    places: set[int | str] = {_KINDS_OF_DETAIL.get(term) or count for term, count in counts if term in own}
+    if any(not clause.terms[term].islower() for term in own - _KINDS_OF_DETAIL.keys()):
+        places.add("name")
+    return places
 
 
 def _clauses(text: str) -> list[_Clause]:
