@@ -190,3 +190,22 @@ def test_a_decision_may_be_linked_to_an_added_motion():
     motion = add("motions", kind="original", outcome="carried")
     decision = change("add", f"{ITEM}.resolutions", record=POND, value={"text": BENCH, "motion_index": 1}, seen=[])
     assert decided(moved(), struck, decision, motion) == [(BENCH, 0)]
+
+
+@pytest.mark.parametrize(
+    ("saved", "now", "count"),
+    [
+        ("that the pier be painted", "that the pier be painted", 0),
+        ("that the pier be painted", "that the kiosk be sold", 1),
+    ],
+)
+def test_a_deleted_decision_that_has_lost_its_cue_is_known_by_its_words(saved, now, count):
+    struck = change("strike", f"{ITEM}.resolutions[0]", record={"text": saved, "basis": "cue"})
+    assert len(correct(pack(narrative(now)), [struck]).minutes[0].items[1].resolutions) == count
+
+
+@pytest.mark.parametrize(
+    ("typed", "now", "count"), [("to paint fences", "painting the fence", 1), ("to pay 1234567", "to pay 1234599", 2)]
+)
+def test_words_are_compared_by_their_stems_and_numbers_in_full(typed, now, count):
+    assert len(decided(pack(narrative(now)), add("resolutions", text=typed))) == count

@@ -112,3 +112,16 @@ CARRIED = {"text": "that it be let", "outcome": "carried"}
 def test_a_correction_that_contradicts_its_vote_gets_the_usual_warning(made, code):
     corrected = correct(pack(motions=(m.Motion(**CARRIED, vote=VOTE),)), [made])
     assert [(warning.code, warning.item_index) for warning in corrected.diagnostics] == [(code, 1)]
+
+
+def test_a_substantive_motion_keeps_the_wording_that_is_printed_for_it():
+    motions = (m.Motion(**ORIGINAL), m.Motion(**SUBSTANTIVE | {"text": "that it be let in May"}))
+    made = field(f"{ITEM}.motions[0]", ORIGINAL, "text", "that the pier be sold")
+    assert wordings(corrected_item(pack(motions=motions), made)) == ["that the pier be sold", "that it be let in May"]
+
+
+@pytest.mark.parametrize(("typed", "expected"), [(None, True), (False, False)])
+def test_an_added_minute_is_read_for_a_deferral_unless_the_user_gave_one(typed, expected):
+    minute = {"title": "Kiosk", "resolutions": [{"text": "that the item be deferred."}], "deferred": typed}
+    corrected = correct(pack(), [change("add", "minutes[0].items", value=minute)])
+    assert corrected.minutes[0].items[2].deferred is expected

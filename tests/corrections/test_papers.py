@@ -197,3 +197,22 @@ def test_corrections_without_within_keep_their_mark():
 def test_a_page_without_a_box_identifies_the_report(page, expected):
     reports = [{"recommendations": [{"text": NOTED, "where": [{"page": number}]}]} for number in (3, 5)]
     assert texts(corrected(reports, edit(0, where=[{"page": page}]))) == [[text] for text in expected]
+
+
+@pytest.mark.parametrize(("now", "then", "text"), [(at(9), at(9), "Right"), (at(9), {}, NOTED), ({}, at(9), NOTED)])
+def test_boxes_tell_the_same_words_apart_if_both_results_have_them(now, then, text):
+    reports = [report("Hall", recommendations=[{"text": NOTED, **now}]), report("Lido", NOTED)]
+    assert texts(corrected(reports, edit(0, **then))) == [[text], [NOTED]]
+
+
+@pytest.mark.parametrize(("lead_in", "text"), [("The Cabinet is asked", NOTED), ("Officers advise", "Right")])
+def test_a_record_with_the_corrected_value_is_the_saved_one_if_its_other_fields_agree(lead_in, text):
+    saved = {"text": NOTED, "lead_in": "The Cabinet is asked"}
+    hall = report("Hall", recommendations=[{"text": "Right", "lead_in": lead_in}])
+    assert texts(corrected([hall, report("Lido", recommendations=[saved])], edit(0, record=saved)))[1] == [text]
+
+
+def test_the_meeting_is_found_however_differently_it_is_read():
+    saved = {"venue": "Hall", "committee": "Cabinet"}
+    made = Change(action="correct", path="meeting.venue", read="Hall", value="Quay", record=saved)
+    assert corrected([], made, meeting={"venue": "Lido", "committee": "Harbour Board"}).meeting.venue == "Quay"

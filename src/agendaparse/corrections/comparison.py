@@ -173,7 +173,7 @@ def _with_additions_found(
     parsed = [_parsed_addition(result, comparison) for comparison in comparisons]
     claims = Counter(found.steps for found in parsed if found)
     for comparison, found in zip(comparisons, parsed, strict=True):
-        if comparison.found and not found and (comparison.change.action != "add" or comparison.state == "agreed"):
+        if comparison.found and not found:
             claims[comparison.found.steps] += 1
     compared = []
     for comparison, found in zip(comparisons, parsed, strict=True):

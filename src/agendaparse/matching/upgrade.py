@@ -25,7 +25,7 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
         return pack
     from agendaparse.matching.derived import History, with_derived_values  # slow to import
 
-    items = {
+    items: dict[tuple[str | int, ...], object] = {
         ("minutes", paper, "items", index): item
         for paper, minutes in enumerate(pack.minutes)
         for index, item in enumerate(minutes.items)

@@ -77,7 +77,7 @@ def _cut_at_labels(earlier: Worded, text: str) -> list[str]:
     spans = _spans(earlier)
     if not spans or not text.endswith(closing := earlier.text[spans[-1].end :]):
         return []
-    labels = []
+    labels: list[_Span] = []
     start = earlier.text.rfind(" ", 0, max(spans[0].start - 1, 0)) + 1  # the opening words may be corrected too
     for span in spans:
         label = _find_again(earlier.text, _Span(start, span.start), text)
