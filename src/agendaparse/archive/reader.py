@@ -316,11 +316,14 @@ class Archive(ArchiveResult):
     def check(self) -> CheckReport:
         """List the papers that need review and the records that appear to be lost, as `agendaparse.check` does."""
         from agendaparse.archive.councillors.unmatched import unmatched_councillors
+        from agendaparse.archive.councillors.voting import doubtful_parties
         from agendaparse.inspection.check_report import CheckReport
         from agendaparse.inspection.checks.papers import check_papers  # the checks are slow to import
 
         return CheckReport(
-            tuple(check_papers(self)), unmatched_councillors=unmatched_councillors(self.tables.catalogue)
+            tuple(check_papers(self)),
+            unmatched_councillors=unmatched_councillors(self.tables.catalogue),
+            doubtful_parties=doubtful_parties(self.tables["people"]),
         )
 
     @checks_types()

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.display.status import status_word
+from agendaparse.matching.people.parties import Ballot, Division
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
@@ -192,17 +193,26 @@ class Tally(NamedTuple):
                 label = f"{side} ({count})"
             else:
                 label = f"{side} ({count}; {len(names):,} {plural('name', len(names))} read)"
-            rows.append((label, self._by_party(names)))
+            rows.append((label, self._by_party(side, names)))
         return labelled(rows)
 
-    def _by_party(self, names: Sequence[str]) -> Cell:
+    def _by_party(self, side: str, names: Sequence[str]) -> Cell:
         """The names under their parties, the largest first; or alone, if no party is known."""
         separator = "; " if any("," in name for name in names) else ", "
         if not self.parties:
             return separator.join(names)
+        division = Division(
+            Ballot(name, self.parties.get(name), own_side)
+            for own_side, voters in zip(SIDES, self.names, strict=True)
+            for name in voters
+        )
         groups = sorted(group_by(names, self.parties.get).items(), key=lambda group: (not group[0], -len(group[1])))
-        headed = ((f"{party or 'Party not known'} ({len(own)})", separator.join(own)) for party, own in groups)
-        return [line for heading, own in headed for line in (Line(heading, "strong"), Line(own))]
+        lines = []
+        for party, own in groups:
+            are_rebels = any(division.with_party(Ballot(name, party, side)) is False for name in own)
+            count = f"{len(own)}, against their party" if are_rebels else len(own)
+            lines += [Line(f"{party or 'Party not known'} ({count})", "strong"), Line(separator.join(own))]
+        return lines
 
 
 class Entry(NamedTuple):

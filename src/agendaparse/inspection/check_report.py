@@ -129,6 +129,7 @@ class CheckReport(Result):
         unmatched_entries: The entries of the profile that match nothing in the papers that were parsed.
         comparison: What the profile changed, with `compare=True`; otherwise None.
         unmatched_councillors: Sentences on who is only in an archive's papers, or only on its list of councillors.
+        doubtful_parties: A sentence for each member who votes mostly with another party than that on the list.
     """
 
     papers: tuple[CheckedPaper, ...]
@@ -136,6 +137,7 @@ class CheckReport(Result):
     unmatched_entries: tuple[str, ...] = ()
     comparison: ProfileComparison | None = None
     unmatched_councillors: tuple[str, ...] = ()
+    doubtful_parties: tuple[str, ...] = ()
 
     @cached_property
     def needing_review(self) -> RecordTuple[CheckedPaper]:
@@ -184,7 +186,7 @@ class CheckReport(Result):
                 notes.append(f"Not compared, because they are stored results or could not be parsed: {count:,}.")
         if self.unmatched_entries:
             notes.append(describe_unmatched(self.unmatched_entries))
-        return [*notes, *self.unmatched_councillors]
+        return [*notes, *self.unmatched_councillors, *self.doubtful_parties]
 
     def __str__(self) -> str:
         """The headline, each group with its examples, and the notes."""

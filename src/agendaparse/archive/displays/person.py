@@ -8,10 +8,12 @@ from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
+from agendaparse.archive.councillors.voting import party_votes
 from agendaparse.archive.displays.minute_warnings import warning_messages
 from agendaparse.archive.displays.motions import MotionSummary, motion_summaries
 from agendaparse.archive.displays.sources import Sources
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.interest_accounts import InterestAccount, distinct_interests, minute_id, with_sentences
 from agendaparse.archive.query.people import LISTED_APART
 from agendaparse.archive.query.persons import ArchivedPerson, BodyAttendance, DeclaredInterest, PersonSource
@@ -237,7 +239,9 @@ def _motions_and_votes(person: ArchivedPerson, tables: Tables) -> list[Content]:
     in_order = sorted(person.mentions, key=_printed_order)
     latest_first = sorted(in_order, key=lambda mention: mention.date or dt.date.min, reverse=True)
     by_kind = grouped(latest_first, lambda mention: "vote" if mention.part in _VOTED else mention.part)
-    latest = {id(mention) for kind in ("vote", *_MOVED) for mention in by_kind[kind][:MAX_ROWS]}
+    rebellions = _against_party(person, by_kind["vote"], tables)
+    listed = (rebellions, *(by_kind[kind] for kind in ("vote", *_MOVED)))
+    latest = {id(mention) for mentions in listed for mention in mentions[:MAX_ROWS]}
     shown = [mention for mention in latest_first if id(mention) in latest]
     ids = {minute_id(mention.record) for mention in shown}
     motions = motion_summaries(tables, ids, with_names=False)
@@ -257,7 +261,24 @@ def _motions_and_votes(person: ArchivedPerson, tables: Tables) -> list[Content]:
         *_by_item(votes[:MAX_ROWS], minutes, motions, person.council),
         not_shown(len(votes) - MAX_ROWS, "vote", "archive.tables.member_votes"),
     ]
-    return [section("Motions", moved_body, f"{moved_count:,}"), section("Named votes", votes_body, f"{len(votes):,}")]
+    rebellions_body = [
+        *_by_item(rebellions[:MAX_ROWS], minutes, motions, person.council),
+        not_shown(len(rebellions) - MAX_ROWS, "vote", "archive.tables.member_votes"),
+    ]
+    return [
+        section("Motions", moved_body, f"{moved_count:,}"),
+        section("Votes against their party", rebellions_body, f"{len(rebellions):,}"),
+        section("Named votes", votes_body, f"{len(votes):,}"),
+    ]
+
+
+def _against_party(person: ArchivedPerson, votes: Sequence[Mention], tables: Tables) -> list[Mention]:
+    """Those of a person's votes in which most of their party took another side."""
+    if not votes or not known_people(tables.catalogue).listed.councils:
+        return []
+    cast = party_votes(tables["people"].filter(is_in("record", {mention.record for mention in votes})))
+    records = {vote.row["record"] for vote in cast if vote.row["person_id"] == person.id and vote.with_party is False}
+    return [mention for mention in votes if mention.record in records]
 
 
 def _printed_order(mention: Mention) -> tuple[str, list[int]]:

@@ -116,7 +116,13 @@ def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], fil
             raise wrong_type(
                 check, "sources", source, "paths, packs or archives. For a list of them, call check(*papers)"
             )
-    return CheckReport(tuple(papers), tuple(files.skipped), files.unmatched.entries, None, tuple(files.councillors))
+    return CheckReport(
+        tuple(papers),
+        tuple(files.skipped),
+        files.unmatched.entries,
+        unmatched_councillors=tuple(files.councillors),
+        doubtful_parties=tuple(files.doubtful_parties),
+    )
 
 
 @dataclass
@@ -130,6 +136,7 @@ class _FileChecker:
     skipped: list[str] = field(default_factory=list)
     unmatched: UnmatchedEntries = field(default_factory=UnmatchedEntries)
     councillors: list[str] = field(default_factory=list)
+    doubtful_parties: list[str] = field(default_factory=list)
 
     def in_archive(self, source: str | os.PathLike[str] | Archive) -> tuple[CheckedPaper, ...]:
         """Check an archive, and keep what it says of its list of councillors."""
@@ -138,6 +145,7 @@ class _FileChecker:
         # `open_archive` would say what the report says too.
         report = (Archive(source) if isinstance(source, str | os.PathLike) else source).check()
         self.councillors += report.unmatched_councillors
+        self.doubtful_parties += report.doubtful_parties
         return report.papers
 
     def in_path(self, path: Path, visits: FolderVisits | None = None) -> Iterator[CheckedPaper]:

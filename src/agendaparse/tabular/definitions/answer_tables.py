@@ -48,6 +48,11 @@ MEMBER_VOTES: Final = define_record_table(
     [
         *_PERSON,
         ("vote", TEXT, "`aye`, `no` or `abstention`."),
+        (
+            "with_party",
+            BOOLEAN,
+            "Whether most of their party voted so; null for a tie, under three of its voters, or an independent.",
+        ),
         ("title", TEXT, "Title of the minute."),
         ("motion_text", TEXT, "Text of the motion."),
         ("motion_kind", TEXT, "`original`, `amendment`, `substantive` or `procedural`."),
@@ -62,7 +67,7 @@ MEMBER_VOTES: Final = define_record_table(
         ITEM_ID,
         MATTER_ID,
     ],
-    brief="name party ward vote title motion_text motion_kind outcome motion warning_codes",
+    brief="name party ward vote with_party title motion_text motion_kind outcome motion warning_codes",
     label="name",
 )
 

@@ -141,7 +141,9 @@ class ArchiveTable:
         """The columns of its whole frame, the brief ones first. A row that has a file has a `citation`."""
         kinds = {column.name: column.type for column in self.columns} | dict.fromkeys(self.lookups, TEXT)
         kinds |= {"citation": TEXT} if "file" in kinds else {}
-        return {name: kinds[name] for name in (*self.brief, *filter(kinds.__contains__, CONTEXT), *kinds)}
+        content = [name for name in self.brief if name not in self.foreign_keys]  # a long id would hide the context
+        context = [name for name in CONTEXT if name in kinds]
+        return {name: kinds[name] for name in (*content, *context, *self.brief, *kinds)}
 
     @cached_property
     def brief_columns(self) -> dict[str, ColumnType]:

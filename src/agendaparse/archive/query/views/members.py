@@ -6,6 +6,7 @@ import datetime as dt
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
+from agendaparse.archive.councillors.voting import party_votes
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
@@ -23,10 +24,11 @@ def member_votes(tables: Readers) -> Iterator[Row]:
     minutes = by_id(tables["minutes"], "title", "matter_id", "warning_codes")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
     seat_at = _seats(tables)
-    for row in tables["people"].where(record_table="votes").rows():
+    for vote in party_votes(tables["people"]):
+        row = vote.row
         motion = motions[row["record"].removesuffix("/vote")]
         yield minutes[motion["minute"]] | row | {
-            "vote": row["part"], "motion": motion["id"],
+            "vote": row["part"], "with_party": vote.with_party, "motion": motion["id"],
             "motion_kind": motion["kind"], "motion_text": motion["text"], "outcome": motion["outcome"],
             **seat_at(row),
         }  # fmt: skip
