@@ -301,7 +301,7 @@ def test_a_copy_is_equal_and_shows_its_fields(archive, copied):
 
 
 def test_attendance_says_which_meetings_it_counts(archive):
-    assert "Attendance (at the meetings that list them)" in str(archive.person("Quill"))
+    assert "Attendance (at the meetings that they belonged to)" in str(archive.person("Quill"))
 
 
 def test_results_still_show_their_fields_when_the_archive_is_gone(archive, tmp_path):

@@ -27,13 +27,18 @@ def series(*lists, **names):
         ((), 1),
         ([("Di Fir",)], 3),
         ([("Di Fir", "", "", "2030-04-01")], 2),
+        ([("Di Fir", "", "", "2030", "2030")], 1),
         ([("Di Fir", "", "", "2030-04-01", "2030-06-30")], 1),
     ],
 )
 def test_the_council_meets_without_a_member_in_their_term(tmp_path, listed, not_listed):
     archive = with_list(tmp_path, series(THREE, FOUR, THREE, FOUR, THREE), *listed)
     assert counts(archive) == [(2, 2, not_listed, 0)]
-    assert f"attended 2 of 2 meetings; not listed at {not_listed} more" in archive.person("Di Fir")._repr_html_()
+    (person,) = archive.person("Di Fir")
+    assert f"attended 2 of {2 + not_listed} meetings; not listed at {not_listed} of them" in person._repr_html_()
+    assert str(person).count(f"2 of {2 + not_listed}") == 2  # also in the row of the council
+    (row,) = archive.tables.attendance_rates.where(name="Di Fir").rows("rate")
+    assert row["rate"] == person.attendance.rate == 2 / (2 + not_listed)
 
 
 def test_a_term_without_dates_does_not_reach_distant_years(tmp_path):
@@ -132,3 +137,78 @@ def test_check_reports_a_voter_who_is_not_listed_as_present(tmp_path, voter, rep
     for source in (with_list(tmp_path, [paper]), agendaparse.parse_text(paper)):
         messages = [finding.message for finding in agendaparse.check(source).papers[0].findings]
         assert messages == ["Named in a vote, but not listed as present: Yew."] * reported
+
+
+def test_a_term_without_dates_does_not_reach_the_time_of_a_predecessor(tmp_path):
+    papers = series(f"Ed Yew, {THREE}", f"Ed Yew, {THREE}", THREE, FOUR, f"Flo Box, {THREE}")
+    assert counts(with_list(tmp_path, papers, ("Di Fir",))) == [(1, 1, 1, 0)]
+
+
+@pytest.mark.parametrize(
+    ("names", "people"),
+    [
+        (["Hazel Tennison", "Hazel Tennnison", "Hazel Tennison"], 1),
+        (["Hazel Tenison", "Hazel Tennison"], 1),
+        (["Lynda Fir", "Linda Fir", "Lynda Fir"], 1),
+        (["Wendy Fir", "Wendi Fir"], 1),
+        (["H Tennison", "H Tenison", "H Tennison"], 1),
+        (["H Tennison", "H Tennison", "H Tenison", "H Tenison"], 2),
+        (["H Tennison", "H Tenison, H Tennison", "H Tennison"], 2),
+        (["Hazel Tennison", "Ivy Tenison", "Hazel Tennison"], 2),
+        (["Mr H Tennison", "Mrs H Tenison", "Mr H Tennison"], 2),
+        (["H Barker", "H Parker", "H Barker"], 2),
+        (["H Hall", "H Hill", "H Hall"], 2),
+        (["Paula Fir", "Paul Fir", "Paula Fir"], 2),
+    ],
+)
+def test_a_slip_of_one_letter_makes_no_second_member(tmp_path, names, people):
+    archive = with_list(tmp_path, series(*(f"{name}, {THREE}" for name in names)))
+    rows = archive.tables.attendance_rates.rows("name", "attended", "rate")
+    assert len(rows) == 3 + people
+    if people == 1:
+        assert {(row["attended"], row["rate"]) for row in rows} == {(len(names), 1)}
+        assert max(archive.person(name)[0].attendance.attended for name in names) == len(names)
+
+
+def test_two_councillors_on_the_list_are_never_a_slip(tmp_path):
+    names = ["Hazel Tennison", "Hazel Tenison"]
+    archive = with_list(tmp_path, series(*(f"{name}, {THREE}" for name in names)), *zip(names))
+    assert len(archive.tables.attendance_rates) == 5
+
+
+@pytest.mark.parametrize(("name", "rows"), [("Dr Di Fir", 1), ("Rev. Di Fir", 1), ("Mrs Di Fir", 0), ("PC Di Fir", 0)])
+def test_a_member_with_a_title_who_is_always_absent_has_a_rate(tmp_path, name, rows):
+    papers = series(*[f"{THREE}\n\nApologies: {name} and Cllr Ed Yew"] * 2, council=PARISH)
+    assert len(with_list(tmp_path, papers).tables.attendance_rates.with_words("name", "Fir")) == rows
+
+
+@pytest.mark.parametrize(("note", "rows"), [("Play Scheme Organiser", 0), ("family illness", 1), ("Vice Chair", 1)])
+def test_somebody_with_a_job_who_is_never_called_a_councillor_has_no_rate(tmp_path, note, rows):
+    members = "Cllr Ann Ash, Cllr Bo Elm, Cllr Cy Oak"
+    papers = series(f"{members}, Di Fir", f"{members}\n\nApologies: Di Fir ({note})", council=PARISH)
+    archive = with_list(tmp_path, [paper.replace("Councillors ", "") for paper in papers])
+    assert len(counts(archive)) == rows
+
+
+@pytest.mark.parametrize(
+    ("present", "status"),
+    [
+        (f"{THREE} and County Councillor Di Fir", "also_present"),
+        (f"{THREE}, District Cllr Di Fir and C/Cllr Ed Yew", "also_present"),
+        ("Ann Ash, County Councillor Di Fir, Cllr Bo Elm and Cllr Cy Oak", "present"),
+        ("Ann Ash and County Councillor Di Fir", "present"),
+    ],
+)
+def test_a_councillor_of_another_tier_at_the_end_of_the_list_is_a_visitor(present, status):
+    attendance = agendaparse.parse_text(held("March", present, council=PARISH)).minutes[0].attendance
+    assert [entry.status for entry in attendance if entry.person.name == "Di Fir"] == [status]
+
+
+def test_a_county_councillor_who_votes_at_a_parish_holds_both_seats(tmp_path):
+    paper = held("March", f"{THREE} and County Councillor Di Fir", vote("Ash and Fir", "Elm"), council=PARISH)
+    assert counts(with_list(tmp_path, [paper])) == [(1, 1, 0, 0)]
+
+
+def test_a_member_who_returns_after_years_did_not_miss_the_meetings_between(tmp_path):
+    papers = [held("March", present, year=year) for year, present in enumerate((FOUR, THREE, FOUR), 2030)]
+    assert counts(with_list(tmp_path, papers)) == [(1, 1, 0, 0)] * 2

@@ -144,7 +144,7 @@ def _attendance(bodies: Sequence[BodyAttendance], council: str | None) -> Displa
     marked = [(body, count, [Line(marks), Line(away, "faint")]) for body, count, marks, away in rows]
     printed = [(body, count, away) for body, count, _, away in rows]
     table = DisplayPart("", [DisplayTable((), marked)], [DisplayTable((), printed)])
-    return section("Attendance", [table], "at the meetings that list them")
+    return section("Attendance", [table], "at the meetings that they belonged to")
 
 
 def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[str, str, str, str]:

@@ -5,20 +5,28 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Container, Sequence
 from functools import cached_property
+from itertools import pairwise
 from typing import Final
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.rows import Readers, Row, grouped
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import parse_person
+from agendaparse.grammar.names.person import HONORARY_POST, parse_role, post_kind
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS, POLICE
 from agendaparse.matching.names import normalise_name
+from agendaparse.matching.people.councillors import Term
 from agendaparse.matching.people.posts import ATTENDING, IN_ATTENDANCE, MEMBER_STATUSES, Listing
 
 MIN_MEETINGS_FOR_TITLES: Final = 10  # in fewer, a quiet member may never be called a councillor
 MIN_SHARE_TITLED: Final = 3 / 4  # of those present at a council's meetings
 MAX_UNDATED: Final = dt.timedelta(days=366)  # of a term beyond somebody's mentions, where the list gives no date
+
+_DAY: Final = dt.timedelta(days=1)
+_JOB_NOTE: Final = regex.compile(r"\(((?:\p{L}+ ){1,4}\p{L}+(?:er|or|ist|ant|ian))\)")  # "(Play Scheme Organiser)"
 
 
 class Membership:
@@ -34,11 +42,14 @@ class Membership:
         self._read = {row["id"]: row | {"meeting": row["id"]} for row in read if row["meeting_date"]}
         self._by_body = grouped(self._read.values(), body_of)
         attendance = tables["attendance"].as_printed().filter(is_in("status", MEMBER_STATUSES))
-        listed = attendance.rows("meeting", "council", "committee", "person_id", "name", "office", "status")
+        listed = attendance.rows(
+            "meeting", "meeting_date", "pack", "council", "committee", "person_id", "name", "office", "status"
+        )
         self._namesakes = grouped(listed, lambda row: surname_of(row["name"]))
         known = {row["person_id"] for row in listed if row["office"] or row["status"] in ATTENDING}
         self._known = grouped((row for row in listed if row["person_id"] in known), body_of)
         self._guests: dict[str, set[str]] = {}
+        self._unlisted: dict[tuple[str, str], list[tuple[dt.date, dt.date]]] = {}
         self._people = known_people(tables["members"].catalogue)
 
     def was_member(self, in_year: Sequence[Row], at_body: Sequence[Row], anywhere: Sequence[Row]) -> bool:
@@ -52,6 +63,8 @@ class Membership:
         listed = self._people.councillor(at_body[0])
         at_council = (row for row in in_year if row["committee"] == row["council"])
         if listed and any(listed.may_serve(row["meeting_date"]) for row in at_council):
+            return True
+        if self._holds_both_seats(in_year, at_body):
             return True
         seats, visits = self._seats_and_visits(at_body)
         if self._is_guest(seats) if seats else (not listed and self._is_absent_guest(anywhere)):
@@ -90,18 +103,48 @@ class Membership:
         whole = body_of(person | {"committee": person["council"]})
         meetings = self._by_body[whole]
         years = set(map(body_and_year, as_member))
-        terms = [(first, last)] if whole in map(body_of, as_member) else []
+        terms = _spells(first, last, entries) if whole in map(body_of, as_member) else []
         if listed := self._people.councillor(person):
-            terms = [(term.start or first - MAX_UNDATED, term.end or last + MAX_UNDATED) for term in listed.terms]
+            earliest, latest = self._open_term(whole, first, last)
+            terms = [_certain_days(term, earliest, latest, first, last) for term in listed.terms]
         elif any(body_of(row) == whole and body_and_year(row) not in years for row in entries):  # a visit is no term
             meetings = [row for row in meetings if body_and_year(row) in years]
         return [row["id"] for start, end in terms for row in meetings if start <= row["meeting_date"] <= end]
+
+    def _open_term(self, body: tuple[str, str], first: dt.date, last: dt.date) -> tuple[dt.date, dt.date]:
+        """How far a term without dates extends beyond a member's mentions.
+
+        It stops at any member whom the list lacks and who left before them or came after, since that may be their seat.
+        """
+        if body not in self._unlisted:
+            rows = (row for row in self._known[body] if row["meeting_date"] and not self._people.councillor(row))
+            dates = ([row["meeting_date"] for row in own] for own in grouped(rows, "person_id").values())
+            self._unlisted[body] = [(min(own), max(own)) for own in dates]
+        spans = self._unlisted[body]
+        earliest = max([first - MAX_UNDATED, *(left + _DAY for _, left in spans if left < first)])
+        latest = min([last + MAX_UNDATED, *(joined - _DAY for joined, _ in spans if joined > last)])
+        return earliest, latest
 
     def _seats_and_visits(self, entries: Sequence[Row]) -> tuple[list[Row], list[Row]]:
         """The entries in which somebody attended among the members, and those as an officer or a visitor."""
         there = (row for row in entries if row["meeting"] not in self._unread and row["status"] in IN_ATTENDANCE)
         as_member = grouped(there, lambda row: Listing.of(row).may_be_member)
         return as_member[True], as_member[False]
+
+    def _holds_both_seats(self, in_year: Sequence[Row], at_body: Sequence[Row]) -> bool:
+        """Whether somebody whom a parish lists as a county councillor or the like is its member too.
+
+        They move or vote there, or are at least as often among its members, and that within a year.
+        """
+        visits = [row for row in self._seats_and_visits(in_year)[1] if Listing.of(row).is_principal_councillor]
+        if not visits or not is_local_council(visits[0]["council"] or ""):
+            return False
+        if any((row["person_id"], row["meeting_date"]) in self._votes for row in visits):
+            return True
+        seats, all_visits = self._seats_and_visits(at_body)
+        year = body_and_year(visits[0])[1] or 0
+        is_near = any(abs((body_and_year(row)[1] or 0) - year) <= 1 for row in seats)
+        return is_near and len(seats) >= len(all_visits) and not self._is_guest(seats)
 
     def _is_guest(self, seats: Sequence[Row]) -> bool:
         """Whether somebody is listed with the members only because a parish has one list for everybody present.
@@ -121,6 +164,7 @@ class Membership:
         """Whether somebody who never sat among the members is named unlike them. It takes two of three signs.
 
         Those present are called councillors; so are absent members; and the person has an honorific that none has.
+        But a title such as "Dr" may stand in place of "Cllr", if its bearer is expected at several meetings.
         """
         if any(row["office"] or row["role"] or row["status"] in ATTENDING for row in entries):
             return False
@@ -129,12 +173,19 @@ class Membership:
         titled = sum(sum(bool(row["office"]) for row in rows) >= MIN_SHARE_TITLED * len(rows) for rows in by_presence)
         people = (filter(None, map(parse_person, {row["name"] for row in rows})) for rows in (entries, members))
         own, usual = ({person.honorific for person in group if person.honorific} for group in people)
+        if len({row["meeting"] for row in entries}) > 1 and any(map(_is_personal_title, own)):
+            return False
         has_own_honorific = bool(titled and own - usual)
         return titled + has_own_honorific > 1 and entries[0]["person_id"] not in self._voters
 
     def _untitled_guests(self, council: str) -> set[str]:
-        """The ids of those whom no paper calls a councillor, and who are always listed after the councillors."""
-        mentions = self._tables["people"].filter(is_in("council", [council])).rows("person_id", "office")
+        """The ids of those whom no paper calls a councillor, and who are always listed after the councillors.
+
+        In a few meetings, that shows it only for somebody whose job is printed too.
+        """
+        mentions = (
+            self._tables["people"].filter(is_in("council", [council])).rows("person_id", "office", "position", "raw")
+        )
         titled = {row["person_id"] for row in mentions if row["office"]}
         attendance = (
             self._tables["attendance"].as_printed().filter(is_in("council", [council]) & is_in("committee", [council]))
@@ -142,19 +193,57 @@ class Membership:
         present = attendance.filter(is_in("status", ATTENDING)).rows("id", "meeting", "person_id")
         lists = grouped(sorted(present, key=_position), lambda row: row["meeting"])
         untitled = [row["person_id"] for row in present if row["person_id"] not in titled]
-        if len(lists) < MIN_MEETINGS_FOR_TITLES or len(present) - len(untitled) < MIN_SHARE_TITLED * len(present):
+        employed = {row["person_id"] for row in mentions if row["person_id"] not in titled and _has_job(row)}
+        others = [row for row in present if row["person_id"] not in employed]
+        if len(present) - len(untitled) < MIN_SHARE_TITLED * len(others):
             return set()
         guests = set(filter(None, untitled))
+        if len(lists) < MIN_MEETINGS_FOR_TITLES:
+            guests &= employed
         for rows in lists.values():
             last = max((index for index, row in enumerate(rows) if row["person_id"] in titled), default=len(rows))
             guests.difference_update(row["person_id"] for row in rows[:last])
         return guests
 
     @cached_property
+    def _votes(self) -> set[tuple[str, dt.date | None]]:
+        """The id of each person who moves, seconds or votes, with the day."""
+        mentions = self._tables["people"].filter(is_in("record_table", ("motions", "votes")))
+        return {(row["person_id"], row["meeting_date"]) for row in mentions.rows("person_id", "meeting_date")}
+
+    @cached_property
     def _voters(self) -> set[str]:
         """The ids of those who did what only members do: move, second, vote or declare an interest."""
         mentions = self._tables["people"].filter(is_in("record_table", ("motions", "votes", "declarations")))
         return {row["person_id"] for row in mentions.rows("person_id") if row["person_id"]}
+
+
+def _spells(first: dt.date, last: dt.date, entries: Sequence[Row]) -> list[tuple[dt.date, dt.date]]:
+    """The time from each of a person's mentions to the next. Whoever is in no list for over a year had left."""
+    dates = sorted({first, last, *(row["meeting_date"] for row in entries if row["meeting_date"])})
+    spells = [(start, end) for start, end in pairwise(dates) if end - start <= MAX_UNDATED]
+    return [(first, first), *spells, (last, last)]
+
+
+def _certain_days(
+    term: Term, earliest: dt.date, latest: dt.date, first: dt.date, last: dt.date
+) -> tuple[dt.date, dt.date]:
+    """A term, with `earliest` and `latest` for its open ends. Of a month or a year, only the mentions are certain."""
+    start = max(term.start, min(term.latest_start or term.start, first)) if term.start else earliest
+    end = min(term.end, max(term.earliest_end or term.end, last)) if term.end else latest
+    return start, end
+
+
+def _is_personal_title(honorific: str) -> bool:
+    """Whether an honorific is neither one that everybody has nor a rank in the police."""
+    word = honorific.split()[0].lower().replace(".", "")
+    return word not in CIVIL_HONORIFICS and word not in POLICE
+
+
+def _has_job(mention: Row) -> bool:
+    """Whether a post is printed with a name, even an unknown one, that members do not hold."""
+    post = mention["position"] or ((note := _JOB_NOTE.search(mention["raw"] or "")) and note[1])
+    return bool(post) and post_kind(post) != "elected" and not (parse_role(post) or HONORARY_POST.match(post))
 
 
 def body_of(row: Row) -> tuple[str, str]:

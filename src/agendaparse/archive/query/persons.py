@@ -71,10 +71,16 @@ class AttendanceRate(Result):
     not_read: int
     not_listed: int = 0
 
+    @property
+    def rate(self) -> float | None:
+        """The share of their meetings that they attended, where `not_listed` counts as missed; None without any."""
+        return self.attended / total if (total := self.expected + self.not_listed) else None
+
     def __str__(self) -> str:
         """Format as "attended 5 of 7 meetings; 2 left out because their attendance was not read"."""
-        text = f"attended {self.attended} of {self.expected} {plural('meeting', self.expected)}"
-        text = f"{text}; not listed at {self.not_listed} more" if self.not_listed else text
+        total = self.expected + self.not_listed
+        text = f"attended {self.attended} of {total} {plural('meeting', total)}"
+        text = f"{text}; not listed at {self.not_listed} of them" if self.not_listed else text
         return f"{text}; {self.not_read} left out because their attendance was not read" if self.not_read else text
 
 

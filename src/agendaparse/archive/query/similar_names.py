@@ -81,7 +81,7 @@ def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
     """The pairs with a member in them that share a first name, a part of a surname, or all but one of its letters."""
     groups: dict[str, list[int]] = defaultdict(list)
     for index, person in enumerate(people):
-        for key in {*person.surname.split("-"), *_shortened(person.surname), f"{person.first_name} "}:
+        for key in {*person.surname.split("-"), *shortened_forms(person.surname), f"{person.first_name} "}:
             if len(key.strip()) > 2:
                 groups[key].append(index)
     for first, second in sorted({pair for group in groups.values() for pair in combinations(group, 2)}):
@@ -90,7 +90,7 @@ def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
             yield person, other
 
 
-def _shortened(word: str) -> set[str]:
+def shortened_forms(word: str) -> set[str]:
     """A word, and its forms with one letter left out."""
     return {word, *(word[:index] + word[index + 1 :] for index in range(len(word)))}
 
@@ -129,7 +129,7 @@ def _likeness_of_first_names(person: _Person, other: _Person) -> str | None:
 
 def _differ_by_a_letter(name: str, other: str) -> bool:
     is_long = max(len(name), len(other)) >= MIN_MISPRINT_LETTERS
-    return is_long and not _shortened(name).isdisjoint(_shortened(other))
+    return is_long and not shortened_forms(name).isdisjoint(shortened_forms(other))
 
 
 def _is_handover(person: _Person, other: _Person, council: Sequence[_Person]) -> bool:

@@ -5,7 +5,14 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
-from agendaparse.grammar.names.words import NON_PARISH_WORK, ORGANISATIONS, PARISH_POSTS, SERVICE_POST
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.words import (
+    NON_PARISH_WORK,
+    ORGANISATIONS,
+    PARISH_POSTS,
+    PRINCIPAL_COUNCILS,
+    SERVICE_POST,
+)
 from agendaparse.grammar.text import lower_case_words
 
 _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
@@ -17,6 +24,12 @@ _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
 )
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
 PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
+PRINCIPAL_COUNCILLOR = regex.compile(
+    rf"""(?ix) \b
+    (?: (?:{regex.any_of(PRINCIPAL_COUNCILS)}|unitary|ward) \s  # "County Councillor"
+      | [BCD] /?                                                # "CCllr", "D/Cllr"
+    ) {ANY_CLLR}"""
+)
 _RANK_ALONE = regex.compile(SERVICE_POST)  # "Officer" or "Director" suggests no other employer
 _BEFORE_EMPLOYER = regex.compile(r"(?:,|\s(?:[-–]|at|from|of|with))\s(?:the\s)?(?=\p{Lu})")
 

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.parish_posts import PRINCIPAL_COUNCILLOR
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.person import HONORARY_POST, is_clerk, post_kind
-from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.grammar.names.words import POLICE, PRINCIPAL_COUNCILS
+from agendaparse.grammar.names.words import POLICE
 
 ATTENDING: Final = ("present", "virtual")
 """The values of `attendance.status` for a member who attended."""
@@ -19,12 +18,6 @@ IN_ATTENDANCE: Final = (*ATTENDING, "also_present", "officer")
 """Those for anyone who was there."""
 
 _PARLIAMENTARY: Final = frozenset({"MP", "MSP", "MS"})
-_PRINCIPAL_COUNCILLOR: Final = regex.compile(
-    rf"""(?ix) \b
-    (?: (?:{regex.any_of(PRINCIPAL_COUNCILS)}|unitary|ward) \s  # "County Councillor"
-      | [BCD] /?                                                # "CCllr", "D/Cllr"
-    ) {ANY_CLLR}"""
-)
 
 
 class Listing(NamedTuple):
@@ -46,7 +39,7 @@ class Listing(NamedTuple):
     @property
     def is_principal_councillor(self) -> bool:
         """Whether they are listed as a councillor of a county, district or the like."""
-        return any(_PRINCIPAL_COUNCILLOR.search(text) for text in (self.office, self.position) if text)
+        return any(PRINCIPAL_COUNCILLOR.search(text) for text in (self.office, self.position) if text)
 
     @property
     def is_staff(self) -> bool:
@@ -81,7 +74,7 @@ class Listing(NamedTuple):
     def is_visitor(self) -> bool:
         """Whether, at a parish council, they are listed only as a county councillor, a police officer or the like."""
         if self.office:
-            return _PRINCIPAL_COUNCILLOR.search(self.office) is not None
+            return PRINCIPAL_COUNCILLOR.search(self.office) is not None
         is_police = self.name.partition(" ")[0].lower().replace(".", "") in POLICE
         is_in_parliament = not _PARLIAMENTARY.isdisjoint(self.post_nominals or ())
         return is_police or is_in_parliament or self.is_principal_councillor

@@ -77,6 +77,7 @@ ATTENDANCE_RATES: Final = define_table(
     [
         *_PERSON,
         ("year", INTEGER, "The year."),
+        ("rate", DECIMAL, "`attended` divided by the sum of `expected` and `not_listed`; null if that is 0."),
         ("attended", INTEGER, "Meetings that they attended, in person or not."),
         ("expected", INTEGER, "Meetings that list them as there or as absent."),
         ("not_listed", INTEGER, "Other meetings that they belonged to, but whose minutes do not list them."),
@@ -89,7 +90,7 @@ ATTENDANCE_RATES: Final = define_table(
         ("id", TEXT, "Primary key: the person, committee and year."),
         ("pack", TEXT, "SHA-256 of the latest minutes."),
     ],
-    brief="name party ward year attended expected not_listed not_read to_review",
+    brief="name party ward year rate attended expected not_listed not_read to_review",
     label="name",
 )
 

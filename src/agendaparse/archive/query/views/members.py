@@ -10,6 +10,7 @@ from agendaparse.archive.councillors.voting import party_votes
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import Membership, body_and_year, body_of
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
+from agendaparse.archive.query.slips import find_slips
 from agendaparse.matching.names import is_meeting_of_electors
 from agendaparse.matching.people.posts import IN_ATTENDANCE, Listing
 
@@ -36,10 +37,11 @@ def member_votes(tables: Readers) -> Iterator[Row]:
 
 def attendance_rates(tables: Readers) -> Iterator[Row]:
     """Yield the rates of the members. A spelling that may be several people has rows of its own."""
-    persons = by_id(tables["persons"], "name", "council", "pack", "first_date", "last_date")
     counter = AttendanceCounter(tables)
+    persons = by_id(tables["persons"], "name", "council", "pack", "first_date", "last_date")
+    persons = {key: person for key, person in persons.items() if key not in counter.slips}
     seat_at = _seats(tables)
-    entries = tables["attendance"].as_printed().rows(*_ATTENDANCE_COLUMNS)
+    entries = counter.without_slips(tables["attendance"].as_printed().rows(*_ATTENDANCE_COLUMNS))
     by_person = grouped(entries, lambda row: row["person_id"] or f"{row['council']}|{row['person_key']}")
     for key in dict.fromkeys((*by_person, *persons)):
         own = by_person[key]
@@ -71,13 +73,21 @@ class AttendanceCounter:
     """Counts a person's meetings, for the view and for `Archive.person`."""
 
     def __init__(self, tables: Readers) -> None:
-        """Find the meetings whose attendance was not read, and those that need review."""
+        """Find the meetings whose attendance was not read, and those that need review.
+
+        `slips` maps the id of each misprint of a member's name to the member's.
+        """
+        self.slips = find_slips(tables)
         meetings = tables["meetings"]
         self._unread = {row["id"]: row | {"meeting": row["id"]} for row in meetings.where(attendance_read=False).rows()}
         identified = (row for row in self._unread.values() if row["meeting_key"] and row["council"])
         self._unread_by_body = grouped(identified, body_of)
         self._to_review = set(by_id(meetings.where(needs_review=True)))
         self._members = Membership(tables, self._unread)
+
+    def without_slips(self, entries: Sequence[Row]) -> list[Row]:
+        """Return rows of `attendance`, with the member's id for each misprint of their name."""
+        return [row | {"person_id": self.slips.get(row["person_id"], row["person_id"])} for row in entries]
 
     def rates(self, entries: Sequence[Row], person: Row) -> list[Row]:
         """Return the counts by committee and year, from a person's rows of `attendance` and their row of `persons`.
@@ -95,20 +105,6 @@ class AttendanceCounter:
         """Return the same counts wherever a person is listed as present or absent, even as an officer or a visitor."""
         return [self._counts(in_year) for in_year, _ in self._years(entries, person)]
 
-    def meetings_counted(
-        self, entries: Sequence[Row], rates: Sequence[Row]
-    ) -> Iterator[tuple[str | None, list[tuple[dt.date | None, bool]]]]:
-        """Yield each committee in a person's rates, with the date of each meeting and whether they attended."""
-        years = set(map(body_and_year, rates))
-        read = (row for row in sorted(entries, key=_by_date) if row["meeting"] not in self._unread)
-        counted = [row for row in read if body_and_year(row) in years]
-        for at_body in grouped(counted, body_of).values():
-            meetings = [
-                (rows[0]["meeting_date"], any(row["status"] in IN_ATTENDANCE for row in rows))
-                for rows in grouped(at_body, "meeting").values()
-            ]
-            yield at_body[-1]["committee"], meetings
-
     def _years(self, entries: Sequence[Row], person: Row) -> Iterator[tuple[list[Row], list[Row]]]:
         """Yield the entries and unread meetings of each year at each body, with all the entries at that body."""
         first, last = person["first_date"], person["last_date"]
@@ -120,15 +116,20 @@ class AttendanceCounter:
                 yield rows, listed
 
     def _counts(self, rows: Sequence[Row]) -> Row:
-        """Count one year's entries, and the rows of `meetings` among them, which have no `status`."""
-        meetings = {row["meeting"] for row in rows}
+        """Count one year's entries, and the rows of `meetings` among them, which have no `status`.
+
+        `counted` has the date of each meeting in the rate, and whether they attended it.
+        """
+        dates = {row["meeting"]: row["meeting_date"] for row in rows}
+        meetings = set(dates)
         read = meetings.difference(self._unread)
         expected = read & {row["meeting"] for row in rows if "status" in row}
         attended = expected & {row["meeting"] for row in rows if row.get("status") in IN_ATTENDANCE}
         return rows[-1] | {
             "year": body_and_year(rows[-1])[1], "attended": len(attended), "expected": len(expected),
             "not_listed": len(read - expected), "not_read": len(meetings - read),
-            "to_review": len(expected & self._to_review),
+            "to_review": len(expected & self._to_review), "rate": len(attended) / len(read) if read else None,
+            "counted": [(date, meeting in attended) for meeting, date in dates.items() if meeting in read],
         }  # fmt: skip
 
 
