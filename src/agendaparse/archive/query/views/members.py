@@ -109,7 +109,7 @@ class AttendanceCounter:
         """Yield the entries and unread meetings of each year at each body, with all the entries at that body."""
         first, last = person["first_date"], person["last_date"]
         for body, listed in grouped(entries, body_of).items():
-            if all(row["status"] in IN_ATTENDANCE and not Listing.of(row).may_be_member for row in listed):
+            if all(_is_onlooker(Listing.of(row)) for row in listed):
                 continue
             unread = [row for row in self._unread_by_body[body] if first and first <= row["meeting_date"] <= last]
             for rows in grouped(sorted((*listed, *unread), key=_by_date), body_and_year).values():
@@ -131,6 +131,11 @@ class AttendanceCounter:
             "to_review": len(expected & self._to_review), "rate": len(attended) / len(read) if read else None,
             "counted": [(date, meeting in attended) for meeting, date in dates.items() if meeting in read],
         }  # fmt: skip
+
+
+def _is_onlooker(listing: Listing) -> bool:
+    """Whether somebody attended and cannot be a member. A county councillor may have a seat on a parish council too."""
+    return listing.status in IN_ATTENDANCE and not (listing.may_be_member or listing.is_principal_councillor)
 
 
 def _by_date(row: Row) -> tuple[dt.date, str]:
