@@ -69,9 +69,9 @@ def _places(runs: Sequence[Run], page: Page, paper: Path) -> list[Image.Image]:
     places = []
     for run in runs:
         x0, top, x1, bottom = run.box
-        start = max(x0 - MARGIN_PT, 0), max(top - MARGIN_PT, 0)
-        end = min(x1 + MARGIN_PT, page.width), min(bottom + MARGIN_PT, page.height)
-        place = picture.crop([round(scale * edge) for edge in (*start, *end)])
+        x0, top = max(x0 - MARGIN_PT, 0), max(top - MARGIN_PT, 0)
+        x1, bottom = min(x1 + MARGIN_PT, page.width), min(bottom + MARGIN_PT, page.height)
+        place = picture.crop((scale * x0, scale * top, scale * x1, scale * bottom))
         places.append(_dark_on_light(place.rotate(run.rotation, expand=True)))
     return places
 

@@ -7,7 +7,7 @@ import pikepdf
 import pypdfium2
 import pytest
 from pikepdf import Name, PdfImage
-from PIL import Image, ImageChops, ImageStat
+from PIL import Image, ImageChops, ImageOps, ImageStat
 
 from agendaparse import parse, save_pdf
 from tests.readers.pdf.build import pdf_of, text, with_annotations
@@ -136,6 +136,28 @@ def test_any_kind_of_picture_is_blanked_with_its_mask(form, save):
     pictures = save(changed(page(f"1 1 0 rg 90 390 220 120 re f 0 0 1 rg {PICTURE} 0 g {COVER} f"), form))
     assert pictures
     assert all(map(is_blank, pictures))
+
+
+@pytest.mark.parametrize(
+    ("colour", "kind", "expected"),
+    [
+        ("red", "JPEG", ("/DCTDecode", "/DeviceRGB")),
+        ("red", None, ("/FlateDecode", "/DeviceRGB")),
+        ("black", None, ("/FlateDecode", "/DeviceGray")),
+    ],
+)
+def test_a_blanked_picture_keeps_its_colours_and_its_compression(colour, kind, expected, save, tmp_path):
+    coloured = ImageOps.colorize(PATTERN, colour, "white")
+
+    def stored(pdf, picture):
+        if kind:
+            coloured.save(file := BytesIO(), kind)
+            picture.write(file.getvalue(), filter=Name.DCTDecode)
+
+    assert all(map(is_blank, save(changed(pdf_of(f"{TITLE} {PICTURE} {COVER} f", picture=coloured), stored))))
+    with pikepdf.open(tmp_path / "saved.pdf") as pdf:
+        picture = pdf.pages[0].Resources.XObject.P
+        assert (picture.Filter, picture.ColorSpace) == expected
 
 
 def test_a_part_that_its_own_mask_hides_is_blanked(save):

@@ -10,6 +10,8 @@ from PIL import Image, ImageChops, ImageStat
 
 from agendaparse import parse, save_pdf
 from agendaparse.readers import read
+from agendaparse.readers.pdf import covered_pages
+from agendaparse.readers.source import open_source
 from tests.cli.commands import run
 from tests.readers.pdf.build import pdf_of, text, with_annotations
 from tests.readers.pdf.covers import BOX, LAYER, LINE, NAME, PAGE_PICTURE, SCAN, SENTENCE, WITHOUT_NAME, field
@@ -119,6 +121,31 @@ def test_a_picture_keeps_the_letters_of_any_alphabet(letters, save):
 @pytest.mark.parametrize(("shown", "pictured"), [("\\24324,663", ()), ("\\24324,000", (1,))])
 def test_a_field_that_formats_its_number_hides_nothing(shown, pictured, save):
     assert save(with_annotations(pdf_of(TITLE), field("24663", shown)))[0] == pictured
+
+
+def test_a_change_of_font_neither_splits_nor_joins_the_words_of_a_picture(save):
+    words = "BT 100 600 Td /F1 10 Tf (Un) Tj /B 10 Tf (paid ) Tj /F1 10 Tf (rent) Tj ET "
+    assert stored_words(save(pdf_of(f"{LINE} {words} {BOX} f"))[1]) == f"{WITHOUT_NAME} Unpaid rent"
+
+
+def test_a_note_on_a_hidden_layer_is_not_copied(save):
+    note = {"Subtype": Name.Text, "Rect": NAME, "Contents": "Quigley"}
+    with pikepdf.open(BytesIO(with_annotations(on_hidden_layer(""), note))) as pdf:
+        pdf.pages[0].Annots[0].OC = pdf.pages[0].Resources.Properties.Draft
+        del pdf.pages[0].Resources.Properties
+        pdf.save(file := BytesIO())
+    pictured, saved = save(file.getvalue())
+    assert pictured == (1,)
+    assert b"Quigley" not in saved
+
+
+@pytest.mark.parametrize(("kind", "loaded"), [("/Link", []), ("/Square", [1])])
+def test_a_page_is_loaded_for_its_covers_only_if_it_has_more_than_links(kind, loaded, monkeypatch):
+    numbers = []
+    monkeypatch.setattr(covered_pages, "_draw_covers", lambda document, structure, number: numbers.append(number))
+    data = with_annotations(pdf_of(LINE), {"Subtype": Name(kind), "Rect": NAME})
+    with covered_pages.opened_with_covers(open_source(data), None, [1]):
+        assert numbers == loaded
 
 
 def test_a_hidden_layer_stays_hidden(save):
