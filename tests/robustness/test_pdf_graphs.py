@@ -74,3 +74,13 @@ def test_a_page_that_draws_with_a_broken_tree_is_refused(name):
 @pytest.mark.parametrize(("length", "expected"), [(2, "document-repaired"), (12, "repeats the same pages")])
 def test_a_tree_of_pages_that_multiplies_is_refused(length, expected):
     assert expected in parsed(graphs.tree("pages", length))
+
+
+def test_patterns_inside_each_other_are_quick_on_a_page_with_a_field():
+    file = graphs.File()
+    form = graphs.form_of(file, [])
+    for _ in range(3):
+        form = graphs.form_of(file, [(graphs.as_fill, form)] * 8)
+    graphs.as_appearance(file, file.content, form)
+    graphs.as_field(file, file.content, graphs.form_of(file, []))
+    assert RESOLUTION in parsed(file.save())

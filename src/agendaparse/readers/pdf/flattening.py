@@ -10,6 +10,8 @@ from pypdfium2 import PdfDocument, PdfiumError, PdfPage
 
 from agendaparse.readers.pdf.annotations import simplify_flags
 
+_CORNER_SHARE = 0.002  # of the longer side of a page
+
 
 @contextmanager
 def flattened(document: PdfDocument, index: int) -> Iterator[PdfDocument | None]:
@@ -30,5 +32,15 @@ def flatten(page: PdfPage) -> bool:
     page.set_mediabox(*shown)
     page.set_cropbox(*shown)
     simplify_flags(page.raw)
-    page.render(scale=1 / max(page.get_size())).close()  # which gives an appearance to those that have none
+    _make_appearances(page)
     return bool(c.FPDFPage_Flatten(page, c.FLAT_NORMALDISPLAY) == c.FLATTEN_SUCCESS)
+
+
+def _make_appearances(page: PdfPage) -> None:
+    """Render a corner, which gives an appearance to every annotation that has none.
+
+    To shrink the whole page to a pixel would make PDFium draw the tiles of its patterns one by one.
+    """
+    width, height = page.get_size()
+    corner = _CORNER_SHARE * max(width, height)
+    page.render(scale=2 / corner, crop=(0, 0, width - corner, height - corner)).close()
