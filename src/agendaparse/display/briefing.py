@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby, pairwise
+from itertools import groupby, zip_longest
 
 from agendaparse.display.business import recommendation_outline
 from agendaparse.display.concerns import concerns
@@ -45,7 +45,7 @@ def briefing(meeting: MeetingPapers) -> list[Content]:
     """An entry for each item of the agenda, and then for each report that belongs to none."""
     has_papers = bool(meeting.unlisted) or any(map(_has_papers, meeting.items))
     content: list[Content] = []
-    for papers, following in pairwise([*meeting.items, None]):
+    for papers, following in zip_longest(meeting.items, meeting.items[1:]):
         has_sub_items = following is not None and following.item.level > papers.item.level
         content.append(item_entry(papers, expects_papers=has_papers and not has_sub_items))
     unlisted: list[Content] = list(map(item_entry, meeting.unlisted))
