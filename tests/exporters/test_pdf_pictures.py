@@ -63,6 +63,7 @@ HIDING_THE_NAME = {
     "mark for redaction": with_annotations(pdf_of(LINE), {"Subtype": Name.Redact, "Rect": NAME}),
     "field as a cover": with_annotations(pdf_of(LINE), field("", None) | {"Rect": NAME, "MK": {"/BG": [0]}}),
     "cover on a field": with_annotations(pdf_of(""), field(SENTENCE, SENTENCE), BLACK_BOX),
+    "white cover on a field": with_annotations(pdf_of(""), field(SENTENCE, SENTENCE), BLACK_BOX | {"IC": [1, 1, 1]}),
     "password": with_annotations(pdf_of(text(WITHOUT_NAME, y=600)), field("Quigley", "") | {"Ff": 1 << 13}),
     "invisible": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", 150, more="3 Tr")),
     "off the page": pdf_of(text(WITHOUT_NAME, y=600) + text("Quigley", y=900)),
