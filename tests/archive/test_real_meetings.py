@@ -115,7 +115,7 @@ def test_decisions(archive):
 
 
 def test_outcomes(archive):
-    assert [row[1] for row in ask(archive, "What became of")] == ["decided"] * 3
+    assert [(row[1], row[3]) for row in ask(archive, "What became of")] == [("adopted", "decided")] * 6
     assert [(str(row[0]), row[2]) for row in ask(archive, "Which reports")] == [("2025-03-04", "minutes_missing")] * 4
     assert [row[2] for row in ask(archive, "Which reports", BOROUGH)] == ["no_decision_found"] * 3
     assert ask(archive, "Which indicators", BOROUGH) == []

@@ -98,7 +98,7 @@ CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
 CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay delegate")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
-FILLERS: Final = _stems("officer revise update new final current latest relevant necessary appropriate")
+FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate")
 """Words that a clerk may put before a subject without changing it."""
 CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
 """Verbs whose object is a person or a firm."""

@@ -76,6 +76,7 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     re.IGNORECASE | re.VERBOSE,
 )
 _DIGIT = re.compile(r"\d")
+_NUMERIC_DATE = re.compile(r"\d[-./]\d\d?[-./]\d")
 _SPAN_OF_YEARS = regex.compile(r"\b(20\d\d) ?[-–/] ?(\d\d)\b")
 _MONTHS_OF_YEARS = regex.compile(r"(?i)\b(12|24|36|48|60|twelve)[ -]months?\b")
 _CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
@@ -101,11 +102,12 @@ class Wording:
         negations: How many of these verbs refuse or deny.
     """
 
-    __slots__ = ("negations", "terms", "verbs", "words")
+    __slots__ = ("_roles", "negations", "terms", "verbs", "words")
 
     def __init__(self, words: tuple[Word, ...]) -> None:
         """Summarise some words."""
         self.words = words
+        self._roles = [word.role for word in words]
         self.terms: Terms = frozenset(word.text for word in words if word.role in CONTENT)
         verbs = [word.role for word in words if word.role in _VERBS and word.rider is None]
         self.verbs = frozenset(verbs)
@@ -121,7 +123,7 @@ class Wording:
 
     def count(self, role: Role) -> int:
         """Return how many words have a role."""
-        return sum(word.role == role for word in self.words)
+        return self._roles.count(role)
 
 
 @lru_cache(maxsize=8192)
@@ -148,7 +150,7 @@ def wording_of(text: str) -> Wording:
 
 
 def _with_plain_figures(text: str) -> str:
-    for found in reversed(find_dates(text)):
+    for found in reversed(find_dates(text) if _NUMERIC_DATE.search(text) else []):  # others are compared as words
         date = f"{found.date.day} {FULL_MONTHS[found.date.month - 1]} {found.date.year}"
         text = text[: found.start] + date + text[found.end :]
     text = _MONTHS_OF_YEARS.sub(lambda found: f"{int(found[1]) // 12 if found[1].isdecimal() else 1} year", text)
