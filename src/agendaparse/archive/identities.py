@@ -32,6 +32,7 @@ class KnownPeople:
         self.listed = CouncillorList.load(catalogue.store)
         self.state = state
         self._by_scope: dict[str, dict[str, Councillor]] = {}
+        self._renamed: dict[str, str] = {}
         self._surnames: dict[str, dict[str, str]] = {}
         packs = set(self.listed.packs)
         files = rows_in(catalogue, "files", "pack", "council") if packs else ()
@@ -45,16 +46,24 @@ class KnownPeople:
         """The councillors of a row's council, by `person_id`."""
         if (scope := self.scope(row)) not in self._by_scope:
             unnamed = self.listed.councils[""] if scope in self._scopes_of_packs else []
-            terms = terms_of(self.listed.rows_of(row["council"] or "") or unnamed)
+            rows = self.listed.rows_of(row["council"] or "") or unnamed
+            terms = terms_of(rows)
             by_id = group_by(terms, lambda term: _person_id(scope, plain_name(term.name)))
             self._by_scope[scope] = {
                 key: Councillor(key, own[0].name, in_succession(own)) for key, own in by_id.items()
             }
+            for cells, term in zip(rows, terms, strict=True):
+                as_typed = _person_id(scope, plain_name(cells.get("name", term.name)))
+                self._renamed[as_typed] = _person_id(scope, plain_name(term.name))
         return self._by_scope[scope]
 
     def councillor(self, row: Row) -> Councillor | None:
-        """The councillor whom a row's `person_id` is matched with."""
-        return self.councillors(row).get(row["person_id"])
+        """The councillor whom a row's `person_id` is matched with.
+
+        In an archive that 0.22.0 linked, the id may be that of a name with its office, such as "Alderman Bo Elm".
+        """
+        councillors = self.councillors(row)
+        return councillors.get(self._renamed.get(row["person_id"], row["person_id"]))
 
     def seat(self, row: Row) -> dict[str, str | None]:
         """Their `party` and `ward` on its `meeting_date`."""

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+import agendaparse
 from tests.archive.councillors.samples import held, vote, with_list
 
 OTHERS = "Bo Elm, Cy Oak and "
@@ -224,3 +225,10 @@ def test_only_councillors_are_reported_as_unmatched(tmp_path):
     papers = [held("March", f"{OTHERS}Di Fir\n\n{absent}"), held("June", f"{OTHERS}Di Fir\n\nApologies: Ivy Vine")]
     (line,) = with_list(tmp_path, papers, ("Bo Elm",), ("Cy Oak",)).check().unmatched_councillors
     assert line.endswith(": Di Fir; Ed Yew")
+
+
+def test_an_archive_that_was_linked_with_an_office_in_a_listed_name_keeps_the_party(tmp_path, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr("agendaparse.archive.councillors.terms.read_registered_name", lambda name: [name])
+        with_list(tmp_path, [held("March", f"{OTHERS}Ann Ash", vote("Ash", "Elm"))], ("Alderman Ann Ash", "Tide"))
+    assert len(agendaparse.open_archive(tmp_path).tables.member_votes.where(party="Tide")) == 1

@@ -20,7 +20,7 @@ NO_VALUE: Final = frozenset(
 )
 """Cells, in lower case, that count as empty."""
 
-_STORED: Final = ("name", "given", "surname", "party", "ward", "from", "to", "spellings")
+_STORED: Final[tuple[str, ...]] = ("name", "given", "surname", "party", "ward", "from", "to", "spellings")
 _HOW_TO_RENAME: Final = "To use one, rename its header to name, council, party, group, ward, from, to or spellings."
 
 

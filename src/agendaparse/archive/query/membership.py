@@ -242,7 +242,8 @@ def _is_personal_title(honorific: str) -> bool:
 
 def _has_job(mention: Row) -> bool:
     """Whether a post is printed with a name, even an unknown one, that members do not hold."""
-    post = mention["position"] or ((note := _JOB_NOTE.search(mention["raw"] or "")) and note[1])
+    note = _JOB_NOTE.search(mention["raw"] or "")
+    post: str = mention["position"] or (note[1] if note else "")
     return bool(post) and post_kind(post) != "elected" and not (parse_role(post) or HONORARY_POST.match(post))
 
 

@@ -59,7 +59,9 @@ def _without_chains(meant: dict[str, list[str]]) -> dict[str, list[str]]:
 def _listed_people(tables: Readers) -> Iterator[_Listed]:
     known = known_people(tables["persons"].catalogue)
     names = {row["id"]: row["name"] for row in tables["persons"].rows("id", "name")}
-    entries = [row | {"table": table} for table in ("attendance", "members") for row in tables[table].rows(*_COLUMNS)]
+    entries: list[Row] = [
+        row | {"table": table} for table in ("attendance", "members") for row in tables[table].rows(*_COLUMNS)
+    ]
     for key, own in grouped((row for row in entries if row["person_id"] in names), "person_id").items():
         yield _Listed(
             key, names[key], known.scope(own[0]), known.councillor(own[0]) is not None,
