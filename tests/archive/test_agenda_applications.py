@@ -56,7 +56,7 @@ def test_frames_and_displays(pack):
     frame = pack.to_frame("agenda_applications", brief=False)
     assert frame[["site", "item_number"]].to_numpy().tolist() == [["4 Mill Lane", "2"], ["9 Ash Road", "2"]]
     assert pack.agenda[1].applications.to_frame().site.tolist() == ["4 Mill Lane", "9 Ash Road"]
-    assert "9 Ash Road" in str(pack).partition("Applications on the agenda")[2]
+    assert "9 Ash Road" in str(pack).partition("\nAgenda\n")[2].partition("\n\n")[0]  # under its item
     assert sites(agendaparse.AgendaPack.model_validate_json(pack.to_json())) == sites(pack)
 
 
