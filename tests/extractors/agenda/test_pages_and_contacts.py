@@ -5,6 +5,7 @@ import pytest
 from agendaparse import parse, parse_text
 from tests.extractors import front_sheets
 from tests.readers.pdf.build import pdf_of, text
+from tests.support.limits import known_limit
 
 HEAD = "Harbour Committee\n4 June 2030 at 7pm\n\nAgenda\n"
 MINUTES = "1. Minutes (Pages 1 - 2)\n"
@@ -302,3 +303,111 @@ def test_a_sentence_beside_the_pages_does_not_continue_a_long_title(line, is_tit
     title = "Revenue and Capital Forecast for the Ferries and Harbours"
     item = forecast_item(f"2. {title}\n{line} (Pages 9 - 12)")
     assert item.title == (f"{title} {line}" if is_title else title)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "1. Minutes\n2. Fees\nTo consider the fees for:\nMoorings\nLaunching\n3. Pier",
+            ["Minutes", "Fees / To consider the fees for: Moorings; Launching", "Pier"],
+        ),
+        known_limit(
+            "1. Minutes\n2. Fees\nTo consider the fees for:\nmoorings\nlaunching\n3. Pier",
+            ["Minutes", "Fees / To consider the fees for: moorings; launching", "Pier"],
+            reason="In a description, an entry without a bullet gets no '; ' if it starts in lower case, or if the "
+            "line above is full.",
+        ),
+        known_limit(
+            "1. Minutes\nTo approve the minutes of the meeting that was held in May, and to sign them.\n"
+            "2. Fees\nA short talk by the new\nChief Pilot\n3. Pier",
+            [
+                "Minutes / To approve the minutes of the meeting that was held in May, and to sign them.",
+                "Fees / A short talk by the new Chief Pilot",
+                "Pier",
+            ],
+            reason="A phrase with no verb or full stop gains a false '; ' if its line ends well before the margin "
+            "and the next starts with a capital.",
+        ),
+        known_limit(
+            "1. Minutes\n2. Applications for grants from clubs and societies in the parish this year\n"
+            "   Sea Scouts\n   Bowls Club\n3. Pier",
+            [
+                "Minutes",
+                "Applications for grants from clubs and societies in the parish this year / Sea Scouts; Bowls Club",
+                "Pier",
+            ],
+            reason="In typed text, a single indented entry under a title, or a list under a long title, may be read "
+            "as the rest of the title.",
+        ),
+        known_limit(
+            "1. Minutes 1 - 2\n2. Fees 3\n3. Pier 4 - 9",
+            ["Minutes / 1", "Fees / 3", "Pier / 4"],
+            reason="In text without pages, a single page number without the word 'Page' is not read as an item's "
+            "pages. It may start a false item.",
+        ),
+        known_limit(
+            "1. Minutes\n2. Fees\nTo consider the table in the auditor's letter (page 3).\n3. Pier",
+            ["Minutes", "Fees / To consider the table in the auditor's letter (page 3).", "Pier"],
+            reason="A reference in a description, such as '(page 3)', can be taken for the pages of the item or of a "
+            "sub-item.",
+        ),
+        known_limit(
+            "1. Minutes\n2. Fees\n3. Pier\n\nNotes\n\n1. Parking\n2. Fire exits\n3. Filming",
+            ["Minutes", "Fees", "Pier"],
+            reason="In plain text, short numbered lines under 'Notes' at the end of an agenda may become items.",
+        ),
+    ],
+)
+def test_the_items_of_a_typed_agenda(text, expected):
+    assert items(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("2. Fees\nContact: Ann Ash\n3. Pier", ["Ann Ash"]),
+        known_limit(
+            "2. Fees\nAnn Ash\n3. Pier",
+            ["Ann Ash"],
+            reason="A name on its own line is a contact only with a label, a telephone number, an e-mail address or "
+            "another item like it. Otherwise it may join a long title.",
+        ),
+        known_limit(
+            "2. Woods (Pages 3 - 6)\nAlder Holt\n3. Moors (Pages 7 - 9)\nHazel Moor",
+            [],
+            reason="Subtitles that have the form of names are taken for contacts if they are under two items with "
+            "pages.",
+        ),
+        known_limit(
+            "2. Fees Mary Ann Ash 01632 960123",
+            ["Mary Ann Ash"],
+            reason="A contact with neither pages nor punctuation before it is taken to have a name of two words.",
+        ),
+        known_limit(
+            "2. Fees (Pages 3 - 6) Ann Ash, Hazel Moor",
+            ["Ann Ash"],
+            reason="A firm that is named like a person (here Hazel Moor) is a second contact, unless its name has a "
+            "word such as 'Architects'.",
+        ),
+    ],
+)
+def test_the_contacts_of_an_item(text, expected):
+    agenda = parse_text(f"{HEAD}1. Minutes (Pages 1 - 2) Bo Elm\n{text}").agenda
+    assert [contact.name for item in agenda[1:] for contact in item.contacts] == expected
+
+
+@pytest.mark.parametrize(
+    "numbers",
+    [
+        "11234",
+        known_limit(
+            "11223",
+            reason="Without indents, an agenda that is numbered 1, 1, 2, 2 is missed, or is read as an item, its two "
+            "sub-items and the next item.",
+        ),
+    ],
+)
+def test_repeated_numbers_are_no_sub_items(numbers):
+    lines = map("{}. {}".format, numbers, ["Apologies", "Minutes", "Harbour", "Ferry", "Lamps"])
+    assert [item.level for item in parse_text(HEAD + "\n".join(lines)).agenda] == [0] * 5

@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 from tests.support.same_words import FORMATS, parse_as, pipe_table
 
 PARISH = "Overton Parish Council"
@@ -312,6 +313,12 @@ def test_an_item_that_is_titled_by_its_address(body, before, site):
         pytest.param(PLANNING, ["Questions", f"Address: {ADDRESS}"], id="not the title"),
         pytest.param(PARISH, ["Planning and Highways", "310412 - Hill Farm, Overton"], id="wider heading"),
         pytest.param(PARISH, ["Planning applications", "310412 - Village Hall"], id="no property"),
+        known_limit(
+            PLANNING,
+            ["Taxi Rank, High Street, Overton"],
+            reason="At a committee that decides applications, any title that has the form of an address is read as "
+            "an application.",
+        ),
     ],
 )
 def test_an_address_that_is_no_application(body, parts):
@@ -322,3 +329,27 @@ def test_an_address_that_is_no_application(body, parts):
 @pytest.mark.parametrize("site", ["Hill Farm, Overton", "Land at Mill Lane", "4 Mill Lane", "Fernlea, Mill Lane"])
 def test_a_plain_number_and_a_site(title, site):
     assert listed(agenda(PARISH, title, f"310412 - {site}")) == [("310412", site, None)]
+
+
+@pytest.mark.parametrize(
+    ("title", "line", "references"),
+    [
+        ("Allotment applications", "31/0412/FUL - 4 Mill Lane - Erection of a shed", ["31/0412/FUL"]),
+        ("Planning", "31/0412/FUL - 4 Mill Lane - Erection of a porch", ["31/0412/FUL"]),
+        known_limit(
+            "Allotment applications",
+            "31/0412 - 4 Mill Lane - Erection of a shed",
+            ["31/0412"],
+            reason="Under a title on applications for allotments or memorials, a planning application is read only "
+            "if its reference has a code such as FUL.",
+        ),
+        known_limit(
+            "Planning",
+            "Report 31/0412/FUL - 4 Mill Lane - Erection of a porch",
+            ["31/0412/FUL"],
+            reason="A reference after the word 'Report' is taken for a report's number, and is not read.",
+        ),
+    ],
+)
+def test_the_references_of_an_item(title, line, references):
+    assert [reference for reference, _, _ in listed(agenda(PARISH, title, line))] == references

@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import extract_minutes
+from tests.support.limits import known_limit
 
 TITLE = "31/0412/FUL - 4 Mill Lane, Overton"
 SITE = "4 Mill Lane, Overton"
@@ -379,9 +380,33 @@ def test_an_earlier_permission_is_not_the_reference(title, remark, reference):
         (TITLE, "That a site visit be held.", True),
         (TITLE, "Refusal on highway grounds.", True),
         ("Shelters", "Erection of a bus shelter.", True),
+        known_limit(
+            "Quay Street",
+            "Boat store and slipway.",
+            False,
+            reason="The text under 'Proposal' can be taken for the wording of a motion that has none, unless a site "
+            "or an applicant follows it.",
+        ),
     ],
 )
 def test_the_works_under_proposal_are_no_motion(title, words, is_motion):
     moved = "A motion was moved by Councillor Oak, seconded by Councillor Lee, and lost."
     [motion] = minutes_with("Proposal", words, moved, GRANTED, title=title).items[1].motions
     assert (motion.text == words) is is_motion
+
+
+@pytest.mark.parametrize(
+    ("decision", "is_decided"),
+    [
+        ("the application be granted for the porch", True),
+        known_limit(
+            "the application be granted for the porch and refused for the garage",
+            True,
+            reason="An application that one sentence grants in part and refuses in part has no outcome, and gives a "
+            "warning.",
+        ),
+    ],
+)
+@pytest.mark.filterwarnings("ignore::agendaparse.AgendaParseWarning")
+def test_the_outcome_of_a_decision(decision, is_decided):
+    assert (applications(f"RESOLVED that {decision}.")[0].outcome is not None) is is_decided

@@ -5,6 +5,7 @@ from itertools import permutations
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 
 TOP = "# Overton Parish Council\nMinutes of the meeting held on 9 July 2031\n## 1. Apologies\nNone.\n"
 ENTRIES = [
@@ -231,6 +232,45 @@ def test_where_an_entry_ends(body, expected):
         (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
         (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
         (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),
+        known_limit(
+            "31/0412/F Rear extension Fernlea",
+            "Fernlea|Rear extension|",
+            reason="A site that is only a name stays in the proposal, if no label or punctuation is before it.",
+        ),
+        known_limit(
+            "31/0412/F\n4 Mill Lane\nBIOGAS PLANT",
+            "4 Mill Lane|BIOGAS PLANT|",
+            reason="Works in capitals or title case with none of the usual words give no proposal, because they "
+            "cannot be told from an applicant.",
+        ),
+        known_limit(
+            "31/0412/F Ann Ash, 4 Mill Lane - New porch",
+            "4 Mill Lane|New porch|",
+            reason="An applicant directly before the address is part of the site, unless the name has a title and a "
+            "comma or a house number follows it.",
+        ),
+        known_limit(
+            "31/0412/F Erection of extension, Pond, Folly",
+            "|Erection of extension, Pond, Folly|",
+            reason="Unusual works with capitals after a comma can be taken for the site.",
+        ),
+        known_limit(
+            "31/0412/F 4 Mill Lane - New porch, plans with the Clerk",
+            "4 Mill Lane|New porch|",
+            reason="A note after a proposal stays in it, unless it is a sentence or has a usual form such as a "
+            "deadline.",
+        ),
+        known_limit(
+            "31/0412/F Miss Roe Tearooms, 4 Mill Lane - New porch",
+            "Miss Roe Tearooms, 4 Mill Lane|New porch|",
+            reason="A business that is named like a person is taken for the applicant, and left out of the site.",
+        ),
+        known_limit(
+            "31/0412/F - 4 Mill Lane - Discharge of condition 4 - drainage",
+            "4 Mill Lane|Discharge of condition 4 - drainage|",
+            reason="A proposal ends at a dash if only one or two words follow that name no known works, because they "
+            "may be a remark.",
+        ),
     ],
 )
 def test_the_fields_of_one_entry(body, expected):
@@ -342,6 +382,12 @@ def test_references_that_are_no_such_column_keep_their_site(lines):
         ("31/0412/F Glebe Farm\n31/0533/LB Old Rectory - Replacement windows", ["Glebe Farm", "Old Rectory"]),
         ("31/0412/F 4 Mill Lane\n31/0413/LB Fernlea", ["4 Mill Lane", "Fernlea"]),
         ("Glebe Farm (31/0412/F)\nThe Old Rectory (31/0961/LB)", ["Glebe Farm", "The Old Rectory"]),
+        known_limit(
+            "31/0412/F Glebe Farm\n31/0413/LB Overton\nNew windows",
+            ["Glebe Farm Overton"] * 2,
+            reason="If an address wraps without a comma beside two linked references, its second line is taken for "
+            "the listed building's own site.",
+        ),
     ],
 )
 def test_a_listed_building_keeps_its_own_site(body, sites):

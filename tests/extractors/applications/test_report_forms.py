@@ -10,6 +10,7 @@ from agendaparse.models import AgendaPack, Application, Recommendation, Report, 
 from agendaparse.pipeline.checks.completeness.applications import check_applications, check_forms
 from agendaparse.pipeline.checks.completeness.reports import check_report
 from tests.extractors.reports.build import items, report
+from tests.support.limits import known_limit
 
 SITE = "Fernlea, Pound Lane"
 PORCH = "Erection of a porch"
@@ -175,6 +176,12 @@ def test_the_reference_is_the_applications_own_number(top, references):
         (f"{NUMBER}{SITE}\nin the parish of Overton", SITE, None),
         (f"{NUMBER}{SITE}\nReferral: by a member", SITE, None),
         (f"{NUMBER}{SITE}\nItem for decision", SITE, None),
+        known_limit(
+            f"{NUMBER}Proposal: {PORCH}\nNorthern Gateway",
+            "Northern Gateway",
+            PORCH,
+            reason="An unlabelled site that is only a name is missing, with a warning, unless it follows the number.",
+        ),
     ],
 )
 def test_details_are_read_by_their_label_or_else_their_shape(text, site, proposal):

@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from tests.extractors.applications.parish_minute import GARAGE, PORCH, STABLE, applications, comments, subjects
 from tests.extractors.minutes.build import table
+from tests.support.limits import known_limit
 
 
 @pytest.mark.parametrize(
@@ -23,6 +24,13 @@ from tests.extractors.minutes.build import table
         ("Installation of a flue at Teal Cottage", "Teal Cottage", "Installation of a flue"),
         ("Fernlea, Mill Lane\nSingle storey extension", "Fernlea, Mill Lane", "Single storey extension"),
         ("An application for a rear extension at 4 Mill Lane was discussed.", "4 Mill Lane", "a rear extension"),
+        known_limit(
+            "Twin Oaks - Two storey rear extension",
+            "Twin Oaks",
+            "Two storey rear extension",
+            reason="Without a reference or a comment, a site of two plain words cannot be told from an applicant, so "
+            "the entry gives no record.",
+        ),
     ],
 )
 def test_works_at_a_site_are_an_application_without_a_reference_or_comment(entry, site, proposal):
@@ -53,6 +61,11 @@ def test_a_list_need_not_be_called_planning(title):
         ("Planning", "Housing - twelve dwellings"),
         ("Planning", "Loss of light to the conservatory at 6 Mill Lane"),
         ("Planning", "Cllr Roe expects an application for a porch at 4 Mill Lane."),
+        known_limit(
+            "Planning",
+            "Erection of a store for the Council's mower at 14 High Street",
+            reason="Under a plain 'Planning' heading, a council's own building works can be taken for an application.",
+        ),
     ],
 )
 def test_other_business_is_no_application(title, entry):
@@ -163,6 +176,21 @@ def test_verdicts_that_lead_are_for_the_entries_below(first, second, number):
         ((PORCH, "Refusals", GARAGE), [None, "Refusals"]),
         ((PORCH, "Decisions:", "Approved", GARAGE), [None, "Approved"]),
         (("Approved", f"{PORCH} (pending)", GARAGE), [None, "Approved"]),
+        known_limit(
+            ("Fernlea, pergola", "Approved", GARAGE),
+            [None],
+            reason="A verdict below an entry that was not recognised can go to the next one.",
+        ),
+        known_limit(
+            (f"31/0412/F {PORCH}", "No objection to the porch. Object to the wall."),
+            ["No objection to the porch. Object to the wall"],
+            reason="Of a parish council's several conclusions, only the one in capitals is kept, or else the first.",
+        ),
+        known_limit(
+            (f"31/0412/F {PORCH}", "Reason: it is too tall. The Council objects."),
+            ["The Council objects"],
+            reason="A comment is lost if its paragraph starts with 'Reason:' or 'Conditions:'.",
+        ),
     ],
 )
 def test_the_order_shows_whose_verdict_a_line_is(body, expected):
@@ -218,3 +246,18 @@ Proposal: Erection of a shop
 Recommendation: That planning permission be granted.
 """
     assert agendaparse.parse_text(report).reports[0].applications[0].site == "4 Quay Street, Wickmere WK1 2AB"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "4 Mill Lane New porch\n9 Ash Road New garage",
+        known_limit(
+            "4 Mill Lane New porch 9 Ash Road New garage",
+            reason="Entries without numbers that run together in one paragraph can lose or exchange their sites and "
+            "proposals.",
+        ),
+    ],
+)
+def test_several_entries_in_one_paragraph(text):
+    assert subjects(text) == [("4 Mill Lane", "New porch"), ("9 Ash Road", "New garage")]

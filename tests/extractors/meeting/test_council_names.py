@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 
 AGENDA = "on Wednesday 8 May 2030 at 7.30 pm\n\nAGENDA\n1. Apologies\n2. Bench\n"
 
@@ -35,6 +36,18 @@ def test_a_name_that_wraps_is_whole(letterhead, summons, name):
         ("Potholes in the parish go to Marlwick Council at roads@marlwick.gov.uk.", None),
         ("The village hall pays rates to Marlwick Council. See www.marlwick.gov.uk.", None),
         ("PC Yew spoke for Marlwick Council. Write to clerk@marlwick.gov.uk.", "Marlwick Council"),
+        known_limit(
+            "Marlwick Council runs the libraries.",
+            "Marlwick Council",
+            reason="A name such as 'Marlwick Council' in running text is the council only if the paper has an "
+            "address at marlwick.gov.uk.",
+        ),
+        known_limit(
+            "Marlwick Council runs the village hall. Write to clerk@marlwick.gov.uk.",
+            "Marlwick Council",
+            reason="A name such as 'Marlwick Council' in running text is not read if the paper mentions a parish, a "
+            "village hall, or a town or community council.",
+        ),
     ],
 )
 def test_a_plain_name_needs_its_own_address(text, name):

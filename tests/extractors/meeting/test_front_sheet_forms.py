@@ -13,6 +13,7 @@ from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.numbers.pages import find_page_range, item_stamp
 from agendaparse.models.agenda import full_numbers
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
+from tests.support.limits import known_limit
 
 TITLES = ("Apologies for Absence", "Declarations of Interest", "Minutes", "Parking Charges")
 ITEMS = "\n# AGENDA\n1. Apologies\n2. Minutes\n3. Close"
@@ -116,6 +117,12 @@ def test_membership(text, expected):
         ("A meeting of WOLD COUNTY COUNCIL will be held on 27 March 2030", "WOLD COUNTY COUNCIL", "County Council"),
         ("NOTICE OF MEETING\nPLANNING COMMITTEE\nWEDNESDAY, 27 MARCH 2030 AT 10.00 AM", None, "PLANNING COMMITTEE"),
         ("| Meeting | Environment Committee |\n| Date | Wednesday 27 March 2030 |", None, "Environment Committee"),
+        known_limit(
+            "Purpose of Ambry Town Council\nPier Committee\n27 March 2030",
+            "Ambry Town Council",
+            "Pier Committee",
+            reason="A heading such as 'Purpose of' or 'Contact' can be taken for the start of a council's name.",
+        ),
     ],
 )  # fmt: skip
 def test_council_and_committee(text, council, committee):

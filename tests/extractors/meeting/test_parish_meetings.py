@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.document import Box, Furniture
 from tests.extractors.front_sheets import context, paper_of, read_meeting
+from tests.support.limits import known_limit
 
 COUNCIL = "Ambry Parish Council"
 ELECTORS = "Annual Parish Meeting"
@@ -51,6 +52,14 @@ def test_the_name_is_read_as_printed(name, council):
         "The Chair invites all electors of the parish to the Annual Parish Meeting on 6 May 2031.",
         "Agenda for the Reconvened Annual Parish Meeting / 6 May 2031",
         "Agenda for the Annual / Parish Meeting / 6 May 2031",
+        known_limit(
+            "Parish Meeting / 6 May 2031",
+            reason="A 'Parish Meeting' without 'Annual' is taken for a meeting of the council.",
+        ),
+        known_limit(
+            "Annual Meeting of Ambry Parish / 6 May 2031",
+            reason="An 'Annual Meeting of Ambry Parish' is taken for a meeting of the council.",
+        ),
     ],
 )
 def test_a_heading_calls_the_electors(heading):

@@ -5,6 +5,7 @@ import datetime as dt
 import pytest
 
 from agendaparse import parse_text
+from tests.support.limits import known_limit
 
 WHEN = "4 June 2030 at 7.00 pm"
 MEMBERS = "Membership:\nCllrs Ash (Chair), Elm and Oak"
@@ -50,6 +51,14 @@ def test_neighbours_confirm_an_unusual_venue():
         "Forward",
         "Ann Ash, Treasurer",
         "Councillor Hall",
+        known_limit(
+            "The Bright Future",
+            reason="If no venue is printed, a motto under the date is taken for it if it has the form of an address.",
+        ),
+        known_limit(
+            "Olu Yew, Overton",
+            reason="An untitled name and a town under the date are taken for the venue, as 'Rose Cottage, Elms' is.",
+        ),
     ],
 )
 def test_a_motto_or_a_person_under_the_date_is_no_venue(line):
@@ -147,3 +156,27 @@ def test_apologies_or_decisions_show_minutes_without_a_title(apologies, text, is
 @pytest.mark.parametrize("place", ["The Old Maltings", "The Lord Nelson", "St Marys", "Holy Trinity", "Rose Cottage"])
 def test_a_building_with_two_words_is_no_sender(place):
     assert meeting(f"Elms Town Council\n{WHEN}\n{place}, Elms").venue == f"{place}, Elms"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Ambry Parish Council\nSummer Fair\nCome and join us on 4 June 2030 at 2 pm",
+        known_limit(
+            "Ambry Parish Council\nSummer Fair\nCome and join us on 4 June 2030 at 2 pm\n1. Tombola\n"
+            "2. Dog show\n3. Raffle",
+            reason="A poster with a time above a numbered list gives a meeting.",
+        ),
+        known_limit(
+            "Ambry Parish Council\n\nLitter Pick\n\nSaturday 4 June 2030 at 10 am\n\nAmbry Village Hall",
+            reason="A poster that has only a council, a short title, a date and a hall gives a meeting.",
+        ),
+        known_limit(
+            "Ambry Parish Council\n\nSummer Race Meeting\n\n"
+            "The meeting will be held on 4 June 2030 at 2 pm on the green.\n\nCome for games, cakes and music.",
+            reason="A poster that calls its event a meeting gives a meeting.",
+        ),
+    ],
+)
+def test_other_papers_give_no_meeting(text):
+    assert parse_text(text).meeting is None

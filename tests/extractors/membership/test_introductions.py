@@ -3,6 +3,7 @@
 import pytest
 
 from tests.extractors.membership.sheets import THREE, members
+from tests.support.limits import known_limit
 
 NAMES = "Councillors Ann Ash (Chair), Bo Elm and Cy Oak"
 
@@ -24,6 +25,9 @@ def roles(text):
         "Panel members are Councillors Ann Ash (Chair),\nBo Elm and Cy Oak.",
         "The Committee comprises Ann Ash (Chair), Bo Elm and Cy Oak.",
         "Chair: Councillor Ann Ash\nThe other members are Councillors Bo Elm and Cy Oak.",
+        known_limit(
+            f"{NAMES} are summoned to attend.", reason="A sentence that starts with the names gives no membership."
+        ),
     ],
 )
 def test_any_sentence_introduces_the_members(text):
@@ -58,3 +62,16 @@ def test_a_later_sentence_adds_no_members():
 )
 def test_people_who_are_named_for_something_else(text):
     assert roles(text) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("Membership: Councillors Ann Ash and Bo Elm", ["Ann Ash", "Bo Elm"]),
+        known_limit(
+            "Membership: Councillor Ann Ash", ["Ann Ash"], reason="A membership of one name is usually not read."
+        ),
+    ],
+)
+def test_a_short_membership(text, names):
+    assert [name for name, _ in roles(text)] == names

@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.document import Table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
+from tests.support.limits import known_limit
 
 OPENING = "**PRESENT: Cllrs Ann Ash and Bo Elm**\n**1. Apologies**\nThere were none."
 FILLER = "The harbour master has counted the boats at the east quay, and found that many berths are empty. " * 4
@@ -281,6 +282,11 @@ def test_a_table_without_a_header_needs_a_caption_and_a_column_of_owners():
         ("Emailed, awaiting a reply", [OIL]),
         ("To be confirmed", [OIL]),
         ("Not started", [OIL]),
+        known_limit(
+            "Letter sent, but the gate is still to do",
+            [("AA", "Oil the gate", None)],
+            reason="A row is taken to be done if its status starts like 'Letter sent'.",
+        ),
     ],
 )
 def test_a_row_is_left_out_if_its_status_reports_that_it_was_done(status, expected):
@@ -295,3 +301,30 @@ def test_agreed_actions_are_decisions_only_if_no_discussion_is_beside_them(middl
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", middle, "Actions agreed"], *rows)).items
     cued = [action for item in items for action in item.actions if action.basis == "cue"]
     assert (len(cued), sum(len(item.resolutions) for item in items)) == counts
+
+
+@pytest.mark.parametrize(
+    ("above", "rows", "expected"),
+    [
+        ("Actions", [["Oil the gate", "AA"], ["Pay the smith", "Clerk"]], [("AA", "Oil the gate", None), PAY]),
+        (
+            "Action: AA to oil the gate.",
+            [["Action", "Owner"], ["Oil the gate", "AA"]],
+            [("AA", "AA to oil the gate.", None)],
+        ),
+        known_limit(
+            "The gate sticks.",
+            [["Oil the gate", "AA"], ["Pay the smith", "Clerk"]],
+            [("AA", "Oil the gate", None), PAY],
+            reason="A table of actions without a header needs a caption such as 'Actions'.",
+        ),
+        known_limit(
+            "Action: AA to oil the gate.",
+            [["Action", "Owner"], ["Grease the hinges", "AA"]],
+            [("AA", "AA to oil the gate.", None)],
+            reason="A row that rewords an 'Action:' line with mostly other words is listed as well.",
+        ),
+    ],
+)
+def test_the_actions_of_a_table_and_the_line_above_it(above, rows, expected):
+    assert actions_of(above, table(*rows)) == expected

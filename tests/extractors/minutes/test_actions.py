@@ -8,6 +8,7 @@ import agendaparse
 from agendaparse.extractors.minutes.block_roles import _is_signature
 from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
+from tests.support.limits import known_limit
 
 HEAD = "Present: Cllrs Ash and Elm\n**1. Apologies**\nThere were none.\n**2. Fees**\n"
 
@@ -179,6 +180,11 @@ def test_a_person_post_or_body_owns_the_paragraph_beside_it(cell):
         ("CLERK TO WRITE", ("CLERK", "CLERK TO WRITE", None)),
         ("Order hinges", (None, "Order hinges", None)),
         ("Order hinges\nAA", ("AA", "Order hinges", None)),
+        known_limit(
+            "Website",
+            (None, "Website", None),
+            reason="In an action column, 'Website' or 'Notice boards' alone gives no action.",
+        ),
     ],
 )
 def test_each_entry_of_a_cell_is_read_by_its_content(cell, expected):
@@ -221,6 +227,17 @@ def test_an_action_has_both_halves_of_a_sentence_that_was_cut():
         ("Ask officers to report.", None),
         ("Urge the police to attend.", None),
         ("Mend the gate (Hazel Moor).", None),
+        known_limit(
+            "Manager - Parks and Trading to send the figures.",
+            "Manager - Parks and Trading",
+            reason="Services after a dash are part of an owner only after 'Director' or 'Chief Officer'.",
+        ),
+        known_limit("J to oil the gate.", "J", reason="An owner whose name is a single letter is missed."),
+        known_limit(
+            "Notice Board Group to oil the gate.",
+            "Notice Board Group",
+            reason="An owner whose name starts like a task is missed.",
+        ),
     ],
 )
 def test_the_subject_of_a_task_owns_it_if_it_is_somebody(task, owner):
@@ -242,6 +259,17 @@ def test_the_subject_of_a_task_owns_it_if_it_is_somebody(task, owner):
         ("Action: AA to oil it by 4 June and report.", ("AA", "AA to oil it by 4 June and report.", "4 June")),
         ("Action: Hinges to be ordered by Clerk", (None, "Hinges to be ordered by Clerk", None)),
         ("Action: Hinges to be fitted by June Oak", (None, "Hinges to be fitted by June Oak", None)),
+        known_limit(
+            "Action: Oil the gate. Owner Bo Elm Due 9 June",
+            ("Bo Elm", "Oil the gate.", "9 June"),
+            reason="The labels 'Owner' and 'Due' need a colon.",
+        ),
+        known_limit(
+            "Action: Report the pothole (Highways Committee)",
+            (None, "Report the pothole (Highways Committee)", None),
+            reason="A body in brackets after a task with no subject is taken for its owner, although it may be the "
+            "one to report to.",
+        ),
     ],
 )
 def test_the_text_owner_and_deadline_of_a_labelled_action(text, expected):
@@ -438,6 +466,32 @@ def test_a_task_under_a_label_and_beside_an_owner_is_one_action():
         ("Action: - Oil it. - AA to pay.", [(None, "Oil it."), ("AA", "AA to pay.")]),
         ("It is at Hazel Moor ACTION: Hinges to be oiled.", [(None, "Hinges to be oiled.")]),
         ("Action: AA to buy a) oil and b) nails.", [("AA", "AA to buy a) oil and b) nails.")]),
+        known_limit(
+            "Action: AA to oil the gate. BE to pay the smith.",
+            [("AA", "AA to oil the gate."), ("BE", "BE to pay the smith.")],
+            reason="Two tasks after one 'Action:' are one action.",
+        ),
+        known_limit(
+            "The Clerk will write to the owner about the hinges.\nAction: Clerk to write a letter.",
+            [("Clerk", "Clerk to write a letter.")],
+            reason="A sentence and an 'Action:' line that start with the same verb and then differ are two actions.",
+        ),
+        known_limit(
+            "It sticks.\nAction Hinges to be oiled.",
+            [(None, "Hinges to be oiled.")],
+            reason="After 'Action' with no punctuation, a task must start with its owner or be an order such as 'Oil "
+            "the gate'.",
+        ),
+        known_limit(
+            "It sticks.\nAction:\nClerk",
+            [("Clerk", "It sticks.")],
+            reason="In the last item, 'Clerk' on a line of its own under 'Action:' is taken for a signature.",
+        ),
+        known_limit(
+            "It sticks.\nAction: April",
+            [("April", "It sticks.")],
+            reason="'April', 'May' or 'June' alone is an owner only if somebody of that name attends.",
+        ),
     ],
 )
 def test_the_extent_of_a_labelled_task(text, expected):
@@ -602,3 +656,18 @@ def test_a_post_that_names_its_service_ends_at_a_dash():
     head = "Minutes of the Cabinet held on 7 May 2030\n\nPresent: Cllrs Ash and Elm\n\n1. Parks"
     (minutes,) = agendaparse.parse_text(f"{head}\n\nAction: Parks Manager - Gates and Fences will need paint.").minutes
     assert [action.owner for action in minutes.items[0].actions] == ["Parks Manager"]
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        "Trees",
+        known_limit(
+            "Slipway",
+            reason="An unknown capitalised word in an action column is taken for a name, except for common subjects "
+            "such as 'Trees'.",
+        ),
+    ],
+)
+def test_an_entry_that_names_nobody_owns_nothing(cell):
+    assert [owner for owner, _, _ in in_column(cell) if owner] == []

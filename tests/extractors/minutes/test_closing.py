@@ -8,6 +8,7 @@ import pytest
 import agendaparse
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLE_BLOCK, TOWN_COUNCIL
+from tests.support.limits import known_limit
 
 
 def test_the_time_before_the_words_that_close_a_meeting() -> None:
@@ -62,6 +63,12 @@ def test_the_next_meeting_is_not_a_deadline_or_years_away(closing: str, date: st
         ("The meeting, which was adjourned between 7.10 pm and 7.20 pm, closed at 9.00 pm.", dt.time(21)),
         ("The meeting (adjourned from 7.10 pm to 7.20 pm) ended at 9.00 pm.", dt.time(21)),
         ("The meeting, which began at 7.00 pm, was adjourned at 9.00 pm.", dt.time(21)),
+        known_limit(
+            "The fair will be held on Saturday.\n2.00 pm - 4.00 pm",
+            None,
+            reason="A span of times under the last sentence is taken for the meeting's, even if that sentence is "
+            "about another event.",
+        ),
     ],
 )
 def test_a_break_is_not_the_end(text, concluded):
@@ -167,6 +174,14 @@ PUT_OFF = "The bench will be discussed at the next meeting."
         ("the Executive Scrutiny Panel", "Other Business", "The next Cabinet meeting is on 20 May.", None),
         ("the Harbour Committee", "Other Business", "The next Full Council meeting is on 20 May.", None),
         ("the Harbour Committee", "Other Business", "The next meeting of the Audit Committee is on 20 May.", None),
+        known_limit(
+            PARISH,
+            "Village Hall Trust",
+            "The trust needs a treasurer. The next meeting is on 20 May.",
+            None,
+            reason="Near the end of minutes, another body's next meeting is taken for the body's own, unless the "
+            "sentence before says that the other body met or was attended.",
+        ),
     ],
 )  # fmt: skip
 def test_the_next_meeting_is_the_bodys_own(body, title, text, date):

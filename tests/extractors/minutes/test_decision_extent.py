@@ -4,6 +4,7 @@ import pytest
 
 import agendaparse
 from tests.extractors.minutes.decision_samples import OPENING, decisions, parsed
+from tests.support.limits import known_limit
 
 PAYMENTS = "The following payments were agreed | Pier Paints £40.00 | Lamp oil £12.50"
 APPROVAL = "The minutes of 7 May 2031 were approved as a correct record."
@@ -137,3 +138,20 @@ def test_closing_words_end_a_resolution_although_another_item_follows():
 @pytest.mark.parametrize("cue", ["Agreed -", "Approved:", "Recommended:"])
 def test_a_decision_may_start_with_any_word_after_a_punctuated_cue(cue):
     assert decisions(f"{cue} Renewal of the lease.") == ["cue: Renewal of the lease."]
+
+
+@pytest.mark.parametrize(
+    "subheading",
+    [
+        "### Lamp Works",
+        known_limit(
+            "Lamp Works",
+            reason="A subheading in plain type, or under a clause without a full stop, stays in the text of the "
+            "clause above it.",
+        ),
+    ],
+)
+def test_a_subheading_is_not_part_of_the_clause_above_it(subheading):
+    text = f"RESOLVED: | 1. That the deck be mended. | {subheading} | 2. That the lamps be lit."
+    [decision] = parsed(text).minutes[0].decisions()
+    assert decision.clauses[0].text == "That the deck be mended."

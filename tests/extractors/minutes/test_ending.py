@@ -6,6 +6,7 @@ import pytest
 
 import agendaparse
 from tests.extractors.minutes.build import minutes_of, table
+from tests.support.limits import known_limit
 
 START = "# Minutes of the Council held on 7 May 2030\nPresent: Cllrs Ash and Elm\n# 1. Pier\nRESOLVED that it be let."
 TEXT = "A resident had asked for a second bench on the quay near the"
@@ -131,3 +132,15 @@ def test_words_of_a_signature_as_the_text_of_a_minute(printed):
 def test_short_lines_under_a_signature_stay_if_they_are_business(below, kept):
     minutes = minutes_of(START, "# 2. Benches", f"{TEXT} steps.", SIGNATURES[0], *below)
     assert texts(minutes.items[1])[1:] == below[:kept]
+
+
+@pytest.mark.parametrize(
+    "gap",
+    [
+        "\n",
+        known_limit(" ", reason="A signature stays in an item if layout joined it to the paragraph above."),
+    ],
+)
+def test_a_signature_is_not_in_the_last_minute(gap):
+    minutes = minutes_of(START, "# 2. Dues", f"The dues were paid.{gap}{SIGNATURES[0]}")
+    assert texts(minutes.items[1]) == ["The dues were paid."]

@@ -7,6 +7,7 @@ from agendaparse.grammar.actions.participants import Participants
 from agendaparse.grammar.actions.task_sentences import tasks_in
 from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
+from tests.support.limits import known_limit
 
 pytestmark = pytest.mark.filterwarnings("ignore::agendaparse.AgendaParseWarning")  # a fragment has no date
 
@@ -142,6 +143,10 @@ def test_a_principal_council_has_officers_who_are_not_listed(post, is_own):
         "[The Clerk] will find a joiner and the Clerk will pay him.",
         "[Clerk] to find a joiner. Completed forms go to the office.",
         "[Clerk] to book the hall for the next meeting on 4 June 2030.",
+        known_limit(
+            "Then [Al Box and the Clerk] will meet the joiner.",
+            reason="After an opening word such as 'Then', a name is part of an owner only if that person attends.",
+        ),
     ],
 )
 def test_an_owner_starts_a_clause(marked):
@@ -235,6 +240,9 @@ def test_an_owner_starts_a_clause(marked):
         "Officers were asked to explain the delay.",
         "Officers were asked to confirm whether it was safe.",
         "Officers would cover this later in the meeting.",
+        known_limit(
+            "Cllr Ash would build fewer houses.", reason="An opinion is taken for a task if its verb can also be one."
+        ),
     ],
 )
 def test_sentences_that_give_no_task(sentence):
@@ -439,6 +447,18 @@ def test_a_word_before_a_title_is_no_partner(owner):
         ("the Clerk bring a plan of the lido to the next meeting", 2),
         ("the Clerk order new lamps for the pier", 2),
         ("Cllr Elm contact Quay Marine for advice on the loose railings", 2),
+        known_limit(
+            "the Clerk pay Quay Marine for last year's railings",
+            2,
+            reason="A task in a resolution is left out if it shares two uncommon words with its owner's earlier "
+            "task, even if it is another task.",
+        ),
+        known_limit(
+            "the Clerk telephone the contractor for advice",
+            1,
+            reason="A request or promise, and a reply or resolution that repeats it in mostly other words, are two "
+            "actions.",
+        ),
     ],
 )
 def test_a_resolution_that_confirms_a_promise_gives_no_second_action(resolved, count):
@@ -548,3 +568,17 @@ def test_one_body_can_be_contacted_about_two_matters(first, second, count):
 )
 def test_a_request_that_is_turned_down_is_no_task(answer, is_task):
     assert bool(actions(f"The Clerk was asked to order a new bin. {answer}")) is is_task
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "**3. Lamp**\nClerk to ring the electrician.",
+        known_limit(
+            "**3. Lamp - Clerk to ring the electrician**\nIt is out.",
+            reason="A task in an item's title or in a table of data is not read.",
+        ),
+    ],
+)
+def test_where_a_task_may_be_printed(text):
+    assert owners("It is open.", text) == ["Clerk"]

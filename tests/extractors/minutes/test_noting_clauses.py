@@ -4,6 +4,7 @@ import pytest
 
 from agendaparse import parse_text
 from tests.extractors.minutes.decision_samples import parsed
+from tests.support.limits import known_limit
 
 
 def kinds(text):
@@ -80,6 +81,11 @@ def test_a_clause_without_a_verb_has_the_kind_of_the_nearest_lead_in(first, seco
         ("To ask officers to: | (a) Recommend a site. | (b) Buy timber.", ("resolved", ["resolved"] * 2)),
         ("That Cabinet: | 1) NOTED the cost. | 2) RECOMMENDED to Council that it be met.",
          ("recommended", ["noted", "recommended"])),
+        known_limit(
+            "That the Clerk be authorised to: | (a) Note the bids in the register. | (b) Buy timber.",
+            ("resolved", ["resolved", "resolved"]),
+            reason="A task that starts with 'Note' is 'noted', even under a lead-in that authorises it.",
+        ),
     ],
 )  # fmt: skip
 def test_a_clause_and_its_lead_in(text, expected):

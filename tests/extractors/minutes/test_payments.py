@@ -11,6 +11,7 @@ import agendaparse
 from agendaparse.grammar.tables.payments import continues_other_sum
 from agendaparse.tabular.rows import rows_of
 from tests.readers.pdf.build import pdf_of
+from tests.support.limits import known_limit
 
 START = """# Marlbeck Parish Council
 # Minutes of the meeting held on 4 May 2031
@@ -140,6 +141,28 @@ def table(*rows):
         ("Payments\nOak Ltd £1.00\nReceipts in May £2.00\nInterest £3.00", [1]),
         ("Payments\nOak Ltd £1.00\nLeaving £900.00", [1]),
         ("Fees\nBurial £200.00\nPlot £30.00", []),
+        known_limit(
+            "Payments\n" + table("Item|Budget", "Mowing|£120.00", "Hall|£45.50"),
+            [120, 45.5],
+            reason="A list with figures under 'Budget' (or 'Actual', under 'Expenditure'), and no column such as "
+            "'Payee' or 'Amount', is taken for a budget. It raises payments-unclaimed.",
+        ),
+        known_limit(
+            "Payments\n"
+            + table("Payee|Amount|Payee|Amount", "Oak Ltd|£12.50|Elm Ltd|£30.00", "Yew Ltd|£9.00|Fir Ltd|£4.00"),
+            [12.5, 30, 9, 4],
+            reason="Of two lists side by side in one table, only one is read. This raises payments-unclaimed.",
+        ),
+        known_limit(
+            "Payments\nOak Ltd £12.50\nElm Ltd £45-50\nYew Ltd £9.00",
+            [12.5, 45.5, 9],
+            reason="Pence after a hyphen are taken for a range. This raises payments-unclaimed.",
+        ),
+        known_limit(
+            "Receipts: Hall hire £40.00, Rent £15.00 Payments: Oak Ltd £12.50, Elm Ltd £30.00",
+            [12.5, 30],
+            reason="A list of payments can be missed if it shares a paragraph with the receipts.",
+        ),
     ],
 )
 def test_payments_are_found_whatever_separates_the_columns(text, paid):
@@ -581,3 +604,19 @@ def test_a_total_in_the_cells_of_the_last_payment_is_not_paid(last_row, paid):
 def test_a_space_after_the_first_digit_does_not_cut_a_sum():
     rows = "Ash Fencing gate repair £ 1 20.00\nQuay Stores paint £ 6 0.00\nElm Mowing grass cutting £ 1 ,250.00"
     assert list(parsed(f"RESOLVED that these payments be made.\n{rows}").to_frame("payments").pounds) == [120, 60, 1250]
+
+
+@pytest.mark.parametrize(
+    "top",
+    [
+        "# Minutes of the meeting held on 7 May 2030\nPresent: Cllrs Ash and Elm\n## 1. Finance",
+        known_limit(
+            "# Finance Report\nReport of: Town Clerk\n## Recommendation\nThat it be noted.\n## Finance",
+            reason="Payments that are typed as lines are read in minutes only.",
+        ),
+    ],
+)
+def test_typed_payments_are_read_in_any_paper(top):
+    assert payments(
+        agendaparse.parse(f"{top}\nPayments\nOak Ltd £12.50\nElm Ltd £30.00".replace("\n", "\n\n").encode())
+    ) == [12.5, 30]

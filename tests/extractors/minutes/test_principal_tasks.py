@@ -8,6 +8,7 @@ import re
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
+from tests.support.limits import known_limit
 
 OPENING = """Harnwell District Council
 Minutes of the meeting held on 7 May 2030
@@ -117,6 +118,14 @@ def test_a_sentence_beside_a_narrated_decision_is_no_instruction():
         "Di Yew, Director of Quay Homes Ltd,",
         "Di Yew (Director, Quay Homes Ltd)",
         "The Area Manager (Environment Agency)",
+        known_limit(
+            "[The Remembrancer]",
+            reason="A post without a known noun or rank owns a task only if an officer is listed with it.",
+        ),
+        known_limit(
+            "The Director of Quay Marine",
+            reason="An outsider's post is taken for the council's if nothing in it shows an organisation.",
+        ),
     ],
 )
 def test_any_post_of_the_council_owns_a_task(subject):
@@ -233,6 +242,11 @@ def test_a_request_gives_a_task_unless_it_is_answered_at_once(marked):
         "RESOLVED that Councillor Elm represent the Council on the Trust.",
         "RESOLVED that the Chair sign the cash book.",
         "Members asked the Chair to sign them as a correct record.",
+        known_limit(
+            "RESOLVED that the pier be closed. [Officers] write to the owner.",
+            reason="A later sentence of a resolution gives a task without an auxiliary only after 'That', a label or "
+            "a bullet.",
+        ),
     ],
 )
 def test_a_clause_after_that_gives_a_task_if_it_is_asked_or_resolved(marked):
@@ -289,6 +303,18 @@ def test_a_clause_after_that_gives_a_task_if_it_is_asked_or_resolved(marked):
         "Councillor Elm liked the plan and would support it.",
         "Councillor Elm was nominated and agreed to take on the post.",
         "The Committee thanked the Engineer and agreed to mend it.",
+        known_limit(
+            "[The Clerk] reported that Tom Birch had resigned and that she would advertise the post.",
+            reason="A promise after news of somebody else gives no task.",
+        ),
+        known_limit(
+            "[The Clerk] read a letter and assured Members that she would reply.",
+            reason="A promise after 'read' gives no task.",
+        ),
+        known_limit(
+            "[The Clerk] said that a date had been agreed and that she would book the hall.",
+            reason="A promise after 'said that a date had been agreed' gives no task.",
+        ),
     ],
 )
 def test_a_second_clause_has_the_subject_of_the_first(marked):
@@ -445,6 +471,10 @@ def test_a_resolution_replaces_a_request_or_a_promise_without_an_object(marked):
         "RESOLVED that the Committee (a) noted it; and (b) asked [the Leader] to publish the survey.",
         "Councillor Elm asked what help the Leader would give to traders.",
         "The Council had, on 3 March, resolved that the Engineer close it.",
+        known_limit(
+            "Officers were asked to display the plan.",
+            reason="A step of the meeting itself, in unusual words, is taken for a task.",
+        ),
     ],
 )
 def test_a_plea_a_refused_request_or_an_earlier_one_is_no_task(marked):
@@ -503,6 +533,10 @@ def test_an_accepted_request_is_still_one_task(marked):
         "Other options:\nNone.\nCabinet agreed to ask [the Director] to write to the traders.",
         "Other options:\nTo ask officers to sell it.\nRESOLVED:\nTo ask [the Director] to write to the traders.",
         "Other options:\nNone.\nRESOLVED that it be shut.\nA lamp is out.\nAsk [the Engineer] to mend it.",
+        known_limit(
+            "Councillor Ash put forward a motion.\nOfficers to write to the owner.\nThe motion was lost.",
+            reason="The task in a lost or withdrawn motion is still listed if the motion's wording was not recognised.",
+        ),
     ],
 )
 def test_an_option_that_was_not_chosen_is_no_task(marked):

@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 
 HARBOURS = "Cabinet Member for Harbours and Piers"
 
@@ -68,6 +69,13 @@ def test_no_decision(sentence):
         pytest.param("Leader's Decision Meeting", "Leader of the Opposition", 0, id="another leader"),
         pytest.param("Cabinet Member for Piers Advisory Panel", "Cabinet Member", 0, id="panel"),
         pytest.param("Director of Place", "Director", 0, id="only a post"),
+        known_limit(
+            "Officer Decision Meeting",
+            "Director of Parks",
+            1,
+            reason="The name 'Officer Decision Meeting' does not say whose approvals are its decisions, so they need "
+            "a cue.",
+        ),
     ],
 )
 def test_names_of_the_meeting(meeting, post, count):

@@ -2,8 +2,12 @@
 
 from dataclasses import replace
 
+import pytest
+
+from agendaparse import parse_text
 from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.samples import PREAMBLE
+from tests.support.limits import known_limit
 
 ACTIONS = {"Pond": "Clerk", "Trees": "On-going", "Roads": "None", "Finance": "AA"}
 
@@ -45,3 +49,19 @@ def test_a_long_table_of_outcomes_stays_in_its_minute() -> None:
     rows = [[name, "Repairs by the north lodge. " * 9, "Approved"] for name in ("Gate", "Bench")]
     minutes = minutes_of("**1. Apologies**\nNone.\n**2. Repairs**", table(["Item", "Description", "Outcome"], *rows))
     assert [(item.title, len(item.tables)) for item in minutes.items] == [("Apologies", 0), ("Repairs", 1)]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Monday      Quay        £12.00\nTuesday     Slipway     £14.00\nFriday      Pier        £16.00",
+        known_limit(
+            "Monday      Quay        Ann Ash\nTuesday     Slipway     Bo Elm\nFriday      Pier        Cy Oak",
+            reason="A table without borders is read as text, unless its rows have amounts, RAG colours or "
+            "application numbers.",
+        ),
+    ],
+)
+def test_rows_of_plain_text_are_a_table(rows):
+    head = "Minutes of the meeting held on 7 May 2030\nPresent: Cllrs Ash and Elm"
+    assert parse_text(f"{head}\n\n1. Rota\n\n{rows}\n\n2. Pier\n\nNone.").minutes[0].items[0].tables

@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.decision_samples import MOVED, OPENING, decisions, parsed
+from tests.support.limits import known_limit
 
 
 def test_a_resolution_does_not_settle_a_grant_below_it():
@@ -53,6 +54,10 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
         "Minutes approved: N/A",
         "The payment was approved by email.",
         "There had been a public meeting. Forty came. It was agreed to form a trust.",
+        known_limit(
+            "Late applications were accepted.",
+            reason="A general statement that things were accepted, or were not approved, can be taken for a decision.",
+        ),
     ],
 )
 def test_other_sentences_are_not(sentence):
@@ -105,6 +110,34 @@ def test_other_sentences_are_not(sentence):
             ["cue: 2.1 The Board approved the rent. 2.2 The Board authorised the lease."],
         ),
         ("Rates were discussed and after some thought it was resolved to keep them.", ["cue: to keep them."]),
+        known_limit(
+            "The bill for the gate had come and it was RESOLVED to pay it.",
+            ["cue: The bill for the gate had come and it was RESOLVED to pay it."],
+            reason="A decision with a pronoun or an amount ('to pay it', 'to pay £60') is not extended to its whole "
+            "sentence.",
+        ),
+        known_limit(
+            "Members agreed to paint the pier gates. | RESOLVED that the pier gates be locked and the pier "
+            "lamps painted.",
+            [
+                "narrative: Members agreed to paint the pier gates.",
+                "cue: that the pier gates be locked and the pier lamps painted.",
+            ],
+            reason="A decision above a resolution is left out if it has similar words, even if it is on another "
+            "matter.",
+        ),
+        known_limit(
+            "The Ferry Trust met in May. The plan was approved.",
+            [],
+            reason="Another body's approval or refusal is taken for the meeting's if only an earlier sentence names "
+            "that body, in unusual words.",
+        ),
+        known_limit(
+            "The officer's report said: | RECOMMENDED that the pier be sold. | RESOLVED that the pier be let.",
+            ["cue: that the pier be let."],
+            reason="An officer's 'RECOMMENDED that' is returned as a decision, unless the text after it shows that "
+            "it was only advice.",
+        ),
     ],
 )
 def test_each_decision_is_returned_once_and_whole(text, expected):
@@ -156,6 +189,31 @@ def test_many_decisions_in_one_paragraph_keep_their_motions():
         ("Members considered and noted the report.", "noted", None),
         ("The Clerk had received a quote and it was agreed to buy the rope.", "resolved", None),
         ("A quote was received and it was decided that a boat be hired.", "resolved", None),
+        known_limit(
+            "RESOLVED: To note the work to reduce and close the gap.",
+            "noted",
+            None,
+            reason="A decision that only notes is 'resolved' if one of its verbs could be a second act.",
+        ),
+        known_limit(
+            "RESOLVED: That the rent; the tide; and the survey be noted.",
+            "noted",
+            None,
+            reason="A decision that only notes is 'resolved' if semicolons divide the subject of 'be noted'.",
+        ),
+        known_limit(
+            "RESOLVED: To ask Council to approve the plan.",
+            "recommended",
+            "Council",
+            reason="A request to another body in words such as 'To ask Council to approve' or 'approved for "
+            "submission to Council' is 'resolved'.",
+        ),
+        known_limit(
+            "RESOLVED: Members noted the objections before their approval of the plan.",
+            "resolved",
+            None,
+            reason="An approval that is only a noun inside what is noted does not change the kind.",
+        ),
     ],
 )
 def test_kind(text, kind, to):
@@ -198,3 +256,28 @@ def test_a_carried_motion_that_is_restated_further_on_is_one_decision(aim, done)
 
 def test_a_carried_motion_without_a_mover_is_one_decision():
     assert decisions("A motion to sell the kiosk was put to the vote and carried.") == ["motion: to sell the kiosk"]
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "is_deferred"),
+    [
+        ("The Pier", "RESOLVED that the sale be deferred.", True),
+        ("Concert", "RESOLVED that the concert be postponed until May.", False),
+        known_limit(
+            "The Pier",
+            "RESOLVED that the painting be deferred.",
+            True,
+            reason="An item is not deferred if the words put off something that its title does not name. In the "
+            "first formal decision, business such as 'the sale', or anything put off 'to the next meeting', "
+            "is enough.",
+        ),
+        known_limit(
+            "Ceilidh",
+            "RESOLVED that the ceilidh be postponed until May.",
+            False,
+            reason="Events and works are known by a list of nouns, so postponing an unusual event defers its item.",
+        ),
+    ],
+)
+def test_whether_the_item_is_put_off(title, text, is_deferred):
+    assert parsed(text, title=title).minutes[0].items[1].deferred is is_deferred

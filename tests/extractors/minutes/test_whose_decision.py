@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 
 PARISH = "Aslow Parish Council\nMinutes of the meeting of the Parish Council"
 ELECTORS = "Aslow Parish Council\nMinutes of the Annual Parish Meeting"
@@ -166,6 +167,11 @@ def test_an_amendment_has_only_its_own_outcome(text, outcome):
         f"A show of hands from the floor gave {COUNT}.",
         f"Residents were asked for a show of hands.\n{COUNT}.",
         f"Cllr Elm attended the District Council meeting. The vote there was {COUNT}.",
+        known_limit(
+            f"Some residents came to speak. It was a wet day. A show of hands gave {COUNT}.",
+            reason="A poll or another body's vote of up to 130 votes gives a motion, if only the item's title or a "
+            "sentence that is not next to the count says who voted.",
+        ),
     ],
 )
 def test_a_vote_of_others_gives_no_motion_and_no_warning(text):
@@ -233,6 +239,13 @@ def test_a_new_sum_is_decided_beside_an_earlier_decision(before, sentence, after
         ("", "All were in favour.", False),
         ("", "The Committee was unanimous.", False),
         ("", "The Committee voted all in favour.", False),
+        known_limit(
+            "Tonight ",
+            "This was carried.",
+            True,
+            reason="Under the report of a committee, a motion is the council's decision only if its wording or its "
+            "vote names the council, or it is said to be 'At the Council meeting'.",
+        ),
     ],
 )
 def test_the_councils_own_vote_is_a_decision_under_the_report_of_a_committee(lead, result, is_kept):
@@ -251,3 +264,22 @@ def test_a_carried_motion_is_a_decision_beside_one_on_other_business(wording, de
     moved = f"Cllr Ash proposed, seconded by Cllr Elm, {wording}. All were in favour.\n"
     item = minute(moved + "The Clerk spoke.\n" * 4 + f"It was agreed {decision}.")
     assert [found.text for found in item.resolutions] == [f"{wording}.", f"{decision}."]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "RESOLVED:\n1. That the pier be let.\nInformatives\n1. That the gate be locked.",
+            ["1. That the pier be let. Informatives 1. That the gate be locked."],
+        ),
+        known_limit(
+            "RESOLVED:\n1. That the pier be let.\nInformatives\n1. The tide is high.",
+            ["1. That the pier be let. Informatives 1. The tide is high."],
+            reason="A list that starts again at 1 under a subheading, such as 'Informatives', is in a decision only "
+            "if it is worded as one.",
+        ),
+    ],
+)
+def test_the_decisions_of_a_typed_minute(text, expected):
+    assert [decision.text for decision in parse(text).minutes[0].decisions()] == expected

@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.models import RagRow, RagTable
 from tests.extractors.rag_tables.builders import heading, read_one, read_tables, status_findings, tables
+from tests.support.limits import known_limit
 
 TYPED = "Project | Cost | Time | Quality\nPier | {r} | {g} | {g}\nBasin | {g} | {a} | {g}\nSlipway | {g} | {g} | {g}"
 WORDS = TYPED.format(r="Red", a="Amber", g="Green")
@@ -108,6 +109,28 @@ def test_other_typed_forms(text, expected):
         ("Project,Overall view,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
         ("Project,Overall view,Cost,Time; Pier,Green,Red,Green; Pool,Green,Green,Red", "Pier g grg, Pool g ggr"),
         ("Project,Summary,Cost,Time; Pier,#A,#R,#G; Pool,#G,#G,#R", "Pier a arg, Pool g ggr"),
+        known_limit(
+            "Aspect,Pier,Pool; Time,#G,#G; Cost,#R,#G; Quality,#G,#A",
+            "Pier - grg, Pool - gga",
+            reason="A dashboard with a column for each project is not read.",
+        ),
+        known_limit(
+            "Site,Safety,Quality,Staffing; Pier,#G,#R,#G; Pool,#G,#G,#A",
+            "Pier - grg, Pool - gga",
+            reason="A dashboard whose rows are headed 'Site' is taken for a matrix, unless it rates an aspect such "
+            "as time or budget, or has leads, dates or targets.",
+        ),
+        known_limit(
+            "Project,Comms,Ecology,Heritage; Pier,#G,#R,#G; Pool,#G,#G,#A",
+            "Pier - grg, Pool - gga",
+            reason="A dashboard without an overall rating needs usual headers, such as 'Cost' and 'Time'.",
+        ),
+        known_limit(
+            "Project,Time,Cost; Pier,#G,Over budget; Pool,#A,On budget",
+            "Pier - gr, Pool - ag",
+            reason="Without a colour, 'Over budget' and 'On budget' give no rating. Like the arrows beside an "
+            "aspect, they are only in cells.",
+        ),
     ],
 )
 def test_printed_dashboards(printed, expected):
@@ -255,3 +278,34 @@ def test_one_empty_overall_rating_does_not_make_a_dashboard():
 | Light the quay | Red | Red | Red |
 | Paint the buoys | Green | Amber | |"""
     assert agendaparse.parse_text(text).rag_tables[0].aspects == ()
+
+
+@pytest.mark.parametrize(
+    "aspect",
+    [
+        "Quality",
+        known_limit(
+            "Comms",
+            reason="In labelled lines without an overall status, an unknown aspect is commentary, and is not in "
+            "ratings.",
+        ),
+    ],
+)
+def test_an_aspect_in_labelled_lines_is_a_rating(aspect):
+    text = f"Project: Pier\nCost: Red\nTime: Green\n{aspect}: Green\n\n"
+    text += f"Project: Pool\nCost: Green\nTime: Amber\n{aspect}: Red"
+    assert agendaparse.parse_text(text).rag_tables[0].rows[1].ratings.get(aspect) == "red"
+
+
+@pytest.mark.parametrize(
+    ("printed", "count"),
+    [
+        known_limit(
+            "Project,Q1 Cost,Q1 Time,Q2 Cost,Q2 Time; Pier,Green,Green,Red,Amber; Pool,Green,Amber,Green,Green",
+            2,
+            reason="A dashboard's ratings for earlier periods are not in history. Only their words are kept, in cells.",
+        ),
+    ],
+)
+def test_a_dashboard_has_its_earlier_periods(printed, count):
+    assert len(read_one(*tables(printed)).rows[0].history) == count

@@ -6,7 +6,16 @@ import pytest
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.structure import read_structure
-from tests.extractors.rag_tables.builders import heading, paragraph, read_one, read_tables, table
+from tests.extractors.rag_tables.builders import (
+    heading,
+    paragraph,
+    read_one,
+    read_tables,
+    status_findings,
+    table,
+    tables,
+)
+from tests.support.limits import known_limit
 
 RAG_TABLES = {
     "risk scores": table(
@@ -283,3 +292,70 @@ def test_a_key_under_a_line_about_ratings_is_still_a_key():
         ["Meaning", "Colour"], ["Far behind plan", "Red"], ["A little behind", "Amber"], ["As planned", "Green"]
     )
     assert not read_tables(paragraph("RAG ratings"), key)[0]
+
+
+@pytest.mark.parametrize(
+    ("printed", "count"),
+    [
+        ("Site,Air,Jobs,Health,Soil; Quay,#G,#G,#G,#A; Mill,#R,#G,#R,#G", 0),
+        ("Item,Status; Mend the pier,✓; Dredge the basin,✗; Cut the grass,✓", 3),
+        (
+            "Action,Lead,Due,RAG; Harbour,,,; Mend the pier,Ash,May,#R; Paint the pier,Ash,May,#G; Dredge "
+            "it,Elm,,; Buy oil,Elm,May,#G; Parks,,,; Cut the grass,Elm,May,#G; Plant trees,Elm,May,#A",
+            6,
+        ),
+        ("Priority,Action,Status; High,Mend the pier,Red; Medium,Dredge the basin,Amber; Low,Cut the grass,Green", 3),
+        ("Event,Lead,Day; Spring fair,Ann Ash,#G Monday; Regatta,Bo Elm,#G Friday; Carols,Cy Oak,#G Sunday", 0),
+        known_limit(
+            "Site,Planning status,Jobs,Health,Soil; Quay,#G,#G,#G,#A; Mill,#R,#G,#R,#G",
+            0,
+            reason="A matrix can give rows if it has a column of owners or dates, or a subject such as 'Planning "
+            "status'.",
+        ),
+        known_limit(
+            "Item,Note; Mend the pier,✓; Dredge the basin,✗; Cut the grass,✓",
+            3,
+            reason="Letters, ticks and a column of 'Green' give rows only if something shows that they rate, such as "
+            "a key or the header 'Status'.",
+        ),
+        known_limit(
+            "Action,Lead,Due,RAG; Harbour,,,; Mend the pier,Ash,May,#R; Paint the pier,Ash,May,#G; Dredge "
+            "it,,,; Buy oil,Elm,May,#G; Parks,,,; Cut the grass,Elm,May,#G; Plant trees,Elm,May,#A",
+            6,
+            reason="With plain headings of groups and no references, an action that has only a short title may be "
+            "taken for a heading.",
+        ),
+        known_limit(
+            "Priority,Description,Status; High,Mend the pier,Red; Medium,Dredge the basin,Amber; Low,Cut the "
+            "grass,Green",
+            3,
+            reason="A table of 'Priority', 'Description' and 'Status' with one row for each colour is taken for a key.",
+        ),
+        known_limit(
+            "Event,Lead,Day; Spring fair,Ann Ash,#G Monday; Regatta,Bo Elm,#A Friday; Carols,Cy Oak,#G Sunday",
+            0,
+            reason="Decorative shading gives rows if it has both green and amber, and its table has a column of "
+            "owners, dates, targets or comments.",
+        ),
+    ],
+)
+def test_the_number_of_rated_rows(printed, count):
+    assert sum(len(found.rows) for found in read_tables(*tables(printed))[0]) == count
+
+
+@pytest.mark.parametrize(
+    "header",
+    [
+        "RAG",
+        known_limit(
+            "Progress",
+            reason="An empty column headed 'Performance' or 'Progress' gives no warning, although it may have lost "
+            "its colours.",
+        ),
+    ],
+)
+def test_an_emptied_column_gives_a_warning(header):
+    printed = table(
+        ["Action", "Lead", header], *([name, "Ann Ash", ""] for name in ("Mend the pier", "Dredge", "Buy oil"))
+    )
+    assert status_findings(printed) or read_tables(printed)[1].diagnostics

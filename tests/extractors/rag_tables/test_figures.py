@@ -3,7 +3,8 @@
 import pytest
 
 import agendaparse
-from tests.extractors.rag_tables.builders import heading, read_one, table
+from tests.extractors.rag_tables.builders import heading, read_one, table, tables
+from tests.support.limits import known_limit
 
 
 def scorecard(columns):
@@ -114,3 +115,20 @@ def test_a_rate_is_that_of_the_quarter_that_is_rated():
 
 def test_the_ordinary_target_is_preferred_to_a_stretch_target():
     assert first_row({"Stretch target": "99%", "Target": "90%", "Actual": "95%"}).target == "90%"
+
+
+@pytest.mark.parametrize(
+    ("printed", "field", "expected"),
+    [
+        ("Measure,Target,Forecast,RAG; Bins emptied,90%,85%,#A; Calls answered,70%,75%,#G", "actual", None),
+        known_limit(
+            "Measure,Target,Elsewhere,RAG; Bins emptied,90%,85%,#A; Calls answered,70%,75%,#G",
+            "actual",
+            None,
+            reason="The only figures like a target are its result, unless their header is known to mean something "
+            "else, such as a forecast.",
+        ),
+    ],
+)
+def test_a_field_of_the_first_row(printed, field, expected):
+    assert getattr(read_one(*tables(printed)).rows[0], field) == expected

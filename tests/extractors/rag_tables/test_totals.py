@@ -10,6 +10,7 @@ from agendaparse.extractors.rag_tables.records import build_rag_tables
 from agendaparse.extractors.rag_tables.status_counts import read_totals
 from agendaparse.pipeline.checks.rag import mismatches
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, read_one, read_tables, table
+from tests.support.limits import known_limit
 
 ROWS = table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"], ["2", "Dig", "Green"], ["3", "Sow", "Red"])
 TOTALS = table(
@@ -119,3 +120,18 @@ def test_rows_without_status_count_as_missing() -> None:
 def test_statuses_over_every_column() -> None:
     (totals,) = read_totals(table(["Green", "Amber", "Red"], ["10", "5", "4"]))
     assert totals.counts == {"green": 10, "amber": 5, "red": 4}
+
+
+@pytest.mark.parametrize(
+    "is_above",
+    [
+        True,
+        known_limit(
+            False, reason="Totals below their table give no summary. They give a warning only if they have a header."
+        ),
+    ],
+)
+def test_totals_beside_their_table_are_its_summary(is_above):
+    rated = table(["Action", "Status"], ["Mend the pier", "Red"], ["Dredge", "Green"], ["Buy oil", "Green"])
+    totals = table(["Status", "Number"], ["Green", "2"], ["Amber", "0"], ["Red", "1"])
+    assert read_one(*((totals, rated) if is_above else (rated, totals))).summary

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.cell_texts import separated_text
 from agendaparse.grammar.text_widths import GRID_FONT
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.word.build import docx, p
+from tests.support.limits import known_limit
 
 ROWS = [
     ("Ref", "Action", "Status"),
@@ -360,3 +361,50 @@ def test_rows_of_a_dashboard_are_no_totals():
 def test_totals_may_have_a_rule_under_their_header():
     (table,) = under("Status | Number\n--- | ---\nGreen | 2\nRed | 1").rag_tables
     assert table.summary == {"green": 2, "red": 1}
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        (
+            "Ref Action Status\n1 Mend the weir Red\n2 Paint the bridge Amber\n3 Cut the weeds Green",
+            [("Mend the weir", "red"), ("Paint the bridge", "amber"), ("Cut the weeds", "green")],
+        ),
+        (
+            "The weir project is rated red.\n\nThe bridge project is rated green.",
+            [("weir project", "red"), ("bridge project", "green")],
+        ),
+        (
+            "Action\tStatus\nMend the weir\t✓\nPaint the bridge\t✗\nCut the weeds\t✓",
+            [("Mend the weir", "green"), ("Paint the bridge", "red"), ("Cut the weeds", "green")],
+        ),
+        known_limit(
+            "Ref Action Status\n1 Mend the weir Red\n2 Paint the bridge N/A\n3 Cut the weeds Green",
+            [("Mend the weir", "red"), ("Paint the bridge", None), ("Cut the weeds", "green")],
+            reason="With one space between cells, a table gives no rows if a status is 'Amber/Green' or 'N/A'.",
+        ),
+        known_limit(
+            "Ref Action Owner Status\n1 Mend the weir Clerk Red\n2 Cut the weeds Clerk Green\n3 Dredge Clerk Red",
+            [("Mend the weir", "red"), ("Cut the weeds", "green"), ("Dredge", "red")],
+            reason="One space between cells is enough only for one-line rows of a reference, a title and a status.",
+        ),
+        known_limit(
+            "The weir project was rated red.\n\nThe bridge project was rated green.",
+            [("weir project", "red"), ("bridge project", "green")],
+            reason="A rating in the past tense gives no row.",
+        ),
+        known_limit(
+            "Pier: cost red, time green\nPool: cost green, time amber",
+            [("Pier", None), ("Pool", None)],
+            reason="A dashboard gives no rows if each project is one phrase.",
+        ),
+        known_limit(
+            "Action\tQ1\nMend the weir\t✓\nPaint the bridge\t✗\nCut the weeds\t✓",
+            [("Mend the weir", "green"), ("Paint the bridge", "red"), ("Cut the weeds", "green")],
+            reason="A typed table of two columns, with ticks under a period, gives no rows and no warning unless it "
+            "has Markdown's rule under its header.",
+        ),
+    ],
+)
+def test_the_rated_rows_of_a_short_text(source, expected):
+    assert rated(parse(source)) == expected

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 import agendaparse
+from tests.support.limits import known_limit
 
 TEXTS = {
     "title": "Renewal of Play Areas",
@@ -120,3 +121,19 @@ To approve the renewal.
     (report,) = agendaparse.parse(markdown.format(**TEXTS).encode(), form="markdown").reports
     found = [(one.to, one.text) for one in report.recommendations]
     assert found == [("Audit Committee", "To note the cost."), ("Cabinet", "To approve the renewal.")]
+
+
+@pytest.mark.parametrize(
+    "reason",
+    [
+        "- Store it.",
+        known_limit(
+            "Reason: It is cold.",
+            reason="In Markdown, an unindented 'Reason:' below a bullet can end the recommendations.",
+        ),
+    ],
+)
+def test_a_reason_in_a_list_of_recommendations(reason):
+    text = f"# Pier Repairs\n\nReport of: Town Clerk\n\n## Recommendations\n\n- Buy salt.\n\n{reason}\n\n- Spread it."
+    [found] = agendaparse.parse(text.encode()).reports
+    assert "Spread it." in " ".join(one.text for one in found.recommendations)

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.extractors.reports.build import report
+from tests.support.limits import known_limit
 
 HEAD = "Subject: Salt Bins\nDecision maker: Cabinet Member for Streets\n"
 DECIDED = "That nine bins be bought."
@@ -17,6 +18,11 @@ DECIDED = "That nine bins be bought."
         f"Notice of Decision\n{HEAD}Decision: {DECIDED}\nReason: The hill is icy.",
         f"Decision taken by: Head of Streets\nDecision\n{DECIDED}\nDetails of any other options\nNone.",
         f"# Decision Record\n{HEAD}Decision: Approved\n# Purpose\nTo buy bins.\n# The decision\n# {DECIDED}",
+        known_limit(
+            f"# Pier lease\n{HEAD}# Decision:\n{DECIDED}",
+            reason="A record of a decision has one only if its title calls it such a record, and a label such as "
+            "'Decision' introduces the text.",
+        ),
     ],
 )
 def test_the_decision_ends_at_the_next_part(text):

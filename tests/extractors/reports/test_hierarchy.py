@@ -9,6 +9,7 @@ from agendaparse.extractors.reports.title_block.extent import find_extent
 from agendaparse.extractors.reports.tree import build_tree
 from agendaparse.grammar.reports.headings import heading_kind
 from tests.extractors.reports.build import heading, items, report, report_of
+from tests.support.limits import known_limit
 
 TOP = "Title: Moorings\nReport of: Town Clerk\n# Background\nThe berths are full.\n"
 
@@ -39,6 +40,12 @@ def kinds(found):
         ),
         ("# Implications / ## Financial / ### Berths / ## Parenting", ["Financial", "Parenting"]),
         ("# Officer comments / ## Head of Law / ### Director of Finance", ["Head of Law", "Director of Finance"]),
+        known_limit(
+            "# Implications / ## Legal / ## Author / ## Financial",
+            ["Legal", "Author", "Financial"],
+            reason="Among implications, a subheading that labels a field of the report, such as 'Author', gives that "
+            "field instead. 'Wards' gives both.",
+        ),
     ],
 )
 def test_subheadings_are_implications_only_under_a_heading_that_groups_them(headings, expected):

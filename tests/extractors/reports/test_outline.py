@@ -9,6 +9,7 @@ from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from tests.extractors.reports.build import items, para, report, report_of
 from tests.layout.build import run
+from tests.support.limits import known_limit
 
 TOP = "Title: Moorings\nReport of: Town Clerk\n"
 PROSE = "The berths at the north end have been full since last spring."
@@ -172,6 +173,12 @@ def test_an_officers_advice_has_its_subheadings_in_the_same_style():
         ("b:1. Summary / 1.1 In short. / u:Notes / They rise.", "In short."),
         ("b:1. Summary / 1.1 In short. / u:Fees / They rise. / b:2. Plans / ~", "In short. Fees They rise."),
         ("b:Summary / 1. We need: / • a boat / • a buoy", "We need: • a boat • a buoy"),
+        known_limit(
+            "b:Summary / In short. / u:Fees / They rise.",
+            "In short. Fees They rise.",
+            reason="An unnumbered summary, purpose or reason loses its subsections if the rest of the body is under "
+            "it, because nothing then shows where it ends.",
+        ),
     ],
 )
 def test_a_summary_has_its_subsections_unless_they_may_be_the_rest_of_the_report(lines, summary):

@@ -10,6 +10,7 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.models.report import Report
 from tests.extractors.reports.build import report as report_without_geometry
 from tests.layout.build import run
+from tests.support.limits import known_limit
 from tests.support.same_words import parse_as
 
 BODY = """
@@ -175,3 +176,28 @@ def test_plain_labels_among_bold_headings(file_format):
     assert [implication.text for implication in found.implications] == ["We can pay.", "None."]
     assert [recommendation.text for recommendation in found.recommendations] == ["That the deck be renewed."]
     assert list(found.appendices) == ["Appendix 1 - Survey"]
+
+
+@pytest.mark.parametrize(
+    ("text", "field", "expected"),
+    [
+        ("\nSummary: The pier is old.", "executive_summary", "The pier is old."),
+        known_limit(
+            "Purpose: To mend the OFFICIAL pier.",
+            "purpose",
+            "To mend the pier.",
+            reason="A marking such as 'OFFICIAL' stays in a text if only one space separates it from the words of a "
+            "sentence.",
+        ),
+        known_limit(
+            "\nSummary - The pier is old.",
+            "executive_summary",
+            "The pier is old.",
+            reason="A label before a dash must be emphasised. One before a colon need not be.",
+        ),
+    ],
+)
+def test_a_field_of_a_typed_report(text, field, expected):
+    head = "Report to: Cabinet\nDate: 4 June 2030\nTitle: Pier Repairs\nReport of: Town Clerk"
+    [found] = agendaparse.parse_text(f"{head}\n{text}\n\nRecommendation\n\nThat the pier be mended.").reports
+    assert getattr(found, field) == expected

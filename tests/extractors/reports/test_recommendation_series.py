@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from tests.extractors.reports import build
 from tests.readers.pdf import build as pdf
+from tests.support.limits import known_limit
 
 HEAD = "Report to: Cabinet\nTitle: Harbour budget\nReport of: Treasurer\n"
 FEES, SAVE, NOTE = "Approve the fees.", "Set aside £4m for the pier.", "Note that the reserves are adequate."
@@ -241,3 +242,36 @@ def test_a_purpose_ends_at_a_label_in_the_form_of_its_own(heading, label, is_fie
     (report,) = agendaparse.parse_text("\n\n".join(parts)).reports
     assert ((report.purpose or report.executive_summary) == "To let the pier.") is is_field
     assert "The pier is old." in report.model_dump_json()
+
+
+@pytest.mark.parametrize(
+    "clause",
+    [
+        "That the fee be £40.",
+        known_limit(
+            "The fee for a berth will be £40.",
+            reason="If all paragraphs are numbered in one series, a subheading ends the recommendations unless the "
+            "paragraphs under it ask for something.",
+        ),
+    ],
+)
+def test_recommendations_in_one_series_with_the_other_paragraphs(clause):
+    text = f"# Background\n1. The pier is old.\n# Recommendations\n2. That it be sold.\n# Fees\n3. {clause}"
+    assert build.report(HEAD + text).recommendations[-1].text.endswith(clause)
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "Because of",
+        known_limit(
+            "Subject to",
+            reason="The next numbered paragraph after the recommendations raises a needless decision-unclaimed if it "
+            "starts like a clause.",
+        ),
+    ],
+)
+def test_the_paragraph_after_the_recommendations_gives_no_warning(opening):
+    text = f"{PLAIN} | {TO_DECIDE} | # Background | 3. {opening} the tide, the work will take a week."
+    pack = agendaparse.parse_text(HEAD + text.replace(" | ", "\n\n"))
+    assert "decision-unclaimed" not in [diagnostic.code for diagnostic in pack.diagnostics]

@@ -9,6 +9,7 @@ from agendaparse.document import Block
 from agendaparse.models import Recommendation
 from tests.extractors.reports import build
 from tests.extractors.reports.build import report
+from tests.support.limits import known_limit
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
 NUMBERED_HEAD = "Report to: Cabinet\nDate: 4 May 2031\nSubject: Pier\nReport of: Head of Ports\n# 1. Recommendations\n"
@@ -215,6 +216,16 @@ def test_what_follows_the_clauses_is_not_recommended(after: str) -> None:
         "1. Buy salt.\nVehicles\n2. The Clerk is to hire a lorry.",
         "That a course be chosen.\nEither:\n1. Buy salt.\nOr:\n2. Buy sand.",
         "That permission be granted.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
+        known_limit(
+            "2.1 Buy salt.\n# Background\n2.2 Increase the fee.",
+            reason="A subheading that also names a main part of a report, such as 'Reasons' or 'Background', ends "
+            "the recommendations.",
+        ),
+        known_limit(
+            "R1 Buy salt.\n# Fees\nR2 Increase the fee.",
+            reason="'R1' and 'R2' are not labels of clauses, so a subheading ends such recommendations. There is a "
+            "warning only if it is above the first.",
+        ),
     ],
 )
 def test_the_clauses_are_not_cut_short(text: str) -> None:

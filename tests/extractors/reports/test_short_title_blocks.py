@@ -8,6 +8,7 @@ from agendaparse import parse_text
 from agendaparse.grammar.reports.contact_lines import ContactLine, read_contact_lines
 from agendaparse.models import Report
 from tests.extractors.reports import build
+from tests.support.limits import known_limit
 
 
 def report(head: str) -> Report:
@@ -27,6 +28,11 @@ def report(head: str) -> Report:
         ("Budget Review", "Budget Review"),
         ("OFFICER REPORT\nContact Centre Hours", "Contact Centre Hours"),
         ("Audience: Everyone\nSalt for the winter", "Salt for the winter"),
+        known_limit(
+            "# 20 MPH Zones",
+            "20 MPH Zones",
+            reason="A title loses a leading number, unless its agenda item is known and starts in the same way.",
+        ),
     ],
 )
 def test_title(head: str, title: str) -> None:
@@ -43,6 +49,12 @@ def test_title(head: str, title: str) -> None:
         ("Lead officer: Head of Streets", "Head of Streets"),
         ("Contact officer: Head of Streets", None),
         ("From: Ada Brook, Treasurer\nBen Cole, Parks Manager", "Ada Brook, Treasurer; Ben Cole, Parks Manager"),
+        known_limit(
+            "Report of:\nLead Officer\nDate: 4 May 2031",
+            "Lead Officer",
+            reason="'Lead Officer' or 'Portfolio Holder' alone, below 'Report of' or after the only tab of a title "
+            "block, is taken for the next label.",
+        ),
     ],
 )
 def test_author(lines: str, author: str | None) -> None:

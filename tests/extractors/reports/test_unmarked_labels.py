@@ -8,6 +8,7 @@ from agendaparse.grammar.reports.field_lines import starts_report_field
 from agendaparse.grammar.reports.headings import addressed_label
 from agendaparse.grammar.reports.labels import read_label
 from tests.extractors.reports import build
+from tests.support.limits import known_limit
 
 TOP = "Harbour Committee - 4 June 2035\nReport of Harbour Master\nKey Decision: No\n"
 ADVICE = "Recommendation to Cabinet: That the fees rise.\n"
@@ -44,7 +45,17 @@ def test_the_value_shows_a_label(line, expected):
     assert starts_report_field(line) is expected
 
 
-@pytest.mark.parametrize("name", ["Ida Reed", "E. Reed", "Mrs. I. Reed", "Hope Street", "Thi An Do"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Ida Reed",
+        "E. Reed",
+        "Mrs. I. Reed",
+        "Hope Street",
+        "Thi An Do",
+        known_limit("Ann Clerk", reason="A contact whose name has the form of a post, like 'Town Clerk', has no name."),
+    ],
+)
 def test_a_name_is_between_its_label_and_an_extension(name):
     [officer] = report(f"Contact Officer {name} Ext. 21\n{ADVICE}").contact_officers
     assert (officer.name, officer.telephone) == (name, "21")

@@ -12,6 +12,7 @@ from agendaparse.extractors.reports.records.build import report_title
 from agendaparse.pipeline.checks.completeness.values import check_bodies
 from agendaparse.split import Paper
 from tests.extractors.reports import build
+from tests.support.limits import known_limit
 
 BODY = "## 1. Summary\n\nThe roof has leaked since the winter.\n\n## 2. Recommendations\n\n"
 FIELDS = ("Report to: Cabinet", "Title: Bandstand Repairs")
@@ -293,6 +294,9 @@ def test_the_first_heading_is_the_title_below_a_notice_or_an_item(above):
         ("To: All Saints Area Committee", "All Saints Area Committee"),
         ("To: Lead Member for Tenants", "Lead Member for Tenants"),
         ("Committee: Finance and Staff", "Finance and Staff"),
+        known_limit(
+            "To: District Councils", None, reason="Readers whose name could be a body's are taken for the committee."
+        ),
     ],
 )
 def test_readers_are_no_committee(line, committee):

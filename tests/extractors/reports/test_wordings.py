@@ -8,6 +8,7 @@ import pytest
 
 from agendaparse.extractors.reports.outline import numbered_main_headings
 from tests.extractors.reports.build import items, report
+from tests.support.limits import known_limit
 
 BODY = "\n# 1. Purpose\n1.1 To agree the routes."
 HEAD = "Report to: Cabinet\nSubject: Salt Bins\n"
@@ -241,3 +242,18 @@ def test_the_main_headings_are_those_with_a_number_of_one_level():
     flow = items(text)
     main = numbered_main_headings(flow)
     assert [block.text for block in flow if id(block) in main] == ["Summary", "Recommendations", "Background"]
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Winter Gritting",
+        known_limit(
+            "Housing and Regeneration",
+            reason="A title that only names services is taken for the department, if it is above the date and "
+            "another heading could be the title.",
+        ),
+    ],
+)
+def test_a_title_above_the_date(title):
+    assert report(f"# {title}\n# Cabinet\n# 4 May 2031\n# Salt Bin Renewal{BODY}").title == title

@@ -6,6 +6,7 @@ import pytest
 from reportlab.pdfgen.canvas import Canvas
 
 from agendaparse import parse, parse_text
+from tests.support.limits import known_limit
 
 TITLE = "Harbour Committee Work Plan 2031/32"
 JUNE = "4 June 2031"
@@ -139,6 +140,13 @@ def test_a_month_above_prose_is_no_meeting(lines, expected):
         ("Pier Repairs", "Work Programme\nTwo more meetings are planned.\n", True),
         ("Pier Repairs", "Work Programme\nThese are the next dates.\n\nMeeting\tItems", True),
         ("Work Programme", "Work Programme\nThese are the next dates.\n", True),
+        known_limit(
+            "The Pier",
+            "Work Programme\n",
+            False,
+            reason="A typed timetable under 'Work Programme' is a work plan, unless the report's title or "
+            "introduction mentions a project or works.",
+        ),
     ],
 )
 def test_the_timetable_of_a_project_is_no_plan(title, above, is_plan):

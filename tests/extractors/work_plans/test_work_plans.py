@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import datetime
 
+import pytest
+
+from agendaparse import parse_text
 from agendaparse.document import Item
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans.label import label_work_plans
@@ -11,6 +14,7 @@ from agendaparse.extractors.work_plans.records import build_work_plans
 from agendaparse.models import WorkPlan
 from agendaparse.models.section import SectionKind
 from tests.extractors.rag_tables.builders import heading, paper, paragraph, table
+from tests.support.limits import known_limit
 
 JUNE, JULY = datetime.date(2025, 6, 12), datetime.date(2025, 7, 10)
 
@@ -425,3 +429,15 @@ def test_the_decision_field_of_a_titled_card_is_the_summary() -> None:
     ]
     (entry,) = read_plan(heading("Forward Plan"), table(*rows, header=False)).register
     assert (entry.title, entry.summary, entry.date) == ("New lorries", "To buy six.", JUNE)
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Work Programme",
+        known_limit("The Year Ahead", reason="A RAG table of actions is a work plan only if its title says so."),
+    ],
+)
+def test_a_rated_table_of_actions_is_a_work_plan(title):
+    rows = "|Action|Due|RAG|\n|-|-|-|\n|Mend the pier|4 June 2031|Red|\n|Dredge the basin|9 July 2031|Green|"
+    assert parse_text(f"# {title}\n\n{rows}").work_plans

@@ -10,6 +10,7 @@ from agendaparse.layout.lines import lines_of
 from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 from tests.layout.build import lines
+from tests.support.limits import known_limit
 
 HEAD = "# Hazelmoor District Council\n# Parks Committee\nMinutes of the meeting held on 3 March 2031 at 7.00 pm\n"
 ITEMS = "**1. Apologies**\n{apologies}\n**2. Minutes**\nResolved: That the minutes be signed.\n"
@@ -396,6 +397,27 @@ def names_by_status(text: str) -> dict[str, list[str]]:
         (
             "Present: Cllrs Ann Ash and Bo Elm\nApologies:\nCy & Di Fir\nMr & Mrs Ed Yew",
             {"present": ["Ann Ash", "Bo Elm"], "apologies": ["Cy Fir", "Di Fir", "Mr Ed Yew", "Mrs Ed Yew"]},
+        ),
+        known_limit(
+            "Present: Cllrs Ann Ash, Bo Elm (Acting Clerk)",
+            {"present": ["Ann Ash", "Bo Elm"]},
+            reason="A councillor who acts as clerk is an officer if the title is printed once for the whole list.",
+        ),
+        known_limit(
+            "Present: Cllrs Ash and Elm\nQuay Marine Ltd\nTom Reed (Project Manager)",
+            {"present": ["Ash", "Elm"], "also_present": ["Tom Reed"]},
+            reason="A visitor with a job title is an officer if their organisation is only a heading above them.",
+        ),
+        known_limit(
+            "Present: Cllrs Ash and Elm\nCllr Oak (Quay Ward)",
+            {"present": ["Ash", "Elm"], "also_present": ["Oak"]},
+            reason="A ward member who is printed below the committee without a label is listed as present.",
+        ),
+        known_limit(
+            "Present: Ann Ash (Chair), Bo Elm, Tom Reed (Finance Manager)",
+            {"present": ["Ann Ash", "Bo Elm"], "officer": ["Tom Reed"]},
+            reason="If a list calls nobody 'Councillor', an officer other than the clerk can be taken for a member, "
+            "because the members of a board have job titles too. A profile's [posts] corrects this.",
         ),
     ],
 )  # fmt: skip

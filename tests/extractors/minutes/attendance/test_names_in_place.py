@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from tests.extractors.minutes.attendance.build import minutes_from_diagram
 from tests.extractors.minutes.build import minutes_of
+from tests.support.limits import known_limit
 
 TITLE = "# Hazelmoor District Council\nMinutes of the meeting held on 3 March 2031\n"
 
@@ -35,6 +36,86 @@ def names(found):
         ("Chair: Ann Ash Members: Bo Elm, Cy Oak", "Ann Ash / Bo Elm / Cy Oak"),
         ("Ann Ash\nOfficers: Bo Elm, Principal Marine Ecologist", "Ann Ash / Bo Elm"),
         ("Ann Ash\nOfficers: Bo Elm, Head of Parks and Leisure Cy Oak, Solicitor", "Ann Ash / Bo Elm / Cy Oak"),
+        known_limit(
+            "Cllrs Oak, Ash Elm and Yew",
+            "Oak / Ash / Elm / Yew",
+            reason="Two surnames without a comma are one attendee, unless the minutes also name 'Cllr Ash'.",
+        ),
+        known_limit(
+            "Chairman Ash, Cllr Elm and Cllr Oak",
+            "Ash / Elm / Oak",
+            reason="A role and a surname alone are not read in a running list.",
+        ),
+        known_limit(
+            "Cllr Ash B, Cllr Elm and Cllr Oak",
+            "B Ash / Elm / Oak",
+            reason="An initial after a surname is not read without a comma, if the surname directly follows a title.",
+        ),
+        known_limit(
+            "\nAnn Ash\nBo Elm:\nCy Oak",
+            "Ann Ash / Bo Elm / Cy Oak",
+            reason="A name that ends in a colon is taken for the label of another list.",
+        ),
+        known_limit(
+            "\nAsh\nGuest\nOak",
+            "Ash / Guest / Oak",
+            reason="A surname that is also a label or a post ('Guest', 'Warden') is misread on a line of its own, "
+            "and so may be the names below it.",
+        ),
+        known_limit(
+            "Councillors Di Yew, Cy Oak Ed Fir, Ann Ash and Bo Elm",
+            "Di Yew / Cy Oak / Ed Fir / Ann Ash / Bo Elm",
+            reason="Four words between commas are one person, with a warning, unless another mention or the "
+            "alphabetical order shows two.",
+        ),
+        known_limit(
+            "Ann Ash, Bo Elm, Swim England",
+            "Ann Ash / Bo Elm",
+            reason="An organisation such as 'Swim England' in a list of members is taken for a person.",
+        ),
+        known_limit(
+            "Ann Ash, Bo Elm\nAlso present: Cy Oak, Rose Hill",
+            "Ann Ash / Bo Elm / Cy Oak / Rose Hill",
+            reason="An untitled name that could be a place may be missed in a list.",
+        ),
+        known_limit(
+            "Councillors Ann Ash, Ana Olmo e Silva and Bo Elm",
+            "Ann Ash / Ana Olmo e Silva / Bo Elm",
+            reason="A name is cut before 'e'.",
+        ),
+        known_limit(
+            "Councillors Ann Ash, Bo Elm, Olu and Di Yew",
+            "Ann Ash / Bo Elm / Olu Yew / Di Yew",
+            reason="Two people at the end of a list share a surname only if the first has a common first name.",
+        ),
+        known_limit(
+            "Cllrs Oak and Yew\nAlso present: Ann Ash Quayside Marine",
+            "Oak / Yew / Ann Ash",
+            reason="An untitled name is missed, or joined to an unknown organisation, if that follows it with no "
+            "punctuation.",
+        ),
+        known_limit(
+            "Cllrs Oak and Yew\nAlso present: Ann Ash, Bo Elm, Hazel Moor",
+            "Oak / Yew / Ann Ash / Bo Elm",
+            reason="A firm that is named like a person (here Hazel Moor) is listed as one, unless the form of the "
+            "list shows otherwise or it is a national auditor or actuary.",
+        ),
+        known_limit(
+            "Cllrs Fir and Yew\nAlso present: Cllr A Ash - Quayside, Cllr B Oak",
+            "Fir / Yew / A Ash / B Oak",
+            reason="In a line of several visitors, a ward of one word after the only dash is taken for the rest of a "
+            "surname. In a list of members it never is.",
+        ),
+        known_limit(
+            "ASH, Ann; ELM, Bo",
+            "Ann ASH / Bo ELM",
+            reason="A first name after the surname is not read in a running list.",
+        ),
+        known_limit(
+            "Councillors Ann Ash, Bo Elm - Cy Oak",
+            "Ann Ash / Bo Elm / Cy Oak",
+            reason="A second name after a dash is taken for the ward or organisation of the first.",
+        ),
     ],
 )
 def test_entries(present, expected):

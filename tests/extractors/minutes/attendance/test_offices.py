@@ -4,6 +4,7 @@ import pytest
 
 import agendaparse
 from tests.extractors.minutes.attendance.build import minutes_from_diagram
+from tests.support.limits import known_limit
 
 PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm (Vice-Chair) and Cy Oak-Yew"
 
@@ -171,6 +172,18 @@ def last_status(council, names, profile=None):
         ("Town", "Headteacher", "also_present"),
         ("Town", "Director of Brightwater Homes", "also_present"),
         ("District", "Architect", "officer"),
+        known_limit(
+            "Parish",
+            "Sexton",
+            "officer",
+            reason="At a parish, an employee with an unusual post is also_present unless listed under 'Officers'.",
+        ),
+        known_limit(
+            "Parish",
+            "Project Manager",
+            "also_present",
+            reason="At a parish, a visiting 'Project Manager' whose employer is not printed is an officer.",
+        ),
     ],
 )
 def test_only_a_small_councils_own_posts_make_officers(kind, post, status):
@@ -191,3 +204,35 @@ def test_a_profiles_paid_post_is_the_parishs_own(tmp_path):
     profile.write_text('[posts]\npaid = ["Pier Engineer"]', "utf8")
     names = "In attendance: Eve Fir (Clerk) and Tom Reed (Pier Engineer)"
     assert last_status("Ambry Parish Council", names, profile) == "officer"
+
+
+@pytest.mark.parametrize(
+    "clerk",
+    [
+        "Parish Clerk",
+        known_limit(
+            "Clerk",
+            reason="If the minutes name no council, somebody without a post beside the clerk is an officer, unless "
+            "the clerk has a title such as 'Parish Clerk'.",
+        ),
+    ],
+)
+def test_somebody_without_a_post_beside_the_clerk(clerk):
+    assert last_status("Pier Committee", f"In attendance: Eve Fir ({clerk}) and Tom Reed") == "also_present"
+
+
+@pytest.mark.parametrize(
+    ("body", "present", "roles"),
+    [
+        ("Cabinet", "Cllr Ash (Chair), Cllr Elm", ["chair", None]),
+        known_limit(
+            "Cabinet",
+            "Cllr Ash (Chair - Economy), Cllr Elm",
+            ["chair", None],
+            reason="At a cabinet, 'Chair' before a portfolio gives no chair.",
+        ),
+    ],
+)
+def test_who_presides(body, present, roles):
+    text = f"Minutes of the {body} held on 7 May 2030\n\nPresent: {present}\n\n1. Pier\n\nRESOLVED to let it."
+    assert [entry.role for entry in agendaparse.parse_text(text).minutes[0].attendance] == roles

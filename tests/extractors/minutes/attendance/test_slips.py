@@ -7,6 +7,7 @@ import pytest
 
 from tests.extractors.front_sheets import context, paper_of, read_membership
 from tests.extractors.minutes.build import minutes_of
+from tests.support.limits import known_limit
 
 GIVEN = "Ann Bo Cy Di Eve Hal Ida Olu Wei Zofia".split()
 SURNAMES = "Ash Elm Fir Oak Yew Nowak Adeyemi McPine O'Larch Lloyd-Box".split()
@@ -272,6 +273,13 @@ def test_a_table_whose_cells_became_lines_keeps_each_post_with_its_name():
         ("Cllrs Oak, Ash Elm and Fir", "Cllr Ash Elm spoke.", "Oak, Ash Elm, Fir"),
         ("Cllrs Ash, Ash Elm and Fir", "Cllr Ash spoke.", "Ash, Ash Elm, Fir"),
         ("Cllrs Ann Ash, Hal Elm and Cy Oak", "Cllr Hal spoke.", "Ann Ash, Hal Elm, Cy Oak"),
+        known_limit(
+            "Councillors Ash, Elm and Oak, Quayside",
+            "",
+            "Ash, Elm, Oak",
+            reason="A place after a list of surnames is taken for a surname, unless the minutes print it elsewhere "
+            "without an office or several lists end in this way.",
+        ),
     ],
 )
 def test_the_rest_of_the_minutes_decide_a_doubtful_word_among_surnames(listed, later, names):

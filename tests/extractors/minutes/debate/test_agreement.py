@@ -3,6 +3,7 @@
 import pytest
 
 from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, SECOND_AMENDMENT, summaries, typed_minute
+from tests.support.limits import known_limit
 
 REFUSAL = "Councillor Ash moved, seconded by Councillor Elm, that permission be refused.\n"
 
@@ -78,6 +79,13 @@ def test_the_votes_on_an_amendment_may_end_the_minute():
             REFUSAL + "The motion was carried.\nThe next site was shown.\nRESOLVED that permission be granted.",
             "carried",
         ),
+        known_limit(
+            "Cllr Ash moved, seconded by Cllr Elm, that the Scouts be given £500 for tents.\n"
+            "The motion was carried.\nRESOLVED that a grant of £300 be paid to the Scouts.",
+            None,
+            reason="A motion keeps its printed result beside a decision with another sum, unless one has all the "
+            "words of the other.",
+        ),
     ],
 )
 def test_an_outcome_that_its_resolution_contradicts_is_flagged_and_left_out(text, outcome):
@@ -108,6 +116,12 @@ def test_a_resolution_may_defeat_a_motion_by_naming_its_aim(moved, outcome):
             "original Ash; original carried 5-2",
         ),
         (REFUSAL + "Members voted.\nFor approval|5\nAgainst approval|2", "original Ash; original carried 5-2"),
+        known_limit(
+            f"{MOTION}The amendment was lost.\nThe original motion was carried.",
+            "amendment Ash lost; original carried",
+            reason="A proposal that was lost as 'the amendment' is carried by 'The original motion was carried', if "
+            "no decision follows and the minute mentions no recommendation.",
+        ),
     ],
 )
 def test_a_result_is_not_turned_against_its_question(text, expected):
@@ -182,6 +196,12 @@ TWO_AMENDMENTS = MOTION + AMENDMENT + SECOND_AMENDMENT
         (TWO_AMENDMENTS + "The amendment was lost.\nThe further amendment was carried.", [None, "lost", "carried"]),
         (TWO_AMENDMENTS + "The amendment was lost.\nThe first amendment was carried.", [None, "carried", "lost"]),
         (TWO_AMENDMENTS + "The further amendment was lost.\nThe amendment was carried.", [None, "carried", "lost"]),
+        known_limit(
+            MOTION + SALE + "The earlier idea was put to the vote and carried.",
+            ["carried", None],
+            reason="Of rival motions, the last gets a result that names none of them, unless a resolution or a "
+            "declaration shows which won.",
+        ),
     ],
 )
 def test_a_result_goes_to_the_rival_that_its_words_single_out(text, outcomes):

@@ -4,6 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of, typed_minute
+from tests.support.limits import known_limit
 
 LET = "That the pier be let."
 SOLD = "That the pier be sold."
@@ -59,6 +60,23 @@ def wordings(text):
         # Without movers
         (f"Motion on behalf of the Quay Group\n{LET}\nAmendment on behalf of the Harbour Group\n{SOLD}\nOn being put the amendment was lost.\n{CARRIED}", [SOLD, LET]),
         (f"Motion by Councillor Ash\n{LET}\nAmendment by Councillor Fir\n{SOLD}\nThe motion received 3 votes and the amendment 2.", [LET, SOLD]),
+        known_limit(
+            f"The Council considered the following Notice of Motion:\n{LET}\n"
+            f"{SPEECH}Proposed Cllr Ash, seconded Cllr Elm.\n{CARRIED}",
+            [LET],
+            reason="An announced wording is left out if bare movers follow a speech and the announcement does not "
+            "name the mover.",
+        ),
+        known_limit(
+            f"Councillor Fir had given notice of the following motion:\n{LET}\n{SPEECH}{MOVERS}{CARRIED}",
+            [LET],
+            reason="An announced wording is left out if another member moves it.",
+        ),
+        known_limit(
+            f"{MOVERS}The motion sought to sell the pier.\n{CARRIED}",
+            ["to sell the pier."],
+            reason="A motion that is only described has no text.",
+        ),
     ],
 )
 def test_an_announced_wording_goes_to_its_question(text, expected):

@@ -6,6 +6,7 @@ import pytest
 
 from tests.extractors.minutes.build import table
 from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, motions_of, summaries, summary, typed_minute
+from tests.support.limits import known_limit
 
 RESOLVED = "\nRESOLVED that the pier be let."
 
@@ -140,3 +141,16 @@ def test_a_cue_below_the_movers_may_call_the_vote_unanimous():
 def test_rows_that_count_replies_are_no_vote(lead_in, expected):
     item, _ = typed_minute(f"{MOTION}{lead_in}\nFor|9\nAgainst|2{RESOLVED}")
     assert summaries(item) == expected
+
+
+@pytest.mark.parametrize(
+    ("line", "count"),
+    [
+        ("Cllr Reed", 3),
+        known_limit(
+            "Tom Reed", 3, reason="An untitled name that is not in the attendance may be left out without a warning."
+        ),
+    ],
+)
+def test_the_voters_of_a_side_with_a_name_on_each_line(line, count):
+    assert sides_of(f"For:\nCllr Ash\nCllr Elm\nAgainst:\nCllr Fir\n{line}\nCllr Oak{RESOLVED}")[1][1] == count

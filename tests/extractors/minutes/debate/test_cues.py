@@ -4,6 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
+from tests.support.limits import known_limit
 
 PRESENT = "**PRESENT: Councillors Ann Ash (Chair), Ben Elm, Cy Fir, Di Oak and Eve Yew**"
 BY_THE_CHAIR = "It was proposed by the Chairman, seconded by Councillor Oak, that the pier be let."
@@ -171,6 +172,16 @@ def motions_in(text):
         (f"{LET} All were against.", "Elm/Oak lost"),
         (f"{LET} The majority were in favour.", "Elm/Oak carried"),
         (f"{LET} Proposal rejected.", "Elm/Oak lost"),
+        known_limit(
+            f"{LET} Members did not support the motion.",
+            "Elm/Oak lost",
+            reason="'Members did not support the motion' is a result only with a count.",
+        ),
+        known_limit(
+            "Cllr Ash proposed, Cllr Elm 2nd, that the pier be let. Carried.",
+            "Ash/Elm carried",
+            reason="A bare '2nd' between a name and the wording is no cue, so the seconder is missed.",
+        ),
     ],
 )
 def test_people_count_and_outcome_are_attached_to_the_cues(text, motions):
@@ -308,6 +319,35 @@ def test_what_did_not_happen_is_not_recorded(text, motions):
         ("Cllr Elm moved approval, seconded by Cllr Oak. The application was refused by 4 votes to 2.", "Elm/Oak; -/- carried 4-2"),
         (f"{NOMINATIONS} | RESOLVED that Cllr Fir be harbour warden.", "Elm/Oak carried; Yew/Ash"),
         (f"{NOMINATIONS} | On a vote, Cllr Fir was elected by 4 votes to 1.", "Elm/Oak carried 4-1; Yew/Ash"),
+        known_limit(
+            "Cllr Elm proposed that the bench be replaced, seconded by Cllr Oak. | RESOLVED to buy a new bench.",
+            "Elm/Oak carried",
+            reason="Words for the same act are known by a list. A decision that rewords a motion in another way "
+            "leaves it without an outcome, with a warning.",
+        ),
+        known_limit(
+            "Cllr Elm proposed that the rent rise by £10, seconded by Cllr Oak. | RESOLVED that the rent be £60.",
+            "Elm/Oak carried",
+            reason="A decision that gives the total for a proposed rise leaves the motion without an outcome, with a "
+            "warning.",
+        ),
+        known_limit(
+            f"{LET} | RESOLVED that the pier kiosk be let.",
+            "Elm/Oak",
+            reason="A decision carries an undecided motion if it only adds words other than 'not', 'if' or 'unless', "
+            "or has other reasons or conditions.",
+        ),
+        known_limit(
+            f"RESOLVED that the gate be locked. {LET}",
+            "Elm/Oak",
+            reason="A decision on another subject carries a motion if it precedes the movers in one paragraph.",
+        ),
+        known_limit(
+            "Cllr Elm proposed that the report be adopted, seconded by Cllr Oak. | RESOLVED that the gate be locked.",
+            "Elm/Oak",
+            reason="A decision on any subject carries a motion that only adopts a proposal, a report, or a "
+            "recommendation that the minute does not print.",
+        ),
     ],
 )  # fmt: skip
 def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
@@ -323,6 +363,10 @@ def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
         "The proposal is to fell the oak.", "The proposal carried some risk.", "The proposal was passed to the Clerk.",
         "The neighbours were all in favour.", "Residents were unanimously opposed.", "Unanimously refused.",
         "The Council unanimously opposed the new road.",
+        known_limit(
+            "The governors unanimously agreed.",
+            reason="After an undecided motion, another body's unanimous decision can be taken for its outcome.",
+        ),
     ],
 )  # fmt: skip
 def test_a_sentence_about_something_else_is_no_outcome(sentence):
@@ -498,6 +542,13 @@ def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
             f"Councillor Fir took the chair when Councillor Ash vacated the chair. | {BY_THE_CHAIR}",
             ["Fir", "Fir"],
         ),
+        known_limit(
+            "ROADS",
+            "Councillor Elm ran the rest of the meeting.",
+            ["Elm"],
+            reason="A change of chair is followed only after an election, or where somebody takes, resumes, hands "
+            "over or vacates the chair.",
+        ),
     ],
 )
 def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
@@ -514,6 +565,12 @@ def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
         ("Cllr Elm's motion to let the pier died for lack of a second.", "to let the pier"),
         ("Proposed (CF) and seconded (DO) to let the pier; carried by a show of hands.", "to let the pier"),
         ("Moved by Cllr Elm, seconded by Cllr Oak, and agreed unanimously to let the pier.", "to let the pier."),
+        known_limit(
+            "The pier should be painted. Proposed Cllr Elm, seconded Cllr Oak.",
+            "The pier should be painted.",
+            reason="Movers after a sentence that neither decides, nominates nor names the business give a motion "
+            "without text.",
+        ),
     ],
 )
 def test_the_outcome_is_not_part_of_the_wording(text, wording):

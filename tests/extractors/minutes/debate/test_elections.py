@@ -4,6 +4,7 @@ import pytest
 
 from tests.extractors.minutes.build import table
 from tests.extractors.minutes.debate.build import motions_of, summaries, summary, typed_minute
+from tests.support.limits import known_limit
 
 PINE = "Cllr Ash moved, seconded by Cllr Elm, that Cllr Pine be elected Mayor.\n"
 TEAK = "Cllr Fir moved, seconded by Cllr Oak, that Cllr Teak be elected Mayor.\n"
@@ -102,6 +103,18 @@ def test_candidates_may_be_the_rows_of_a_table():
         ("In May, Cllr Pine had 412 votes and Cllr Teak 300.", "Ash; Fir"),
         ("At the club, Mr Birch had 4 votes and Mr Larch 3.", "Ash; Fir"),
         ("Meetings attended: Cllr Pine 4, Cllr Teak 3.", "Ash; Fir"),
+        known_limit(
+            f"Cllrs Pine and Teak received 4 and 3 votes respectively.{RESOLVED}",
+            "Ash carried 4-3; Fir lost 3-4",
+            reason="A count must be next to its candidate's name. Otherwise it raises vote-unclaimed, and the losers "
+            "get no outcome.",
+        ),
+        known_limit(
+            "There were two vacancies. Cllr Pine received 4 votes and Cllr Teak 3 votes.",
+            "Ash carried 4; Fir carried 3",
+            reason="The counts of an election to several seats are not read if the minute says 'two vacancies' or "
+            "'both were elected'.",
+        ),
     ],
 )
 def test_the_outcome_of_a_contest(text, expected):

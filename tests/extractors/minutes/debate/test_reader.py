@@ -3,8 +3,10 @@
 
 import pytest
 
-from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.debate.build import motions_of, summary
 from tests.extractors.minutes.samples import ATTENDANCE, FOUR_MEMBERS, INITIALS_KNOWN, TITLE_BLOCK, TOWN_COUNCIL
+from tests.support.limits import known_limit
 
 SECONDER_FIRST = "Councillor Ash, seconded by Councillor Elm, moved that the fee be waived."
 MOTION_MOVED = "Councillor Ash moved and Councillor Elm seconded the motion."
@@ -321,3 +323,23 @@ def test_a_caption_gives_kind_and_wording_to_movers_in_a_sentence(caption: str, 
     movers = "This was moved by Councillor Elm and seconded by Councillor Ash, and was lost."
     motion = item_of(f"{SECONDER_FIRST} | {caption} | {wording} | {movers}").motions[-1]
     assert (motion.kind, motion.text, motion.outcome) == (kind, wording, "lost")
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        known_limit(
+            ["Motion|For|Against", "That the pier be let|4|1", "That the gate be locked|3|2"],
+            ["original carried 4-1", "original carried 3-2"],
+            reason="A table of votes with a row for each motion only raises vote-unclaimed. With one row, its "
+            "heading can be taken for a voter.",
+        ),
+        known_limit(
+            ["Post|Appointed|Proposer|Seconder", "Tree Warden|Cllr Fir|Cllr Ash|Cllr Elm"],
+            ["original Ash carried"],
+            reason="A table of appointments with columns for proposer and seconder gives no motions.",
+        ),
+    ],
+)
+def test_motions_in_a_table(rows, expected):
+    assert [summary(motion) for motion in motions_of(table(*(row.split("|") for row in rows)))] == expected

@@ -4,6 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.debate.build import AMENDMENT, CLOSURE, MOTION, summaries, typed_minute
+from tests.support.limits import known_limit
 
 LET = "RESOLVED that the pier be let.\n"
 SCORE = "The vote was 5 votes to 2 against.\n"
@@ -45,6 +46,34 @@ DIVISION = "On a division, there voted:- for the motion (5); for the amendment (
         (f"{MOTION}{CLOSURE}{AMENDMENT}{DIVISION}", "original Ash carried 5-2; procedural Yew; amendment Fir lost 2-5"),
         (f"{MOTION}{AMENDMENT}Councillor Yew moved, seconded by Councillor Elm, that the vote be by roll call.\n{DIVISION}", "original Ash carried 5-2; amendment Fir lost 2-5; original Yew"),
         (f"{AMENDMENT}{DIVISION}", "amendment Fir lost 2-5; original carried 5-2"),
+        known_limit(
+            f"{MOTION}The vote was 5 votes to 2 against.",
+            "original Ash lost 2-5",
+            reason="'5 votes to 2 against' gives a warning, and no counts or outcome, unless a result or a "
+            "resolution shows which side won.",
+        ),
+        known_limit(
+            f"{MOTION}For rejecting the motion (5)\nAgainst rejecting the motion (2)",
+            "original Ash lost 2-5",
+            reason="Sides such as 'For rejecting the motion' give vote-unclaimed, and no counts or outcome.",
+        ),
+        known_limit(
+            f"{MOTION}The motion was carried 4/2/1.",
+            "original Ash carried 4-2-1",
+            reason="Counts between slashes only raise vote-unclaimed.",
+        ),
+        known_limit(
+            f"{MOTION}For|Against|Abstain\n5||2\nThe motion was carried.",
+            "original Ash carried 5-2",
+            reason="In plain text, a row of counts under 'For', 'Against' and 'Abstain' is not read if one of its "
+            "cells is empty.",
+        ),
+        known_limit(
+            f"{MOTION}A vote was taken.\nFor leasing the jetty: 5\nAgainst: 2\nThe motion was carried.",
+            "original Ash carried 5-2",
+            reason="Sides in their own words are read only if the motion has all those words, or they name a "
+            "question, its aim or its owner. Otherwise they raise vote-unclaimed.",
+        ),
     ],
 )
 def test_each_side_has_its_own_count(text, expected):

@@ -8,6 +8,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.models import Minutes
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 from tests.extractors.minutes.samples import FOUR_MEMBERS, ITEMS, TOWN_COUNCIL
+from tests.support.limits import known_limit
 
 PREAMBLE = (
     "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
@@ -203,6 +204,49 @@ def test_an_item_title_directly_below_the_attendance_is_not_a_name(people: str) 
         (
             "1. Apologies: None.\n2. Minutes: Signed.\n3. Trees: None.\n",
             [("1", "Apologies"), ("2", "Minutes"), ("3", "Trees")],
+        ),
+        known_limit(
+            "**12 EX Minutes**\nSigned.\n**13 EX Trees**\nNone.\n",
+            [("12 EX", "Minutes"), ("13 EX", "Trees")],
+            reason="Letters after a minute number are read as part of the title.",
+        ),
+        known_limit(
+            "**Cab 12 Minutes**\nSigned.\n**Cab 13 Trees**\nNone.\n",
+            [("Cab 12", "Minutes"), ("Cab 13", "Trees")],
+            reason="A word in mixed case before a minute number is read as part of the title.",
+        ),
+        known_limit(
+            "**1. Minutes**\nThey were signed. 2. Trees The oak was felled.\n**3. Roads**\nNone.\n",
+            [("1", "Minutes"), ("2", "Trees"), ("3", "Roads")],
+            reason="A heading in the middle of a paragraph is not found.",
+        ),
+        known_limit(
+            "1. Minutes\nThey were signed.\n2. Parking Review\nThe report was read.\nPetitions\n"
+            "Two had asked for lower fees.\n3. Roads\nThe report was read.\n",
+            [("1", "Minutes"), ("2", "Parking Review"), ("3", "Roads")],
+            reason="In plain text, a subheading that is worded like a usual item can become an unnumbered minute.",
+        ),
+        known_limit(
+            "**7-A Minutes**\nSigned.\n**8 Trees**\nNone.\n**9 Roads**\nNone.\n",
+            [("7-A", "Minutes"), ("8", "Trees"), ("9", "Roads")],
+            reason="A number such as '7-A' is not read as one. It stays in the title, or the item is missed.",
+        ),
+        known_limit(
+            "**Minutes**\nSigned.\n**Trees**\nRESOLVED:\nThat the oak be felled.\n**Mill Lane Trees**\n"
+            "That the elm be kept.\n**Roads**\nNone.\n",
+            [(None, "Minutes"), (None, "Trees"), (None, "Roads")],
+            reason="In minutes without item numbers, a bold line inside a list of decisions can become an item.",
+        ),
+        known_limit(
+            "**Minutes**\nSigned.\n**Repairs to the Pier and**\n**Harbour Wall**\nNone.\n",
+            [(None, "Minutes"), (None, "Repairs to the Pier and Harbour Wall")],
+            reason="Of an unnumbered title that is in two blocks, only one block is kept.",
+        ),
+        known_limit(
+            "**1. Minutes**\nSigned.\n**2. Harbour**\na) Mooring Fees. RESOLVED to raise them.\n"
+            "b) Pier Repairs. RESOLVED to start.\n",
+            [("1", "Minutes"), ("2", "Harbour"), ("a", "Mooring Fees"), ("b", "Pier Repairs")],
+            reason="A lettered title is a sub-item only if it is on a line of its own.",
         ),
     ],
 )

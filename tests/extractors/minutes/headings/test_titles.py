@@ -13,6 +13,7 @@ from agendaparse.layout.blocks import blocks_of
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 from tests.layout.build import lines, run
+from tests.support.limits import known_limit
 
 PREAMBLE = (
     "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
@@ -55,6 +56,12 @@ def test_an_upper_case_title_may_start_a_sentence() -> None:
             "To invite Councillors to declare an interest",
         ),
         ("Reports from outside bodies:- Mill Trust – no report.", "Reports from outside bodies"),
+        known_limit(
+            "Mill Pond Water levels were low.",
+            "Mill Pond",
+            reason="A plain title that runs into its text without punctuation is missed, or may include the start of "
+            "that text.",
+        ),
     ],
 )
 def test_a_plain_title_ends_before_its_text(line: str, title: str) -> None:

@@ -7,10 +7,12 @@ import pytest
 import agendaparse
 from agendaparse.extractors.rag_tables.cards.from_forms import FormReader
 from tests.extractors.rag_tables.builders import (
+    heading,
     read_one,
     read_tables,
     status_findings,
     table,
+    tables,
 )
 from tests.extractors.rag_tables.cards.samples import (
     FORM,
@@ -27,6 +29,7 @@ from tests.extractors.rag_tables.cards.samples import (
     typed_cards,
 )
 from tests.extractors.rag_tables.printed_records import RECORDS, items_of, printed
+from tests.support.limits import known_limit
 
 
 @pytest.mark.parametrize("template", UNRATED.values(), ids=UNRATED)
@@ -220,3 +223,19 @@ def test_measures_under_merged_actions_are_a_list():
         "^ ; Lamps replaced ; #R Red ; 30 ; 21",
     ]
     assert [row.status for row in read_one(*items_of(lines)).rows] == ["green", "amber", None, "red"]
+
+
+@pytest.mark.parametrize(
+    ("above", "printed"),
+    [
+        ("Relight the pier", "!Project,Relight the pier; Owner,Ann Ash; Status,Red"),
+        known_limit(
+            "Relight the pier",
+            "!Owner,Ann Ash; Status,Red",
+            reason="The only card of a paper needs a label for its name, such as 'Project'. A heading is not enough.",
+        ),
+    ],
+)
+def test_the_name_of_a_lone_form(above, printed):
+    found, _ = read_tables(heading(above), *tables(printed))
+    assert [row.title for one in found for row in one.rows] == ["Relight the pier"]
