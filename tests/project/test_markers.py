@@ -74,9 +74,9 @@ def test_the_run_is_short_unless_tests_are_chosen(path, options, is_short):
     assert markers.is_short_run(SimpleNamespace(option=option, args=[str(ROOT / path)])) == is_short
 
 
-def cases_of(file, functions, rows):
+def cases_of(file, functions, rows, marker=None):
     names = (f"{file}::test_{function}[{row}]" for function in range(functions) for row in range(rows))
-    return [SimpleNamespace(path=ROOT / file, nodeid=name) for name in names]
+    return [SimpleNamespace(path=ROOT / file, nodeid=name, get_closest_marker={marker: True}.get) for name in names]
 
 
 @pytest.mark.parametrize("rows", [1, 30])
@@ -84,6 +84,10 @@ def test_the_short_run_has_the_first_case_of_a_few_functions_of_each_file(rows):
     chosen = markers.short_run(cases_of("long", 10, rows) + cases_of("short", 2, rows))
     expected = [f"long::test_{number}[0]" for number in (0, 2, 4, 6, 8)] + ["short::test_0[0]", "short::test_1[0]"]
     assert [case.nodeid for case in chosen] == expected
+
+
+def test_the_short_run_leaves_out_known_limits():
+    assert markers.short_run(cases_of("limits", 2, 2, marker="xfail")) == []
 
 
 def test_the_short_run_builds_one_archive_for_each_file():
