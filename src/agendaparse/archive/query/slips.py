@@ -13,7 +13,7 @@ from typing import Final
 
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.membership import body_of
-from agendaparse.archive.query.rows import Readers, grouped
+from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.similar_names import MAX_HANDOVER, MIN_MISPRINT_LETTERS, shortened_forms
 from agendaparse.grammar.names.person import name_parts
 from agendaparse.grammar.names.spellings import spellings_agree, with_initials_apart
