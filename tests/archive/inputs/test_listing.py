@@ -14,6 +14,7 @@ from agendaparse.archive.inputs.sources import digest, find
 from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError
 from agendaparse.url_secrets import without_login
+from tests.support.limits import known_limit
 
 pytestmark = pytest.mark.extended
 
@@ -150,6 +151,8 @@ LONG = "sesame1" * 4
         (f"a?sv=2030&se=2031&sp=r&sig={LONG}%3D", "a"),
         (f"a?versionId=2&X-Amz-Credential=sesame&X-Amz-Date=2031&X-Amz-Signature={LONG}", "a?versionId=2"),
         (f"a?AWSAccessKeyId=sesame&Expires=1&Signature={LONG}&policy=7", "a?policy=7"),
+        known_limit("get?key=sesame", "get", reason="`key` often names a paper, so it is not taken for a secret."),
+        known_limit("get?sig=sesame", "get", reason="A short `sig` is not taken for a signature."),
     ],
 )
 def test_a_key_is_taken_out_of_a_query(url, address):
