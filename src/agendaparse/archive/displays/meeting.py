@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agendaparse.archive.displays.motions import parties_of
-from agendaparse.archive.query.clause_verdicts import judged_items
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.rows import Row
 from agendaparse.display import minutes_views
@@ -36,7 +35,7 @@ def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
-    if part := departures([(item.title, item.verdicts) for item in judged_items(meeting.tables)]):
+    if part := departures([(item.title, item.verdicts) for item in meeting._judged_items]):
         body.insert(1 if isinstance(body[0], Heading) else 0, part)
     conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
     return DisplayPart(title, [*body, *conflicts, _papers(meeting)], call="meeting.tables")

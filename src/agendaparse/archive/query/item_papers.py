@@ -10,7 +10,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation
-from agendaparse.archive.query.clause_verdicts import judged_items
+from agendaparse.archive.query.clause_verdicts import JudgedItem
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
@@ -21,12 +21,14 @@ from agendaparse.models.item_papers import FiledRecords, ListedItem, MeetingPape
 from agendaparse.models.navigation import SectionIndex
 
 
-def meeting_papers(records: StoredRecords, agenda: TableReader, date: dt.date | None) -> MeetingPapers:
+def meeting_papers(
+    records: StoredRecords, agenda: TableReader, date: dt.date | None, judged: Sequence[JudgedItem]
+) -> MeetingPapers:
     """Collect the papers of a meeting, whose current agenda has the rows `agenda`."""
     filed = _filed(records)
     for item_id, decisions in _earlier_decisions(records.tables, date).items():
         filed[item_id].earlier += decisions
-    for item in judged_items(records.tables):
+    for item in judged:
         filed[item.item_id].verdicts += item.verdicts
     listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
     first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
