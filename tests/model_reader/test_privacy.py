@@ -6,7 +6,7 @@ import pytest
 from pikepdf import Pdf
 
 import agendaparse
-from agendaparse.model_reader.confidential import may_be_marked
+from agendaparse.grammar.reports.markings import may_be_marked
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse
 from tests.readers.pdf.build import pdf_of, text
 from tools.folders import FIXTURES

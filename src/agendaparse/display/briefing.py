@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, zip_longest
 
 from agendaparse.display.business import recommendation_outline
@@ -30,6 +30,7 @@ from agendaparse.grammar.reports.wards import names_wards
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import EarlierDecision, ItemPapers, Recommendation, Report, Section
+from agendaparse.models.exempt import LEFT_OUT, is_stand_in
 from agendaparse.models.item_papers import MeetingPapers
 from agendaparse.models.navigation import file_name
 
@@ -51,7 +52,7 @@ def briefing(meeting: MeetingPapers) -> list[Content]:
     unlisted: list[Content] = list(map(item_entry, meeting.unlisted))
     content += [section("Not matched to an item of this agenda", unlisted)] if meeting.items else unlisted
     if has_papers:
-        content.append(_other_papers(meeting.other_papers, "of no item" if meeting.items else ""))
+        content += _other_papers(meeting.other_papers, "of no item" if meeting.items else "")
     return content
 
 
@@ -81,10 +82,10 @@ def item_body(papers: ItemPapers) -> Iterator[Content]:
     if len(papers.reports) == 1:
         yield from _further_reading(papers.reports[0])
     others = [*papers.attachments, *(paper for paper in papers.sections if paper.kind == "work_plan")]
-    if len(others) == 1 and not papers.reports:
+    if len(others) == 1 and not papers.reports and not is_stand_in(others[0]):
         yield _read(others[0])
     else:
-        yield _other_papers(others)
+        yield from _other_papers(others)
 
 
 def _has_papers(papers: ItemPapers) -> bool:
@@ -185,6 +186,14 @@ def _read(paper: Report | Section) -> Line | None:
     return Line(f"Read: {place}", "faint") if place else None
 
 
-def _other_papers(sections: Sequence[Section], qualifier: str = "") -> DisplayPart | None:
-    rows = [(shortened(paper.title, MAX_TITLE_CHARS), Line(file_and_page(paper), "faint")) for paper in sections]
-    return fold(f"{counted(len(rows), 'other paper')} {qualifier}".strip(), [DisplayTable((), rows)])
+def _other_papers(sections: Sequence[Section], qualifier: str = "") -> Iterator[Content]:
+    papers = [section for section in sections if not is_stand_in(section)]
+    rows = [(shortened(paper.title, MAX_TITLE_CHARS), Line(file_and_page(paper), "faint")) for paper in papers]
+    yield fold(f"{counted(len(rows), 'other paper')} {qualifier}".strip(), [DisplayTable((), rows)])
+    yield left_out(sections)
+
+
+def left_out(sections: Iterable[Section]) -> Line | None:
+    """The line that says how many of some papers are not in a saved page; None if all are."""
+    count = sum(map(is_stand_in, sections))
+    return Line(f"{LEFT_OUT} as exempt, in whole or in part: {counted(count, 'paper')}.", "flagged") if count else None

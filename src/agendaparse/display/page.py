@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from functools import singledispatch
+
 from lxml import html
 
 from agendaparse.display.notebook import E, to_element
 from agendaparse.display.pack_views import pack_view
 from agendaparse.display.view import DisplayPart, Heading
 from agendaparse.display.wording import joined
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, ItemPapers, MinuteItem, Minutes, Report
 from agendaparse.models.displayed import Displayed
+from agendaparse.models.exempt import public_item, public_minute, public_minutes, public_pack, public_report
+from agendaparse.models.lists import RecordSequence, RecordTuple
 
 _POLICY = "default-src 'none'; style-src 'unsafe-inline'"  # the page loads nothing and runs nothing
 
@@ -35,9 +39,31 @@ div.agendaparse .rest > summary { display: none !important; }
 """
 
 
-def to_page(result: Displayed) -> str:
-    """Render a result whole, however large it is. All its text is escaped."""
-    view = pack_view(result, max_papers=None) if isinstance(result, AgendaPack) else result._view()
+def page_view(result: Displayed, *, with_exempt: bool) -> DisplayPart:
+    """The whole view of a result. Unless `with_exempt`, it lacks what the public may not read."""
+    shown = result if with_exempt else _public(result)
+    return pack_view(shown, max_papers=None) if isinstance(shown, AgendaPack) else shown._view()
+
+
+@singledispatch
+def _public(result: Displayed) -> Displayed:
+    return result
+
+
+_public.register(AgendaPack, public_pack)
+_public.register(ItemPapers, public_item)
+_public.register(Report, public_report)
+_public.register(Minutes, public_minutes)
+_public.register(MinuteItem, public_minute)
+
+
+@_public.register
+def _public_records(records: RecordSequence) -> Displayed:
+    return RecordTuple(map(_public, records))
+
+
+def to_page(view: DisplayPart) -> str:
+    """Render a view whole, however large it is. All its text is escaped."""
     content = to_element(view)
     for rest_of_text in content.find_class("rest"):
         rest_of_text.set("open", "open")

@@ -37,12 +37,14 @@ class EarlierDecision(Result):
         date: When it was taken.
         text: The decision, verbatim.
         source: Its file and page.
+        exempt: Whether its minute or record is exempt.
     """
 
     body: str | None
     date: dt.date
     text: str
     source: str
+    exempt: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +62,7 @@ class ClauseVerdict(Result):
         noes: The printed number of votes against it.
         dropped: The words of an amended clause that the decision lacks.
         added: The words of the decision that an amended clause lacks.
+        exempt: Whether a minute or a report of its item is exempt.
     """
 
     label: str | None
@@ -72,6 +75,7 @@ class ClauseVerdict(Result):
     noes: int | None = None
     dropped: tuple[str, ...] = ()
     added: tuple[str, ...] = ()
+    exempt: bool = False
 
 
 @dataclass(frozen=True, slots=True)

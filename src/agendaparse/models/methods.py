@@ -19,6 +19,7 @@ _FUNCTIONS: Final = {
     "plot": ("agendaparse.display.plots", "plot_rag_bars"),
     "bundle": ("agendaparse.display.bundle", "mime_bundle"),
     "page": ("agendaparse.display.page", "to_page"),
+    "page_view": ("agendaparse.display.page", "page_view"),
     "cut_text": ("agendaparse.display.bundle", "cut_text"),
     "pack_frame": ("agendaparse.tabular.pack_frames", "pack_frame"),
     "linked_frame": ("agendaparse.archive.pack_methods", "linked_frame"),

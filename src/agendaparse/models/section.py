@@ -106,7 +106,8 @@ class Section(MarkdownMixin, Record, WithParent, WithRecordTuples):
         default=None, description="The language model that read it, or null if only the rules did."
     )
     watermark: str | None = Field(
-        default=None, description="The watermark at its start ('DRAFT', 'CANCELLED'), or null."
+        default=None,
+        description="The watermark at its start ('DRAFT', 'CANCELLED') and a mark of exemption in its margin, or null.",
     )
     in_later_pack: bool = Field(
         default=False,

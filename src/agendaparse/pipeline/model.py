@@ -23,7 +23,6 @@ from agendaparse.model_reader.ground.starts import Start, ground_starts, recut_p
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.merge.items import same_items
 from agendaparse.model_reader.merge.parts import is_other_kind, merge_paper
-from agendaparse.model_reader.merge.placement import is_private
 from agendaparse.model_reader.merge.starts import merge_starts, rejection_of
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
@@ -37,6 +36,7 @@ from agendaparse.model_reader.requests import (
 )
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
+from agendaparse.models.exempt import is_private
 from agendaparse.models.minute_links import MinutePosition, in_minutes, new_positions, relinked
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.models.seriousness import warnings_in

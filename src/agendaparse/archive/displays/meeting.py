@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
+
 from agendaparse.archive.displays.motions import parties_of
+from agendaparse.archive.query.clause_verdicts import JudgedItem
+from agendaparse.archive.query.meeting_records import CitedMinutes
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.tables import load_pack
 from agendaparse.display import minutes_views
-from agendaparse.display.briefing import briefing
+from agendaparse.display.briefing import briefing, left_out
 from agendaparse.display.verdicts import departures
 from agendaparse.display.view import (
     MAX_PARTS,
@@ -23,32 +28,59 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import body_name, citation_line, counted, joined, long_date, page_name, short_date
 from agendaparse.errors import SourceError
+from agendaparse.models import Minutes
+from agendaparse.models.citation import Citation
+from agendaparse.models.exempt import is_marked, public_minutes
+from agendaparse.models.item_papers import MeetingPapers
 
 
-def meeting_view(meeting: ArchivedMeeting) -> DisplayPart:
+def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> DisplayPart:
     """The view of a meeting. If it has minutes, only the results that have them are opened."""
     try:
-        body = _minutes(meeting) or _briefing(meeting)
+        if meeting._sets_of_minutes:
+            body = _minutes(meeting, meeting._sets_of_minutes if with_exempt else _public_sets(meeting))
+        else:
+            body = _briefing(meeting, meeting._papers if with_exempt else meeting._public_papers)
+        judged = meeting._judged_items if with_exempt else _public_verdicts(meeting)
     except SourceError as error:
         missing = "minutes" if len(meeting.tables["minutes"]) else "papers"
         body = _titles(meeting, Line(f"Its {missing} cannot be shown. {error}", "flagged"))
+        judged = meeting._judged_items if with_exempt else []
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
-    if part := departures([(item.title, item.verdicts) for item in meeting._judged_items]):
+    if part := departures([(item.title, item.verdicts) for item in judged]):
         body.insert(1 if isinstance(body[0], Heading) else 0, part)
     conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
-    return DisplayPart(title, [*body, *conflicts, _papers(meeting)], call="meeting.tables")
+    files = _papers(meeting) if with_exempt else None  # the name of an exempt file may say too much
+    return DisplayPart(title, [*body, *conflicts, files], call="meeting.tables")
 
 
-def _minutes(meeting: ArchivedMeeting) -> list[Content]:
+def _public_sets(meeting: ArchivedMeeting) -> Iterator[CitedMinutes]:
+    """Its sets of minutes, without what was discussed in private. All of a set that is marked as exempt was."""
+    for minutes, source in meeting._sets_of_minutes:
+        yield CitedMinutes(public_minutes(minutes, is_all_private=_is_marked(meeting, minutes, source)), source)
+
+
+def _is_marked(meeting: ArchivedMeeting, minutes: Minutes, source: Citation) -> bool:
+    return is_marked(load_pack(meeting.tables, source.pack), minutes)
+
+
+def _public_verdicts(meeting: ArchivedMeeting) -> list[JudgedItem]:
+    """The judged items that quote nothing exempt."""
+    if any(_is_marked(meeting, *cited) for cited in meeting._sets_of_minutes):
+        return []
+    return [item for item in meeting._judged_items if meeting._public_papers.filed[item.item_id].verdicts]
+
+
+def _minutes(meeting: ArchivedMeeting, sets: Iterable[CitedMinutes]) -> list[Content]:
     """A part for each set of its minutes."""
     parts = [
         minutes_views.meeting_view(
             minutes, council=meeting.council, committee=meeting.committee, date=meeting.date,
             footer=[citation_line(source)],
         )._replace(title="")
-        for minutes, source in meeting._sets_of_minutes
+        for minutes, source in sets
     ]  # fmt: skip
     parties = parties_of(meeting.tables["people"])
     return [_with_parties(part, parties) for part in parts]
@@ -63,13 +95,13 @@ def _with_parties(content: Content, parties: dict[str, str]) -> Content:
     return content._replace(parties=parties) if isinstance(content, Tally) else content
 
 
-def _briefing(meeting: ArchivedMeeting) -> list[Content]:
+def _briefing(meeting: ArchivedMeeting, papers: MeetingPapers) -> list[Content]:
     """What the items of a meeting without minutes ask for."""
-    papers = meeting._papers
     counts = joined((counted(len(papers.items), "item"), counted(len(papers.reports), "report")))
     opening = _opening(meeting, counts, Line("No minutes of this meeting were read.", "faint"))
+    withheld = left_out(section for records in papers.filed.values() for section in records.sections)
     is_only_reports = papers.unlisted and not papers.agenda  # each of them names its own file
-    return [*opening, *briefing(papers), *([] if is_only_reports else _sources(meeting))]
+    return [*opening, withheld, *briefing(papers), *([] if is_only_reports or withheld else _sources(meeting))]
 
 
 def _titles(meeting: ArchivedMeeting, why: Line) -> list[Content]:

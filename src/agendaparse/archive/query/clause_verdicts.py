@@ -27,15 +27,19 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     files = Tables(tables.catalogue)["files"]  # they are of no meeting
     rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
     items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
+    papers = (tables[name].where(exempt=True) for name in ("agenda_items", "reports", "minutes"))
+    exempt = {row["item_id"] for table in papers for row in table.rows("item_id")}
     return [
-        JudgedItem(item["id"], item["title"], list(map(_record, rows[item["id"]])))
+        JudgedItem(item["id"], item["title"], [_record(row, item["id"] in exempt) for row in rows[item["id"]]])
         for item in items
         if any(row.get("verdict") for row in rows[item["id"]])
     ]
 
 
-def _record(row: Row) -> ClauseVerdict:
+def _record(row: Row, is_exempt: bool) -> ClauseVerdict:
     verdict = row.get("verdict")
     dropped, added = changed_words(row["clause"], row["evidence"]) if verdict == "amended" else ((), ())
     shown = {name: row.get(name) for name in ("evidence", "decision_file", "decision_page", "ayes", "noes")}
-    return ClauseVerdict(row["clause_label"], row["clause"], verdict, **shown, dropped=dropped, added=added)
+    return ClauseVerdict(
+        row["clause_label"], row["clause"], verdict, **shown, dropped=dropped, added=added, exempt=is_exempt
+    )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 import pyarrow.compute as pc
 
@@ -15,27 +15,34 @@ from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
-from agendaparse.models import EarlierDecision
+from agendaparse.models import EarlierDecision, Minutes, Section
 from agendaparse.models.attachments import PlacedReport, as_appendix
+from agendaparse.models.exempt import is_marked, is_private, is_stand_in, marked_sections, stand_in, withheld_of_item
 from agendaparse.models.item_papers import FiledRecords, ListedItem, MeetingPapers
 from agendaparse.models.navigation import SectionIndex
 
 
 def meeting_papers(
-    records: StoredRecords, agenda: TableReader, date: dt.date | None, judged: Sequence[JudgedItem]
+    records: StoredRecords,
+    agenda: TableReader,
+    date: dt.date | None,
+    judged: Sequence[JudgedItem],
+    *,
+    with_exempt: bool = True,
 ) -> MeetingPapers:
     """Collect the papers of a meeting, whose current agenda has the rows `agenda`."""
-    filed = _filed(records)
-    for item_id, decisions in _earlier_decisions(records.tables, date).items():
-        filed[item_id].earlier += decisions
+    filed = _filed(records, with_exempt=with_exempt)
+    for item_id, decisions in _earlier_decisions(records, date).items():
+        filed[item_id].earlier += [decision for decision in decisions if with_exempt or not decision.exempt]
     for item in judged:
-        filed[item.item_id].verdicts += item.verdicts
+        if not any(map(is_stand_in, filed[item.item_id].sections)):
+            filed[item.item_id].verdicts += [verdict for verdict in item.verdicts if with_exempt or not verdict.exempt]
     listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
     first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
     return MeetingPapers([entry for entry in listed if first_entries[entry.key or id(entry)] is entry], filed, date)
 
 
-def _filed(records: StoredRecords) -> dict[str | None, FiledRecords]:
+def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, FiledRecords]:
     """The records of a meeting by their `item_id`, in the order of its items."""
     tables = records.tables
     section_rows = records.in_order(tables["sections"])
@@ -52,22 +59,44 @@ def _filed(records: StoredRecords) -> dict[str | None, FiledRecords]:
         section = as_appendix(stored) if row["pack"] in appendices else stored
         filed[row["item_id"]].sections.append(section)
         sections[id(stored)] = section, filed[row["item_id"]]
-    for row in report_rows:
-        report = records.load(row)
-        section, _ = sections.get(id(indexes[row["pack"]].section_of(report)), (None, None))
-        filed[row["item_id"]].reports.append(PlacedReport(report, section))
-    for row in records.in_order(tables["rag_rows"], "rag_table"):
+    withheld: set[int] = set()
+    if not with_exempt:
+        marked = {id(sections[key][0]) for pack in packs.values() for key in marked_sections(pack) if key in sections}
+        withheld = _withheld(tables, filed, marked)
+
+    def section_of(row: Row) -> Section | None:
+        index = indexes.get(row["pack"])
+        return sections.get(id(index.section_of(records.load(row)) if index else None), (None, None))[0]
+
+    def is_shown(row: Row) -> bool:
+        """A record of no known section may be from any paper that is left out."""
+        section = section_of(row)
+        return id(section) not in withheld if section else not withheld
+
+    for row in filter(is_shown, report_rows):
+        filed[row["item_id"]].reports.append(PlacedReport(records.load(row), section_of(row)))
+    for row in filter(is_shown, records.in_order(tables["rag_rows"], "rag_table")):
         filed[row["item_id"]].rag_tables.append(records.load(row))
     for key, pack in packs.items():
         for name in ("minutes", "work_plans"):
             for record in getattr(pack, name):
                 if found := sections.get(id(indexes[key].section_of(record))):
                     getattr(found[1], name).append(record)
+    for own in filed.values():
+        own.sections = [stand_in(section) if id(section) in withheld else section for section in own.sections]
     return filed
 
 
-def _earlier_decisions(tables: Tables, date: dt.date | None) -> Mapping[str, list[EarlierDecision]]:
+def _withheld(tables: Tables, filed: Mapping[str | None, FiledRecords], marked: set[int]) -> set[int]:
+    """The identities of the sections that the public may not read, given those that are marked."""
+    closed = {row["item_id"] for row in tables["agenda_items"].where(exempt=True).rows("item_id")} - {None}
+    of_items = (withheld_of_item(own.sections, marked, is_closed=key in closed) for key, own in filed.items())
+    return set().union(*of_items)
+
+
+def _earlier_decisions(records: StoredRecords, date: dt.date | None) -> Mapping[str, list[EarlierDecision]]:
     """For each item, the decisions of the latest earlier meeting on its matter, whichever body that was."""
+    tables = records.tables
     matters = {row["id"]: row["matter_id"] for row in tables["items"].rows("id", "matter_id") if row["matter_id"]}
     if not matters or date is None:
         return {}
@@ -78,15 +107,19 @@ def _earlier_decisions(tables: Tables, date: dt.date | None) -> Mapping[str, lis
     latest = {matter: _of_latest_item(own) for matter, own in grouped(rows, "matter_id").items()}
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
 
-    def decisions(own: Iterable[Row]) -> list[EarlierDecision]:
-        return [
-            EarlierDecision(
-                row["decided_by"] or row["committee"], row["meeting_date"], row["text"], str(citation(row, files))
-            )
-            for row in own
-        ]
+    def decision(row: Row) -> EarlierDecision:
+        body, source = row["decided_by"] or row["committee"], str(citation(row, files))
+        return EarlierDecision(body, row["meeting_date"], row["text"], source, _is_exempt(records, row))
 
-    return {item_id: decisions(latest[matter]) for item_id, matter in matters.items() if matter in latest}
+    return {item_id: list(map(decision, latest[matter])) for item_id, matter in matters.items() if matter in latest}
+
+
+def _is_exempt(records: StoredRecords, decision: Row) -> bool:
+    """Whether a decision is from an exempt minute or paper. Its id starts as "HASH/minutes/0/items/4" if minuted."""
+    steps = decision["id"].split("/")
+    paper = records.load(decision | {"id": "/".join(steps[:3])})
+    is_minuted_in_private = isinstance(paper, Minutes) and is_private(paper.items[int(steps[4])])
+    return is_minuted_in_private or is_marked(records.pack(decision["pack"]), paper)
 
 
 def _of_latest_item(decisions: Sequence[Row]) -> list[Row]:

@@ -14,6 +14,8 @@ from agendaparse.grammar.reports.nil_values import is_nil_value
 
 TITLE_BLOCKS = 25  # at the start of a paper, any of which may be its marking
 MAX_MARK_CHARS = 400  # a marking may give its ground
+TOP_BLOCKS = 3  # of any page, which can be a protective marking
+MAX_TITLE_WORDS = 12
 
 _MARK = r"""
     (?: (?:strictly|highly|commercial(?:ly)?\ in|private\ (?:and|&)|official[\s:–-]+) \s* )?
@@ -81,6 +83,12 @@ _OTHER_LABEL_WORDS = """a an and any appendices appendix are be business closed 
     from fully ground in include information is it item not of or paper paragraph part partly reason report session
     statement status the there this to will"""
 _LABELS = Phrases([(True, _LABEL_WORDS, _OTHER_LABEL_WORDS, "(")], _LABEL_WORDS)
+# A sentence, a numbered item, a question on a form, or the heading of the items that an open paper only lists.
+_NOT_A_TITLE = regex.compile(
+    r"^\W*\d|[.?]$|\b(?:items?|business|matters?|exclusion|open|public|from call.in)\b", regex.I
+)
+_ANSWERED_NO = regex.compile(r"[:?–—-]\s*(?:no|none|n/a|not applicable)\b\W*$", regex.IGNORECASE)
+_PRIVATE_PACK = regex.compile(r"\((?:private|restricted)\b", regex.IGNORECASE)
 
 
 def read_access(text: str) -> bool | None:
@@ -161,3 +169,22 @@ def withholds_appendix(text: str) -> bool:
 def mentions_exemption(text: str) -> bool:
     """Whether a text has a word such as "confidential", which may be a marking or part of a subject."""
     return _MENTION.search(text) is not None
+
+
+def is_private_file(title: str) -> bool:
+    """Whether the title in a file's properties marks all of it: "(Private Pack)Agenda Document for Cabinet"."""
+    return _PRIVATE_PACK.match(title) is not None or mentions_exemption(title)
+
+
+def may_be_marked(lines: Sequence[str]) -> bool:
+    """Whether lines have a marking. Sending cannot be undone, so a title such as "Confidential Pay Review" counts."""
+    readings = zip(lines, read_markings(lines), strict=True)
+    return any(_is_doubtful(line[:MAX_MARK_CHARS]) if exempt is None else exempt for line, exempt in readings)
+
+
+def _is_doubtful(line: str) -> bool:
+    is_title = len(line.split()) <= MAX_TITLE_WORDS and _NOT_A_TITLE.search(line) is None
+    is_marked = (
+        is_marking(line) or is_marking(" - ".join(line.rsplit("-", 1))) or (is_title and mentions_exemption(line))
+    )
+    return is_marked and _ANSWERED_NO.search(line) is None

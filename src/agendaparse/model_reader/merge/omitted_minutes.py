@@ -14,8 +14,9 @@ from agendaparse.model_reader.merge.motions import decisions_on_motions
 from agendaparse.model_reader.merge.omissions import supported_items
 from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
 from agendaparse.model_reader.merge.omitted_records import omitted_records
-from agendaparse.model_reader.merge.placement import PlacedMinute, is_private
+from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import Position
+from agendaparse.models.exempt import is_private
 
 _LISTED_FIELDS: tuple[ItemField, ...] = ("declarations", "motions", "actions", "applications")
 

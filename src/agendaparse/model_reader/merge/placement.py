@@ -10,18 +10,11 @@ from typing import Any, NamedTuple
 from agendaparse import models
 from agendaparse.document import Box
 from agendaparse.document.source_lines import source_lines_of
-from agendaparse.grammar.meetings.exclusions import Business, find_exempt
 from agendaparse.model_reader.ground.minutes import ItemField
 from agendaparse.model_reader.ground.placed import Placed
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
 
 LOCATING_WORDS = 8  # by which a record is found if its whole text is not
-
-
-def is_private(item: models.MinuteItem) -> bool:
-    """Whether a minute is exempt, or goes on after a paragraph that excludes the public."""
-    openings = (Business(item.title or "", paragraph.text, 0) for paragraph in item.paragraphs[:-1])
-    return item.exempt or any(1 in find_exempt([opening, Business("", "", 0)], minuted=True) for opening in openings)
 
 
 class PlacedMinute(NamedTuple):
