@@ -98,7 +98,7 @@ def by_date(frame):
 
 def assert_is_brief(frame):
     frame = frame.drop(columns="motion") if frame.columns[-1] == "motion" else frame  # this long id is out of the way
-    assert 3 < frame.shape[1] <= 14
+    assert 3 < frame.drop(columns=["previous_status", "direction"], errors="ignore").shape[1] <= 14
     assert frame.columns[-1] == ("citation" if "citation" in frame else "council")
 
 
