@@ -131,8 +131,9 @@ class Cascade:
         return {one.name: self._resolved(one.value) for one in self._style_of(element)}
 
     def _style_of(self, element: HtmlElement) -> list[_Declaration]:
-        with suppress(*UNREADABLE):
-            return self._inline(_OFFSET.sub("0", element.get("style", "")))
+        if style := element.get("style"):
+            with suppress(*UNREADABLE):
+                return self._inline(_OFFSET.sub("0", style))
         return []
 
     def _add(self, block: Iterable[Node], scope: _Scope) -> None:
@@ -216,7 +217,8 @@ def _in_doubt(declarations: list[_Declaration]) -> list[_Declaration]:
 
 def _presentation(element: HtmlElement) -> Declarations:
     """What an element's tag and old attributes, such as `bgcolor`, say of its style."""
-    declared = {name: attribute_colour(value) for key, name in _ATTRIBUTES.items() if (value := element.get(key))}
+    attributes = element.items()
+    declared = {_ATTRIBUTES[key]: attribute_colour(value) for key, value in attributes if key in _ATTRIBUTES and value}
     if element.get("size"):
         declared["font-size"] = "unknown"
     return _MARK | declared if element.tag == "mark" else declared

@@ -64,7 +64,7 @@ class _WebPage:
             del element[:]
             return
         look = look_within(element, declared, around, has_external_rules=not self.rules.is_complete)
-        children = {child.etree_element: child for child in node.iter_children()}
+        children = {child.etree_element: child for child in node.iter_children()} if len(element) else {}
         yield from self._blank(element, "text", element, look)
         for child in element:
             if child in children and child.tag not in SKIPPED_TAGS:
@@ -84,7 +84,7 @@ class _WebPage:
             return declared
         if element in self.panels or element.tag in ("html", "body"):
             return once_opened(declared)
-        return lasting_declarations(element, declared, self.rules.own(element))
+        return lasting_declarations(element, declared, self.rules.own(element)) if declared else declared
 
     def _blank(self, holder: HtmlElement, place: str, parent: HtmlElement, look: Look) -> Iterator[str]:
         """Replace the "text" or "tail" of an element with a space if it is invisible, and yield it."""

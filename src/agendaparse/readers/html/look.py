@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 BLACK = 0x000000
 USUAL_SIZE_PT = 12.0
 MIN_SHRUNK_PT = 4.5
+MIN_SOLID_ALPHA = 0.95  # next to nothing shows through such a colour
 
 _INHERITED = ("", "inherit", "unset", "revert")
 _NOTHING = (*_INHERITED, "none", "initial")
@@ -44,16 +45,34 @@ class Look(NamedTuple):
     is_hidden: bool = False
 
 
+class _Role(NamedTuple):
+    """All that the look of an element's text depends on, apart from its declarations."""
+
+    may_be_restyled: bool  # by an external style sheet
+    has_class: bool
+    is_link: bool
+    is_link_of_block: bool
+
+
 def look_within(element: HtmlElement, declared: Declarations, around: Look, *, has_external_rules: bool) -> Look:
     """The look of the text in an element, from its declarations and the look of the text around it."""
     may_be_restyled = has_external_rules and element.tag in ALL_BLOCK_TAGS
-    if not (declared or may_be_restyled or element.tag == "a"):  # as most elements are
+    is_link = bool(element.get("href"))
+    if not (declared or may_be_restyled or is_link):  # as most elements are
         return around
-    colour = _colour(element, declared, around, may_be_restyled)
+    is_link_of_block = is_link and getattr(element.getparent(), "tag", None) in ALL_BLOCK_TAGS
+    role = _Role(may_be_restyled, bool(element.get("class")), is_link, is_link_of_block)
+    return _look(role, tuple(declared.items()), around)
+
+
+@lru_cache(maxsize=1024)  # a page has few styles
+def _look(role: _Role, declarations: tuple[tuple[str, str], ...], around: Look) -> Look:
+    declared = dict(declarations)
+    colour = _colour(role, declared, around)
     return Look(
         colour=Paint.UNKNOWN if _has_effect(declared) else colour,
-        fill=_fill(element, declared, around, colour, may_be_restyled),
-        size=_size(declared, USUAL_SIZE_PT if may_be_restyled else around.size),
+        fill=_fill(role, declared, around, colour),
+        size=_size(declared, USUAL_SIZE_PT if role.may_be_restyled else around.size),
         is_hidden=_is_hidden(declared, around),
     )
 
@@ -63,25 +82,23 @@ def is_set(declared: Declarations, name: str) -> bool:
     return declared.get(name, "") not in _NOTHING
 
 
-def _colour(element: HtmlElement, declared: Declarations, around: Look, may_be_restyled: bool) -> int | Paint:
+def _colour(role: _Role, declared: Declarations, around: Look) -> int | Paint:
     """The colour of the letters: their own, as in `color: #fff`, or else the inherited one if nothing may change it."""
     for name in ("-webkit-text-fill-color", "color"):
         if is_set(declared, name) and declared[name] != "currentcolor":
             return _paint(declared[name])
-    is_banner = may_be_restyled and _own_fill(declared) is not Paint.TRANSPARENT
-    if is_banner or _may_be_dark(declared) or _has_colour_of_link(element, around):
+    is_banner = role.may_be_restyled and _own_fill(declared) is not Paint.TRANSPARENT
+    if is_banner or _may_be_dark(declared) or _has_colour_of_link(role, around):
         return Paint.UNKNOWN
     return BLACK if declared.get("color") == "initial" else around.colour
 
 
-def _has_colour_of_link(element: HtmlElement, around: Look) -> bool:
+def _has_colour_of_link(role: _Role, around: Look) -> bool:
     """Whether an element is a link in the browser's colour. One under a black highlight is meant to be hidden.
 
     `<p style="background: black"><a href="…">` is a menu, and `<span style="background: black"><a href="…">` is not.
     """
-    if not element.get("href"):
-        return False
-    return not _is_black(around.colour) or (_is_black(around.fill) and element.getparent().tag in ALL_BLOCK_TAGS)
+    return role.is_link and (not _is_black(around.colour) or (_is_black(around.fill) and role.is_link_of_block))
 
 
 def _has_effect(declared: Declarations) -> bool:
@@ -92,16 +109,14 @@ def _has_effect(declared: Declarations) -> bool:
     return is_outlined or is_cut_out or is_set(declared, "text-shadow")
 
 
-def _fill(
-    element: HtmlElement, declared: Declarations, around: Look, colour: int | Paint, may_be_restyled: bool
-) -> int | Paint:
+def _fill(role: _Role, declared: Declarations, around: Look, colour: int | Paint) -> int | Paint:
     """What is behind the letters: their own background, as in `background: black`, or else what shows through it."""
     if is_set(declared, "background-image") or "inset" in declared.get("box-shadow", "") or _may_be_dark(declared):
         return Paint.UNKNOWN
     own = colour if declared.get("background-color") == "currentcolor" else _own_fill(declared)
     if own is not Paint.TRANSPARENT:
         return own
-    if may_be_restyled and element.get("class"):
+    if role.may_be_restyled and role.has_class:
         return Paint.UNKNOWN
     return Paint.ANY_OF_THE_PAGE if declared.get("position", "static") != "static" else around.fill
 
@@ -142,7 +157,7 @@ def _is_hidden(declared: Declarations, around: Look) -> bool:
 @lru_cache(maxsize=256)
 def _paint(value: str) -> int | Paint:
     colour = colour_of(value)
-    if colour is None or 0 < colour.alpha < 1:
+    if colour is None or 0 < colour.alpha < MIN_SOLID_ALPHA:
         return Paint.UNKNOWN
     return colour.rgb if colour.alpha else Paint.TRANSPARENT
 

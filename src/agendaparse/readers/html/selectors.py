@@ -121,6 +121,8 @@ class Selectors(Generic[Declaration]):
             TooLargeError: The page has taken too many steps.
         """
         checkpoint()
+        if not self._matcher.order:  # the number of its rules
+            return
         for *_, pseudo_element, (selector, declarations) in self._matcher.match(node):
             self.root.steps.add(len(declarations))
             yield pseudo_element, declarations, selector not in self._too_slow
