@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import suppress
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 import tinycss2
@@ -13,12 +13,14 @@ from tinycss2.color4 import Color, parse_color
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
+    from PIL.ImageCms import ImageCmsTransform
 
 Declarations = dict[str, str]
 
 MAX_NUMBER = 1e9  # a greater one, such as "1e999", is not believed
 UNREADABLE = (RecursionError, ValueError)  # from tinycss2, for very deep brackets, endless numbers and "color()"
 _RGB_SPACES = ("srgb", "hsl", "hwb")  # which tinycss2 can convert to RGB
+_LAB_SPACES = ("lab", "lch", "oklab", "oklch")  # and to CIELAB
 _SYSTEM_COLOURS = {"windowtext": "black", "window": "white"}  # as Word writes them
 _POINTS = {"pt": 1.0, "px": 0.75, "pc": 12.0, "in": 72.0, "cm": 72 / 2.54, "mm": 72 / 25.4}
 
@@ -92,12 +94,29 @@ def quantity_of(value: str) -> Quantity | None:
 def colour_of(part: Node | str) -> Colour | None:
     """The colour that a value, or one part of it, gives; None if it is anything else."""
     name = part if isinstance(part, str) else getattr(part, "lower_value", "")
-    with suppress(*UNREADABLE):
+    with suppress(*UNREADABLE, OverflowError):
         colour = parse_color(_SYSTEM_COLOURS.get(name, part))
         if isinstance(colour, Color) and colour.space in _RGB_SPACES:
             red, green, blue = (round(255 * min(max(one or 0, 0), 1)) for one in colour.to("srgb").coordinates)
             return Colour(red << 16 | green << 8 | blue, colour.alpha)
+        if isinstance(colour, Color) and colour.space in _LAB_SPACES:
+            return Colour(_rgb_of_lab(*colour.to("lab").coordinates), colour.alpha)
     return None
+
+
+def _rgb_of_lab(lightness: float, redness: float, yellowness: float) -> int:
+    from PIL import Image
+
+    levels = (lightness * 255 / 100, redness + 128, yellowness + 128)
+    bands = [Image.new("L", (1, 1), round(min(max(level, 0), 255))) for level in levels]
+    return int.from_bytes(_lab_to_rgb().apply(Image.merge("LAB", bands)).tobytes())
+
+
+@cache
+def _lab_to_rgb() -> ImageCmsTransform:
+    from PIL import ImageCms  # slow to import, and few pages need it
+
+    return ImageCms.buildTransform(ImageCms.createProfile("LAB"), ImageCms.createProfile("sRGB"), "LAB", "RGB")
 
 
 def attribute_colour(value: str) -> str:

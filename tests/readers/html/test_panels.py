@@ -39,6 +39,14 @@ PUBLISHED = [
     f'<div style="opacity:0" data-step="1">{WORDS}</div>',
     f'<div style="visibility:hidden;animation-name:none">{WORDS}</div>',
     f"<button>Rents</button><div {NONE}>{WORDS}</div>",
+    f'<h3><button aria-expanded="false">Rents</button></h3><div hidden>{WORDS}</div>',
+    f'<h3 onclick="open(this)">Rents</h3><div {NONE}>{WORDS}</div>',
+    f'<div role="button">Rents</div><div {NONE}>{WORDS}</div>',
+    f'<div aria-expanded="false">Rents</div><div {NONE}>{WORDS}</div>',
+    f'<div x-show="open" {NONE}>{WORDS}</div>',
+    f"""<a href="javascript:show('#rents')">More</a><p id="rents" {NONE}>Quigley</p>""",
+    f'<div class="wow fadeIn" style="visibility:hidden">{WORDS}</div>',
+    f'<section class="reveal" style="opacity:0">{WORDS}</section>',
     f"<details><summary>Rents</summary>{WORDS}</details>",
 ]
 HIDDEN = [
@@ -57,6 +65,15 @@ HIDDEN = [
     closed("position: absolute; clip: rect(0 0 0 0)"),
     closed("display: none; color: white"),
     closed("color: white"),
+    f'<button onclick="window.print()">Print</button><div {NONE}>{WORDS}</div>',
+    f'<button type="submit">Search</button><div hidden>{WORDS}</div>',
+    f'<a onclick="window.print()">Print</a><p id="print" {NONE}>Quigley</p>',
+    f'<p><a href="#tenant">The tenant</a> is <span id="tenant" {NONE}>Quigley</span>.</p>',
+    f"<p><button>Yes</button><button>No</button></p><div {NONE}>{WORDS}</div>",
+    '<p>The tenant is <b style="filter:opacity(0)">Quigley</b>.</p>',
+    '<p>The tenant is <b style="color:oklch(100% 0 0)">Quigley</b>.</p>',
+    '<p>The tenant is <b style="background:lab(0 0 0)">Quigley</b>.</p>',
+    '<p>The tenant is <b style="background:rgba(0,0,0,.98)">Quigley</b>.</p>',
 ]
 
 

@@ -20,7 +20,7 @@ from agendaparse.readers.html.styles import StyleSheet
         ("linear-gradient(#f00, #a00)", 0xFF0000),
         ("rgba(0, 0, 0, 0)", None),
         ("currentcolor", None),
-        ("lab(50 0 0)", None),
+        ("color(display-p3 1 0 0)", None),
         ("color()", None),
     ],
 )
@@ -54,3 +54,11 @@ def test_unreadable_css_loses_no_text(value):
 def test_a_declared_character_set_has_the_name_that_browsers_know(charset, codec):
     page = f'<html><meta charset="{charset}"><p>Siân paid £5</p></html>'
     assert "Siân paid £5" in agendaparse.parse(page.encode(codec)).sections[0].text
+
+
+@pytest.mark.parametrize(
+    ("value", "rgb"),
+    [("lab(50 0 0)", 0x777777), ("oklch(0.723 0.192 149.6)", 0x22C55E), ("oklch(0.637 0.208 25.3)", 0xEF4444)],
+)
+def test_a_perceptual_colour_is_converted(value, rgb):
+    assert list(read_colour(value).to_bytes(3)) == pytest.approx(list(rgb.to_bytes(3)), abs=30)

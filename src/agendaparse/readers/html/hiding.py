@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.css import Declarations, Quantity, parts_of, quantities_in, quantity_of
 from agendaparse.readers.html.elements import ALL_BLOCK_TAGS
 from agendaparse.readers.html.look import is_set
@@ -16,7 +17,8 @@ MIN_OFF_SCREEN = {"em": 100, "rem": 100, "px": 1000, "pt": 1000, "%": 1000}  # t
 
 # What an accordion, a tab or an animation changes.
 _SWITCHES = frozenset({"display", "visibility", "opacity", "height", "max-height", "transform"})
-_OUT_OF_SIGHT = frozenset({"opacity", "overflow", "position", "text-indent", "clip-path", "transform"})
+_OUT_OF_SIGHT = frozenset({"opacity", "overflow", "position", "text-indent", "clip-path", "transform", "filter"})
+_ANIMATED_CLASS = regex.compile(r"fade|reveal|animat|slide|zoom", regex.IGNORECASE)
 _MOTIONS = ("transition", "transition-property", "transition-duration", "animation", "animation-name")
 
 
@@ -56,7 +58,8 @@ def _fades_in(element: HtmlElement, declared: Declarations) -> bool:
     """Whether a block is only waiting for a script: `<div style="opacity: 0; transform: translateY(2em)">`."""
     is_faded = _is_clear(declared) or declared.get("visibility") == "hidden"
     has_hook = any(name.startswith("data-") for name in element.attrib)
-    is_animated = has_hook or not declared.keys().isdisjoint(("transform", *_MOTIONS))
+    has_effect_class = _ANIMATED_CLASS.search(element.get("class", "")) is not None
+    is_animated = has_hook or has_effect_class or not declared.keys().isdisjoint(("transform", *_MOTIONS))
     return is_faded and is_animated and declared.get("display") != "none"
 
 
@@ -65,9 +68,10 @@ def _moves(declared: Declarations) -> bool:
 
 
 def _is_clear(declared: Declarations) -> bool:
-    """`opacity: 0`."""
-    opacity = quantity_of(declared.get("opacity", ""))
-    return opacity is not None and opacity.number == 0
+    """`opacity: 0`, or `filter: opacity(0)`."""
+    filters = (one for one in parts_of(declared.get("filter", "")) if one.type == "function")
+    values = [parts_of(declared.get("opacity", "")), *(one.arguments for one in filters if one.lower_name == "opacity")]
+    return any(opacity.number == 0 for value in values for opacity in quantities_in(value))
 
 
 def _is_collapsed(declared: Declarations) -> bool:

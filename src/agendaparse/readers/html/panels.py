@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.elements import HEADING_LEVELS, is_site_furniture
+from agendaparse.readers.html.elements import ALL_BLOCK_TAGS, HEADING_LEVELS, is_site_furniture
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-_CONTROLS = (
-    "//@aria-controls | //@data-target | //@data-bs-target | //@onclick"
-    " | //a/@href[starts-with(., '#') or starts-with(., 'javascript:')]"
-)
+_TARGETS = ("aria-controls", "data-target", "data-bs-target")
+_ARGUMENT = regex.compile(r"""['"]#?([\w-]++)['"]""")  # of a script: `show('rents')`
+_OTHER_JOB = regex.compile(r"submit|reset|print|location|history")  # in the type or script of a button
 _NAME = regex.compile(r"[\w-]++")
 _WIDGET = regex.compile(r"accordion|collaps|toggle|(?<![a-z])(?:tabs?|tabcontent|slide)(?![a-z])", regex.I)
 _CONTAINERS = ("div", "section", "article", "dd")
@@ -23,8 +23,7 @@ _TOGGLING = ("aria-expanded", "aria-controls", "data-toggle", "data-bs-toggle")
 
 def open_panels(root: HtmlElement) -> set[HtmlElement]:
     """Take the attributes that hide them off a page's panels, make text of their titles, and return the panels."""
-    controlled = set(_NAME.findall(" ".join(root.xpath(_CONTROLS))))
-    panels = {element for element in root.iter("*") if element.get("id") in controlled or _is_marked_as_panel(element)}
+    panels = {*_named_panels(root), *filter(_is_marked_as_panel, root.iter("*"))}
     for panel in panels:
         panel.attrib.pop("hidden", None)
         panel.attrib.pop("aria-hidden", None)
@@ -36,9 +35,21 @@ def open_panels(root: HtmlElement) -> set[HtmlElement]:
     return panels
 
 
+def _named_panels(root: HtmlElement) -> Iterator[HtmlElement]:
+    """The elements whose id a control or a script names, and the blocks that a link does, as that of a tab."""
+    targets = " ".join(root.xpath(" | ".join(f"//@{name}" for name in _TARGETS)))
+    links = root.xpath("//a/@href", smart_strings=False)
+    scripts = " ".join([*root.xpath("//@onclick"), *(link for link in links if link.startswith("javascript:"))])
+    controlled = {*_NAME.findall(targets), *_ARGUMENT.findall(scripts)}
+    linked = {link[1:] for link in links if link.startswith("#")}
+    for element in root.xpath("//*[@id]"):
+        if element.get("id") in controlled or (element.get("id") in linked and element.tag in ALL_BLOCK_TAGS):
+            yield element
+
+
 def _is_marked_as_panel(element: HtmlElement) -> bool:
-    """Whether an element is a panel by its role or class, or follows a button or a title in an accordion."""
-    if element.get("role") == "tabpanel" or element.get("hidden") == "until-found":
+    """Whether an element is a panel by its role or class, or follows a toggle or a title in an accordion."""
+    if element.get("role") == "tabpanel" or element.get("hidden") == "until-found" or element.get("x-show"):
         return True
     if element.tag not in _CONTAINERS:
         return False
@@ -47,7 +58,16 @@ def _is_marked_as_panel(element: HtmlElement) -> bool:
     title = element.getprevious()
     if title is None:
         return False
-    return title.tag == "button" or (title.tag in _TITLES and (_is_widget(title) or _is_widget(element.getparent())))
+    return _is_toggle(title) or (title.tag in _TITLES and (_is_widget(title) or _is_widget(element.getparent())))
+
+
+def _is_toggle(element: HtmlElement) -> bool:
+    """Whether a click on an element, or on the only one in it, may open what follows. A button to print does not."""
+    for control in (element, *(element if len(element) == 1 else ())):
+        is_button = control.tag == "button" or control.get("role") == "button"
+        if is_button or not {"aria-expanded", "onclick"}.isdisjoint(control.keys()):
+            return _OTHER_JOB.search(f"{control.get('type')} {control.get('onclick')}") is None
+    return False
 
 
 def _is_title(control: HtmlElement, panels: set[HtmlElement]) -> bool:
