@@ -18,6 +18,10 @@ _LIMITS = set(terms_in("no if unless"))  # they deny an act or make it depend on
 _AGAINST = set(terms_in("no refuse defer"))
 _LIGHT_VERBS = set(terms_in("ask give hold issue provide put recommend send set spend"))  # a noun has the act
 _SPENDING = set(terms_in("buy pay"))  # what follows from approving a grant, an invoice or a quote
+_OBTAINING = set(terms_in("build buy provide"))  # steps of one act: a bin is bought, installed and so provided
+_REPLACING = set(terms_in("replace"))
+_NO_RISE = set(terms_in("no rise"))
+_GO_AHEAD = set(terms_in("agree work"))  # all that "that the work be carried out" says
 _OTHER_COURSES = _AGAINST.union(  # what a meeting does about a proposal, instead of carrying it out
     terms_in("advice before consider consult decision explore get investigate refer report review whether")
 )
@@ -37,6 +41,12 @@ _NOT_COMPARED = regex.compile(
            | in\s(?:line|accordance)\swith ) .*                                 # reasons and details""",
     regex.IX,
 )
+_CONDITION = regex.compile(  # something that must happen first, unlike the usual terms of a permission
+    r"""\s (?: subject\sto | provided\sthat | on\scondition ) \s
+    (?! .{0,200} (?: condition | agreement | obligation | 106 | amend | correct | objection | consult ) )
+    (?= [^.;]{0,80} \b (?: being | is | are | funding | funds ) \b ) .*""",
+    regex.IX,
+)
 _NO_ASSENT = regex.compile(r"(?i)\bnot\s(?:to\s|be\s)?(?:accept|adopt|agree)\w*+(?!.{0,40}refuse)")
 _NEXT_CLAUSE = regex.compile(r"\sand\s(?<=\bbe\s.{1,200})(?=.{1,80}?\sbe\s)")  # "be sold and the shed be let"
 _FIRST_VERB = regex.compile(rf"(?>{FORMULA}) (?<=\b(?:to|council|committee|cabinet|we)\s) (?P<verb>\w+)", regex.IX)
@@ -50,6 +60,11 @@ class _Clause(NamedTuple):
 
     terms: dict[str, str]
     acts: set[str]
+
+    def with_act(self, replaced: set[str], act: str) -> _Clause:
+        """This clause with one act in the place of some of its terms."""
+        terms = {act if term in replaced else term: word for term, word in self.terms.items()}
+        return _Clause(terms, (self.acts - replaced) | {act})
 
 
 def does_the_same(motion: str, decision: str) -> bool:
@@ -68,11 +83,19 @@ def share_a_subject(text: str, other: str) -> bool:
     return bool((terms_in(text).keys() & terms_in(other)) - _KINDS_OF_DETAIL.keys() - {ASSENT})
 
 
+def orders_something(decision: str) -> bool:
+    """Return whether all of a decision has things done, unlike one that approves, refuses, defers or notes."""
+    terms = {term for clause in _clauses(decision) for term in (*clause.terms, *clause.acts)}
+    return bool(terms) and terms.isdisjoint({ASSENT, *_AGAINST, *terms_in("note")})
+
+
 def _is_same(moved: _Clause, decided: _Clause) -> bool:
+    decided = _in_terms_of(decided, moved)
+    moved = _in_terms_of(moved, decided)
     implied = {ASSENT} if decided.acts else set()  # by "be sold", but not by "that the scheme lapse"
     lacking = moved.terms.keys() - decided.terms - implied
     added = decided.terms.keys() - moved.terms - {ASSENT}
-    if decided.terms.keys() == {ASSENT} or not (decided.acts or added):  # "to proceed", "that the toll be £3"
+    if decided.terms.keys() <= _GO_AHEAD or not (decided.acts or added):  # "to proceed", "that the toll be £3"
         return lacking.isdisjoint(_AGAINST)
     if not _has_same_act(moved, decided, lacking, added):
         return False
@@ -83,6 +106,18 @@ def _is_same(moved: _Clause, decided: _Clause) -> bool:
     shared = moved.terms.keys() & decided.terms
     taken = _places(decided, added, shared - verbs) | {0}  # a motion starts with the thing that it is about
     return bool(shared & verbs) and shared != {ASSENT} and taken.isdisjoint(_places(moved, lacking, shared - verbs))
+
+
+def _in_terms_of(clause: _Clause, other: _Clause) -> _Clause:
+    """A clause with the other's verb, if it describes that act: "to buy a new bench" for "that it be replaced"."""
+    renews = other.acts == _REPLACING and "new" in clause.terms.keys() - other.terms
+    if renews and clause.acts and clause.acts <= {ASSENT, *_OBTAINING}:
+        return clause.with_act(clause.acts, *_REPLACING)
+    if len(other.acts) == 1 and clause.acts and clause.acts | other.acts <= _OBTAINING:
+        return clause.with_act(clause.acts, *other.acts)
+    if clause.terms.keys() >= _NO_RISE and "keep" in other.terms and other.acts <= {"keep"}:
+        return clause.with_act(_NO_RISE, "keep")
+    return clause
 
 
 def _has_same_act(moved: _Clause, decided: _Clause, lacking: set[str], added: set[str]) -> bool:
@@ -117,7 +152,8 @@ def _clauses(text: str) -> list[_Clause]:
     parts = (part for statement in split_statements(text) for part in _NEXT_CLAUSE.split(statement))
     clauses = []
     for part in islice(parts, MAX_CLAUSES):
-        words = _NO_ASSENT.sub("refuse", with_aims_named(with_acts_named(_NOT_COMPARED.sub("", part))))
+        compared = _NOT_COMPARED.sub("", _CONDITION.sub(" if", part))
+        words = _NO_ASSENT.sub("refuse", with_aims_named(with_acts_named(compared)))
         first = _FIRST_VERB.match(words)
         verbs = [first] if first else own_subjunctives(words)
         if terms := terms_in(words):

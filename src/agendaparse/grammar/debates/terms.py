@@ -14,8 +14,8 @@ _WHOLE_WORDS = {"not": "no", "never": "no", "signed": ASSENT, "actioned": ASSENT
 _SYNONYMS = {
     # Acts
     ASSENT: """accept acceptance adopt adoption agree agreed agreement ahead appoint appointment arrange authorise award
-        book carried choose chosen commission confirm confirmation derbyn done elect election employ endorse
-        endorsement engage follow hire implement instruct nominate nomination organise pass passed proceed ratify
+        allow carried choose chosen commission confirm confirmation derbyn done elect election employ endorse
+        endorsement engage follow implement instruct nominate nomination organise pass passed proceed ratify
         resolve select undertake undertaken yes""",
     "allocate": "earmark",
     "ask": "request",
@@ -28,6 +28,7 @@ _SYNONYMS = {
     "establish": "create creation form formed",
     "get": "obtain seek sought",
     "give": "given",
+    "hire": "book",
     "hold": "held",
     "inspect": "check inspection",
     "join": "membership subscribe",
@@ -35,13 +36,14 @@ _SYNONYMS = {
     "let": "lease",
     "move": "relocate relocation resite switch transfer vire",
     "note": "receive",
-    "paint": "repaint",
+    "paint": "decorate redecorate repaint",
     "pay": "contribute contribution donate donation paid payment settle",
     "publish": "advertise publication publicise",
     "raise": "increase rise uplift",
     "reduce": "decrease lower reduction",
     "remove": "demolish demolition dismantle fell felled removal",
     "repair": "fix mend",
+    "replace": "redesign",
     "revise": "amend revision update",
     "sell": "disposal dispose sale sold",
     "send": "lodge sent submit submission",
@@ -49,6 +51,7 @@ _SYNONYMS = {
     "trim": "prune",
     "write": "contact email letter written",
     # Things
+    "additional": "extra more",
     "bill": "cheque invoice",
     "cheapest": "lowest",
     "fee": "charge fees price",
@@ -67,6 +70,7 @@ _PHRASES = {  # acts of several words
     "build": r"put \s up (?! \s (?:to|by) \b )",
     "allocate": r"(?:set|put) \s aside",
     "join": r"become \s (?:a\s)? members?",
+    "exclude": r"(?:meeting\s)? (?:go|move|continue) \s in(?:to)? \s (?:closed|private|confidential) \s session",
     "keep": r"no \s (?:increase|change|rise) | (?:leave|left) \s (?:unchanged | as \s (?:it\sis|they\sare))",
     "raise": r"(?:go|put) \s up",
     "reduce": r"go \s down",
@@ -74,13 +78,15 @@ _PHRASES = {  # acts of several words
     "trim": r"cut \s back",
     "waive": r"writ(?:e|ten) \s off",
     ASSENT: r"""enter(?:ed)? \s into | take[ns]? \s (?:on|effect) | come \s into \s (?:effect|force)
-        | sign (?= \s the \b ) | (?:raise|offer) \s no \s objections?""",
+        | sign (?= \s the \b ) | (?:hire|book) (?= \s (?: (?-i:\p{Lu}) | (?:an?|the)\s(?:contractor|consultant) ) )
+        | given \s the \s (?:work|job|contract) | (?<= permission\sbe\s ) given | applied (?= \s to \s the )
+        | (?:raise|offer) \s no \s objections?""",
 }
 _PHRASE = regex.compile("|".join(rf"\b(?P<{term}>{words})\b" for term, words in _PHRASES.items()), regex.IX)
 _EMPTY_WORDS = MEMBER_TITLE_WORDS.union(
-    """a about above all an and application are as at be by committee consent council do duly for from go has have in
-    is it item its made make matter members motion of on once permission planning presented proposal proposed regarding
-    resolution s should so such that the their them there these this to was we were with""".split()
+    """a about above all an and application are as at be by committee consent council do document duly for from go has
+    have in is it item its listed made make matter members motion of on once permission planning presented proposal
+    proposed regarding resolution s should so such that the their them there these this to was we were with""".split()
 )
 _TERM_OF_STEM = {stem_of(word): root_of(term) for term, words in _SYNONYMS.items() for word in words.split()}
 

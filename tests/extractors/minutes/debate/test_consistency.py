@@ -288,3 +288,25 @@ def test_a_lost_amendment_with_other_words_is_not_the_motion():
     lost = "The amendment (to sell the pier) was put to the vote and lost.\n"
     item, _ = typed_minute(f"{MOVED.format('the pier be let')}{lost}RESOLVED that the pier be leased.")
     assert item.motions[0].outcome == "carried"
+
+
+@pytest.mark.parametrize(
+    ("title", "discussion", "motion", "decision", "outcome"),
+    [
+        ("Hall charges", "", "the recommendation be adopted", "that the Clerk write to the bus company", None),
+        ("Hall charges", "", "the report be accepted", "that the bus shelter be painted", None),
+        ("Hall charges", "", "the recommendation be adopted", "that the fees be doubled", "carried"),
+        ("Hall charges", "", "the recommendation be adopted", "that the new tariff be approved", "carried"),
+        ("Hall charges", "", "the recommendation be adopted", "unanimously", "carried"),
+        ("Hall charges", "The rates are low.", "the recommendation be adopted", "that the rates be doubled", "carried"),
+        ("Finance", "", "the recommendation be adopted", "that the bus shelter be painted", "carried"),
+    ],
+)
+def test_the_title_and_discussion_show_what_an_unprinted_recommendation_is_about(
+    title, discussion, motion, decision, outcome
+):
+    text = (
+        "Elmbury Parish Council\nMinutes of the meeting held on 4 June 2030\n\n1. Apologies\n\nNone.\n\n"
+        f"2. {title}\n\n{discussion}\n\n{MOVED.format(motion)}\nRESOLVED {decision}."
+    )
+    assert [one.outcome for one in agendaparse.parse_text(text).minutes[0].items[1].motions] == [outcome]

@@ -12,11 +12,14 @@ from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import MOVED, decision_sentences
-from agendaparse.grammar.debates.acts import does_the_same, share_a_subject
+from agendaparse.grammar.debates.acts import does_the_same, orders_something, share_a_subject
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.nominations import nominee_in
 from agendaparse.grammar.debates.pairing import adopts_motion, has_all_words, is_related, refers_to_proposal
+from agendaparse.grammar.debates.terms import terms_in
 from agendaparse.grammar.numbers.sums import have_other_sums
+
+MIN_TITLE_TERMS = 2  # of a title that names its business, unlike "Finance"
 
 _ADVICE = regex.compile(  # "It was recommended that the toll rise", "Recommendation: To raise the toll"
     r"""\b recommend(?:s|ed|ing|ation) (?:\s(?:was|is))? :? \s
@@ -62,17 +65,22 @@ def _agrees_with_decision(motion: Question, *, has_advice: bool) -> bool:
 
 
 def _departs_from_advice(motion: Question, body: Sequence[Block], title: str) -> bool:
-    """Return whether a motion adopts a recommendation printed above it, and only another decision would carry it."""
+    """Return whether a motion adopts a recommendation or a report, and only another decision would carry it."""
     is_inferred = motion.resolved_at is not None or motion.has_vote_of_decision
     is_of_advice = motion.adopts_advice or motion.moves_advice
-    if not (is_of_advice and is_inferred) or refers_to_proposal(motion.decision):
+    is_by_reference = is_of_advice or refers_to_proposal(motion.text or "")
+    if not (is_by_reference and is_inferred) or refers_to_proposal(motion.decision):
         return False
     moved_in = set(map(id, motion.sources))
-    above = takewhile(lambda block: moved_in.isdisjoint(map(id, block.sources)), body)
-    advice = [found["wording"] for block in above for found in _ADVICE.finditer(block.text)]
+    above = [block.text for block in takewhile(lambda block: moved_in.isdisjoint(map(id, block.sources)), body)]
+    advice = [found["wording"] for text in above for found in _ADVICE.finditer(text)] if is_of_advice else []
+    if not advice:  # then only the title and the discussion show its subject
+        is_named = len(terms_in(title)) >= MIN_TITLE_TERMS
+        subject = " ".join([title, *above, motion.text or ""])
+        return is_named and orders_something(motion.decision) and not share_a_subject(subject, motion.decision)
     if related := [wording for wording in advice if is_related(wording, motion.decision)]:
         return not any(_is_same(wording, motion.decision) for wording in related)
-    return bool(advice) and not share_a_subject(" ".join([title, *advice]), motion.decision)
+    return not share_a_subject(" ".join([title, *advice]), motion.decision)
 
 
 def _is_same(wording: str, decision: str) -> bool:
