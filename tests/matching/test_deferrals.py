@@ -132,6 +132,11 @@ def test_the_title_shows_whether_an_item_has_one_matter(title, text, is_deferred
         ("Playground", "to defer until the quotes are in", True),
         ("Playground", "that the choice of a contractor be deferred", True),
         ("Finance", "to defer the precept until January", True),
+        ("Bus Shelter", "that the project be deferred", True),
+        ("Hall Charges", "that any increase be deferred for further information", True),
+        ("Grant to the Scouts", "that payment be deferred to the next meeting", True),
+        ("Grant to the Scouts", "that payment of the grant be deferred until the hut is built", False),
+        ("Loan", "that the loan repayments be deferred for a year", False),
     ],
 )
 def test_a_formal_decision_may_put_off_something_else(title, decision, is_deferred):

@@ -122,11 +122,17 @@ _DECIDING = regex.compile(  # what a meeting does or considers, which takes its 
     rf"""\b (?: {_BUSINESS} | this | these | it | business | question | topic | subject | request | recommendation
               | paper | vote | determination | permission | comment | response | action | review | adoption | election
               | appointment | co-?option | nomination | choice | sale | purchase | lease | grant | donation | quot\w+
-              | tender | contract | budget | precept | accounts | policy
+              | tender | contract | budget | precept | accounts | policy | project | scheme
               | decid\w+ | consider\w* | discuss\w* ) s? \b""",
     regex.IX,
 )
-_PAYMENT = regex.compile(r"(?i)\b(?:pay(?:ing|ments?)?|settlement|invoices?|bills?|cheques?)\b")
+_PAYMENT = regex.compile(r"(?i)\b(?:(?:re)?pay(?:ing|ments?)?|instalments?|settlement|invoices?|bills?|cheques?)\b")
+_GIFT = regex.compile(r"(?i)\b(?:grant|donation)s?\b")
+_FOR_INFORMATION = regex.compile(  # which a meeting needs in order to decide
+    r"""\b (?: for | pending | awaiting | until ) \ (?:\w+\ ){0,3}
+        (?: information | details | advice | clarification | costs | costings | quot\w+ ) \b""",
+    regex.IX,
+)
 _POSSESSIVE = regex.compile(r"\b(?:his|her|their)\b")
 _NAMES_BUSINESS = regex.compile(rf"\b (?: {_BUSINESS} | request ) s? \b", regex.IX)
 _SETTLES = regex.compile(  # whatever their object is
@@ -190,12 +196,14 @@ def without_terms(deferral: str) -> str:
 def defers_business(deferral: str) -> bool:
     """Whether a text puts off something for a meeting to decide: "the sale", or anything "to the next meeting"."""
     noun = _noun_deferred(deferral)
-    return not noun.strip() or bool(_DECIDING.search(noun) or _TO_A_MEETING.search(deferral))
+    will_return = _TO_A_MEETING.search(deferral) or _FOR_INFORMATION.search(deferral)
+    return not noun.strip() or bool(_DECIDING.search(noun) or will_return)
 
 
 def defers_payment(deferral: str, title: str) -> bool:
     """Whether a text holds back a payment, in an item that is about something else."""
-    return _PAYMENT.search(_noun_deferred(deferral)) is not None and _PAYMENT.search(title) is None
+    is_the_business = _PAYMENT.search(title) or (_GIFT.search(title) and _TO_A_MEETING.search(deferral))
+    return _PAYMENT.search(_noun_deferred(deferral)) is not None and not is_the_business
 
 
 def _noun_deferred(deferral: str) -> str:
