@@ -117,6 +117,8 @@ def test_passive_declarations(text: str, expected: list[tuple[str, str]]) -> Non
         ("Cllr Ash led the discussion because the Mayor, Cllr Elm, would be declaring a personal interest.", "Elm"),
         ("Cllr Ash took the chair as Cllr Elm had a pecuniary interest in the lease.", "Elm"),
         ("Cllr Ash chaired this item since Cllr Elm had declared an interest.", "Elm"),
+        ("Cllr Ash took over from Cllr Elm, who declared a personal interest.", "Elm"),
+        ("Cllr Ash declared an interest as a friend of Cllr Elm, who has an interest in the firm.", "Ash"),
         ("Cllr Ash left the room as he had a pecuniary interest in the lease.", "Ash"),
         ("Cllr Ash declared a personal interest as Cllr Elm has an interest in the firm.", "Ash"),
     ],

@@ -62,7 +62,8 @@ _STARTS_REASON = regex.compile(  # "because the Mayor, |Cllr Elm"
     r"(?r)\b(?:as|because|since|while|whilst|when|after)\s(?:the(?:[\s-]\p{Lu}\p{Ll}+){1,4},\s)?"
 )
 _HAS_OWN_INTEREST = regex.compile(
-    r""",? \s (?: (?: had | has | have | was | were | would | will | be | to | wished | needed ) \s ){0,3}
+    r""",? \s (?P<relative> who \s | having \s )?
+        (?: (?: had | has | have | was | were | would | will | be | to | wished | needed ) \s ){0,3}
         (?: (?:declar|disclos) \w+ \b | an? \s (?:[\w-]+\s){0,4} interest \b )""",
     regex.VERBOSE,
 )
@@ -214,7 +215,8 @@ def _is_first_subject(sentence: str, subject: Subject) -> bool:
 
 def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool:
     """After the first subject, a name is usually part of the interest: "as his wife, Cllr Elm, is a trustee"."""
-    if _gives_reason(sentence, subject) and not _DECLARES.match(sentence, previous.end):
+    has_own = _DECLARES.match(sentence, previous.end) or _HAS_OWN_INTEREST.match(sentence, previous.end)
+    if _gives_reason(sentence, subject) and not has_own:
         return True  # "Cllr Ash led the debate because Cllr Elm had an interest"
     if not subject.people:  # a pronoun can take over from a group that has not itself declared anything
         return subject.kind == "pronouns" and previous.kind == "group" and not _DECLARES.match(sentence, previous.end)
@@ -234,9 +236,10 @@ def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool
 
 def _gives_reason(sentence: str, subject: Subject) -> bool:
     """Whether a subject's interest is the reason for what somebody else did. A pronoun means that same person."""
-    if subject.kind in ("pronoun", "pronouns") or _STARTS_REASON.match(_before(sentence, subject)) is None:
+    interest = _HAS_OWN_INTEREST.match(sentence, subject.end)
+    if subject.kind in ("pronoun", "pronouns") or interest is None:
         return False
-    return _HAS_OWN_INTEREST.match(sentence, subject.end) is not None
+    return bool(interest["relative"] or _STARTS_REASON.match(_before(sentence, subject)))
 
 
 def _starts_own_clause(sentence: str, subject: Subject, previous: Subject, conjunction: regex.Match[str]) -> bool:
