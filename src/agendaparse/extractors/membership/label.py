@@ -230,7 +230,7 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
 
 
 def _without_introduction(row: list[TextCell], found: _MembershipList) -> list[TextCell]:
-    """A sentence that ends in names, as a list would print it. After the members, only substitutes are introduced."""
+    """The names in a sentence, as a list would print them. After the members, only substitutes are introduced."""
     text = row[0].text
     introduced = introduced_names(text) if len(row) == 1 else None
     if introduced is None or read_list_label(text) or _has_names(row):
