@@ -620,3 +620,12 @@ def test_typed_payments_are_read_in_any_paper(top):
     assert payments(
         agendaparse.parse(f"{top}\nPayments\nOak Ltd £12.50\nElm Ltd £30.00".replace("\n", "\n\n").encode())
     ) == [12.5, 30]
+
+
+def test_a_space_after_the_first_digit_does_not_cut_whole_pounds():
+    rows = "Ash Fencing gate repair £ 1 20\nQuay Stores paint £ 1 , 250.00\nElm Mowing grass cutting £ 1 ,250"
+    assert list(parsed(f"RESOLVED that these payments be made.\n{rows}").to_frame("payments").pounds) == [
+        120,
+        1250,
+        1250,
+    ]

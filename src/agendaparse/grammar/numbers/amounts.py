@@ -22,6 +22,7 @@ _AMOUNT = regex.compile(
 _MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.00", "£36,00", "£45-20", "£ 1 20.00"
     r"£ *(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d ?[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
 )
+_SPACED = regex.compile(r"£ +\d (?:\d{0,2}, ?\d{3}|\d\d?)(?:\.\d\d)?")  # as text from a sheet has it: "£ 1 ,250"
 _DECIMALS = regex.compile(r"\.(\d{1,9})")
 _OWN_SCALE = regex.compile(rf"(?i){SCALE_WORD}")
 
@@ -81,6 +82,8 @@ def has_own_scale(text: str) -> bool:
 
 def _retyped(text: str) -> str:
     """Pounds and pence with the usual punctuation; empty for any other text, such as the range "£20-45"."""
+    if _SPACED.fullmatch(text):
+        return text.replace(" ", "")
     if (match := _MISTYPED.fullmatch(text)) is None:
         return ""
     pounds, pence = (parse_int("".join(filter(str.isdecimal, match[part]))) or 0 for part in ("pounds", "pence"))
