@@ -401,7 +401,13 @@ def plan_with(first, second, refs):
 
 @pytest.mark.parametrize(
     ("first", "second", "refs"),
-    [("#", "#", ("1", "2")), ("*", "*", ("1", "2")), ("1", "2", ("1.1", "2.1")), ("A", "B", ("A1", "B1"))],
+    [
+        ("#", "#", ("1", "2")),
+        ("*", "*", ("1", "2")),
+        ("A", "B", ("1", "2")),
+        ("1", "2", ("1.1", "2.1")),
+        ("A", "B", ("A1", "B1")),
+    ],
 )
 def test_a_heading_with_the_mark_of_its_section_is_no_row(first, second, refs):
     rows = plan_with(first, second, refs)

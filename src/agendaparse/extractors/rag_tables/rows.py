@@ -395,7 +395,9 @@ def _name_in(row: BodyRow, below: BodyRow, title: int) -> str:
 
 
 def _marks_section(text: str, reference_below: str) -> bool:
-    """Whether a text in the place of a reference is only a sign, or starts the next: "#", or "2" above "2.1"."""
+    """Whether a row's reference is only a sign, or heads the next: "#", "A" above "1", "2" above "2.1"."""
+    if len(text.rstrip(".")) == 1 and text[0].isupper() and reference_below[:1].isdecimal():
+        return True
     parts, parts_below = (_REFERENCE_PART.findall(reference) for reference in (text, reference_below))
     return bool(text) and len(parts) < len(parts_below) and parts == parts_below[: len(parts)]
 
