@@ -217,9 +217,18 @@ def test_an_appendix_with_only_a_label_has_the_title_that_its_report_lists(tmp_p
     assert agendaparse.parse(sorted(tmp_path.iterdir())).sections[-1].title == "Appendix 1 - Letter on grants"
 
 
-def test_a_supplement_need_not_repeat_its_committee():
+@pytest.mark.parametrize("heading", ["\nSUPPLEMENTARY AGENDA", "Addendum", "URGENT BUSINESS"])
+def test_a_supplement_need_not_repeat_its_committee(heading):
     notice = "A meeting will be held on 4 June 2030 at 7 pm in the Town Hall\n\nAGENDA\n\n"
     main = f"Elmbury Town Council\nPlanning Committee\n\n{notice}1. Apologies\n2. Minutes\n3. Pier Lease\n"
-    supplement = f"Elmbury Town Council\n\nSUPPLEMENTARY AGENDA\n{notice}4. Ferry\n"
+    supplement = f"Elmbury Town Council\n{heading}\n{notice}4. Ferry\n"
     pack = agendaparse.parse([main.encode(), supplement.encode()])
     assert (pack.meeting.committee, pack.agenda[-1].title) == ("Planning Committee", "Ferry")
+
+
+def test_a_whole_agenda_of_the_council_is_no_supplement_to_that_of_a_committee():
+    notice = "A meeting will be held on 4 June 2030 in the Town Hall\n\nAGENDA\n\n1. Apologies\n2. Minutes\n"
+    committee = f"Elmbury Town Council\nPlanning Committee\n\n{notice}3. Pier Lease\n"
+    council = f"Elmbury Town Council\n\n{notice}3. Ferry\n"
+    with pytest.raises(agendaparse.UsageError, match="two meetings"):
+        agendaparse.parse([committee.encode(), council.encode()])

@@ -30,7 +30,10 @@ def require_one_meeting(files: Sequence[MeetingFile]) -> None:
         issues = {(either.is_supplement, Edition(either).marks.version) for either in (file, other_file)}
         if len(issues) > 1 and shared_business(outline, other_outline) == 1:
             continue
-        is_other_body = not _may_be_one_body(meeting, other) and outline.is_welsh == other_outline.is_welsh
+        has_same_committee = same_body(meeting.committee, other.committee)
+        is_addition = _adds_to(file.pack, other_file.pack) or _adds_to(other_file.pack, file.pack)
+        is_one_body = same_body(meeting.council, other.council) and (has_same_committee or is_addition)
+        is_other_body = not is_one_body and outline.is_welsh == other_outline.is_welsh
         if len({meeting.date, other.date} - {None}) > 1 or is_other_body or are_two_meetings(outline, other_outline):
             raise UsageError(
                 f"The files are of two meetings: {_described(file, meeting)} and {_described(other_file, other)}.",
@@ -38,13 +41,13 @@ def require_one_meeting(files: Sequence[MeetingFile]) -> None:
             )
 
 
-def _may_be_one_body(meeting: Meeting, other: Meeting) -> bool:
-    """Whether two headings name one body. A supplement for the same hour may name only its council."""
-    if not same_body(meeting.council, other.council):
+def _adds_to(late: AgendaPack, main: AgendaPack) -> bool:
+    """Whether a list that names only its council is a supplement for the same hour, by its heading or its numbers."""
+    meeting, other = late.meeting, main.meeting
+    if meeting is None or other is None or meeting.committee != meeting.council:
         return False
-    names_no_committee = any(either.supplement and either.committee == either.council for either in (meeting, other))
-    is_same_time = len({meeting.time, other.time} - {None}) < 2
-    return same_body(meeting.committee, other.committee) or (names_no_committee and is_same_time)
+    starts_later = main.agenda[0].number == "1" and late.agenda[0].number not in ("1", None)
+    return (meeting.supplement or starts_later) and len({meeting.time, other.time} - {None}) < 2
 
 
 def _described(file: MeetingFile, meeting: Meeting) -> str:
