@@ -3,7 +3,6 @@
 import pytest
 
 from tests.extractors.membership.sheets import THREE, members
-from tests.support.limits import known_limit
 
 NAMES = "Councillors Ann Ash (Chair), Bo Elm and Cy Oak"
 
@@ -32,9 +31,6 @@ def roles(text):
         "Panel members are Councillors Ann Ash (Chair),\nBo Elm and Cy Oak.",
         "The Committee comprises Ann Ash (Chair), Bo Elm and Cy Oak.",
         "Chair: Councillor Ann Ash\nThe other members are Councillors Bo Elm and Cy Oak.",
-        known_limit(
-            f"{NAMES} are summoned to attend.", reason="A sentence that starts with the names gives no membership."
-        ),
     ],
 )
 def test_any_sentence_introduces_the_members(text):

@@ -319,8 +319,12 @@ def test_what_did_not_happen_is_not_recorded(text, motions):
         ("Cllr Elm moved approval, seconded by Cllr Oak. The application was refused by 4 votes to 2.", "Elm/Oak; -/- carried 4-2"),
         (f"{NOMINATIONS} | RESOLVED that Cllr Fir be harbour warden.", "Elm/Oak carried; Yew/Ash"),
         (f"{NOMINATIONS} | On a vote, Cllr Fir was elected by 4 votes to 1.", "Elm/Oak carried 4-1; Yew/Ash"),
-        known_limit(
+        (
             "Cllr Elm proposed that the bench be replaced, seconded by Cllr Oak. | RESOLVED to buy a new bench.",
+            "Elm/Oak carried",
+        ),
+        known_limit(
+            "Cllr Elm proposed that the pond be dredged, seconded by Cllr Oak. | RESOLVED to clear the pond of silt.",
             "Elm/Oak carried",
             reason="Words for the same act are known by a list. A decision that rewords a motion in another way "
             "leaves it without an outcome, with a warning.",
@@ -346,7 +350,7 @@ def test_what_did_not_happen_is_not_recorded(text, motions):
             "Cllr Elm proposed that the report be adopted, seconded by Cllr Oak. | RESOLVED that the gate be locked.",
             "Elm/Oak",
             reason="A decision on any subject carries a motion that only adopts a proposal, a report, or a "
-            "recommendation that the minute does not print.",
+            "recommendation that the minute does not print, if the title has one word or the decision approves.",
         ),
     ],
 )  # fmt: skip
