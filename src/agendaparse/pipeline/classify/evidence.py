@@ -173,7 +173,7 @@ class KindEvidence:
         paper = self.paper
         if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
             return False
-        if is_addressed_as_report(paper):
+        if is_addressed_as_report(paper) or _is_lone_briefing(paper):
             return True
         if "report" in paper.kind_probabilities:
             has_evidence = has_report_structure(self._report) or is_headed_as_report(paper, self._report)
@@ -376,6 +376,12 @@ def _may_be_log(paper: Paper) -> bool:
 def _may_be_report(paper: Paper) -> bool:
     """Whether a paper that the classifier took for an enclosure may be a report without labels, as inside a pack."""
     return paper.kind == "other" and paper.place != (1, 0) and not is_uncertain(paper) and not _is_routine(paper)
+
+
+def _is_lone_briefing(paper: Paper) -> bool:
+    """Whether a file starts with a heading such as "Briefing: Public Toilets", and is addressed to a meeting."""
+    heading = next(iter(opening_texts(paper.pages[0])), "")
+    return paper.place == (1, 0) and heading.casefold().startswith("briefing") and is_briefing(paper.pages)
 
 
 def _is_routine(paper: Paper) -> bool:
