@@ -12,6 +12,7 @@ from tests.display import briefing_papers
 TODAY = dt.date(2031, 3, 11)
 EARLIER = dt.date(2031, 1, 14)
 MEND = "That the pier be mended."
+FEES = "That all {} fees rise in line with inflation from April, as set out in the schedule."
 
 
 def paper(title, asks=None, *, to=None, kind="report", **fields):
@@ -30,6 +31,18 @@ CASES = {  # the papers of an item, and the indexes of its reports
     "an appendix that asks this meeting": ([paper("Plan", MEND, kind="appendix", date=TODAY)], [0]),
     "an appendix beside a report": ([paper("Plan", "To go.", kind="appendix", date=TODAY), paper("Pier", MEND)], [1]),
     "a report to an earlier meeting": ([paper("Survey", "To survey.", date=EARLIER), paper("Pier", MEND)], [1]),
+    "a report with the day of its writing": (
+        [paper("Pier", MEND, date=EARLIER, author="Clerk"), paper("Audit", "To count the cash.")],
+        [0, 1],
+    ),
+    "a report that is lettered as an appendix": ([paper("Pier", MEND, kind="appendix", to="Cabinet")], [0]),
+    "only an earlier report": ([paper("Pier", MEND, kind="appendix", to="Cabinet", date=EARLIER)], []),
+    "a namesake that differs in one word": (
+        [paper("Fees", FEES.format("allotment")), paper("Fees", FEES.format("cemetery"))],
+        [0, 1],
+    ),
+    "a namesake without the negation": ([paper("Pier", "That the pier be not mended."), paper("Pier", MEND)], [0, 1]),
+    "a reworded copy": ([paper("Pier", MEND), paper("Pier", "It is recommended that the pier be mended.")], [0]),
     "no title block": ([paper("Slides"), paper("Update", committee="Cabinet", author="Clerk")], [1]),
     "a copy": ([paper("Pier", MEND), paper("PIER", MEND)], [0]),
     "a namesake that asks more": ([paper("Pier", MEND), paper("Pier", "That £900 be spent.")], [0, 1]),
@@ -58,3 +71,18 @@ def test_a_merged_pack_has_an_appendix_as_a_section_and_keeps_its_table(tmp_path
     assert [report.title for report in papers.reports] == ["Harbour Pier Repairs"]
     assert [section.kind for section in papers.attachments] == ["appendix"]
     assert any("Fencing" in row for table in papers.reports[0].tables for row in table.rows)
+
+
+def test_a_merged_pack_keeps_the_only_report_of_an_item_though_it_is_called_an_appendix(tmp_path):
+    text = briefing_papers.report("Allotment Rents", "raise the rents").replace("Date: 11 March 2031", "")
+    lettered = tmp_path / "Item 4 Appendix C.md"
+    lettered.write_text(f"# Appendix C\n\n{text}", "utf-8")
+    pack = agendaparse.parse([*briefing_papers.write(tmp_path)[:2], lettered])
+    assert "raise the rents" in str(pack.papers_for(4))
+
+
+@pytest.mark.parametrize(("heading", "count"), [("Briefing: Pier Repairs", 1), ("Pier Repairs", 0)])
+def test_a_briefing_to_a_meeting_is_a_report(heading, count):
+    prose = "The pier was surveyed in spring, when the divers found that several piles had rotted below the water. " * 4
+    text = f"# {heading}\n\n## Harbour Scrutiny Commission\n\n## 11th March 2031\n\n{prose}"
+    assert len(agendaparse.parse(text.encode(), form="markdown").reports) == count

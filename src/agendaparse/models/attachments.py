@@ -40,6 +40,7 @@ def reports_of_item(papers: Sequence[PlacedReport], date: dt.date | None) -> lis
     They are those with the best claim, without copies. Each planning or licensing application has a report of its own.
     """
     candidates = [paper for paper in papers if may_be_report(paper, date)]
+    candidates = candidates or [paper for paper in papers if _is_lettered_report(paper.report, date)]
     best = max((_claim(paper, date) for paper in candidates), default=None)
     chosen = [paper for paper in candidates if _claim(paper, date) == best or paper.report.applications]
     covers = [paper.report for paper in chosen if _addresses_body(paper.report)]
@@ -62,10 +63,18 @@ def is_draft_decision(report: Report, date: dt.date | None) -> bool:
     return report.key_decision is not None and not report.decision and not _is_reprint(report, date)
 
 
-def _claim(paper: PlacedReport, date: dt.date | None) -> tuple[bool, ...]:
-    """The signs that a paper is the report of its item, the strongest first."""
+def _claim(paper: PlacedReport, date: dt.date | None) -> tuple[int, ...]:
+    """The signs that a paper is the report of its item, the strongest first.
+
+    Another date is no stronger than a title block, because many reports print the day on which they were written.
+    """
     report = paper.report
-    return _asks(report), not paper.is_appendix, not _is_reprint(report, date), _has_title_block(report)
+    return _asks(report), not paper.is_appendix, int(not _is_reprint(report, date)) + _has_title_block(report)
+
+
+def _is_lettered_report(report: Report, date: dt.date | None) -> bool:
+    """Whether an appendix reads as a report. Some councils publish each report as an appendix to the agenda."""
+    return _asks(report) and not _is_reprint(report, date) and (_has_title_block(report) or _addresses_body(report))
 
 
 def _asks(report: Report) -> bool:

@@ -16,14 +16,18 @@ def reports_without_appendices(merged: AgendaPack) -> tuple[Report, ...]:
     index = SectionIndex(merged)
     date = meeting_date(merged)
     papers = [PlacedReport(report, index.section_of(report)) for report in merged.reports]
+    by_item = group_by(papers, lambda paper: paper.report.agenda_item)
+    chosen = {number: reports_of_item(own, date) for number, own in by_item.items() if number}
 
     def stays(paper: PlacedReport) -> bool:
-        return may_be_report(paper, date) or bool(paper.report.agenda_item and is_draft_decision(paper.report, date))
+        number = paper.report.agenda_item
+        is_needed = bool(number and (paper in chosen[number] or is_draft_decision(paper.report, date)))
+        return is_needed or may_be_report(paper, date)
 
     completed = {}
-    for number, own in group_by(papers, lambda paper: paper.report.agenda_item).items():
+    for number, own in by_item.items():
         tables = tuple(table for paper in own if not stays(paper) for table in paper.report.tables)
-        if number and tables and (hosts := reports_of_item(own, date)):
+        if number and tables and (hosts := chosen[number]):
             host = hosts[0].report
             completed[id(host)] = host.model_copy(update={"tables": (*host.tables, *tables)})
     return tuple(completed.get(id(paper.report), paper.report) for paper in papers if stays(paper))
