@@ -125,3 +125,18 @@ def test_a_public_report_loses_the_tables_of_its_exempt_appendix():
         sections=[{"kind": "report", "agenda_item": "1"}, {"kind": "appendix", "agenda_item": "1", "blocks": blocks}],
     )
     assert_withheld(pack, "To mend it.")
+
+
+@pytest.mark.parametrize("case", ["exempt item", "marked report"])
+def test_an_exempt_paper_is_left_out_of_a_bound_pack(case):
+    papers = {name: PAPERS[name] for name in ("Agenda.md", "Harbour Pier Repairs.md")} | EXEMPT[case]
+    pack = agendaparse.parse("\n\n".join(papers.values()).encode(), form="markdown")
+    assert_withheld(pack, "the new decking", "Left out of this page as exempt")
+
+
+def test_a_private_pack_has_only_its_agenda():
+    text = "\n\n".join((AGENDA, secret_report("Harbour Pier Repairs")))
+    pack = agendaparse.parse(text.encode(), form="markdown")
+    source = pack.source.model_copy(update={"title": "(Private Pack)Agenda Document for Cabinet"})
+    assert "wombat" in pack.to_html()
+    assert_withheld(pack.model_copy(update={"source": source}), "Allotment Rents")

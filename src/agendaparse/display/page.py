@@ -34,7 +34,7 @@ div.agendaparse .rest > summary { display: none !important; }
   .ruled ~ details:not([open]), .opener, .opener + span { display: none; }
   summary::before { visibility: hidden; }
   tr, .clause, .entry-title { break-inside: avoid; }
-  h4, .entry-title, .badge, p:has(+ table) { break-after: avoid; }
+  h4, .entry-title, .badge, p:has(+ table), .printed > :not(.clause):has(+ .clause) { break-after: avoid; }
 }
 """
 
