@@ -3,6 +3,7 @@
 import pytest
 
 from tests.extractors.membership.sheets import THREE, members
+from tests.support.limits import known_limit
 
 NAMES = "Councillors Ann Ash (Chair), Bo Elm and Cy Oak"
 
