@@ -14,6 +14,7 @@ from agendaparse.readers import read
 from agendaparse.readers.pdf.suspects import MAX_SCRIBBLES, Paint, find_suspects
 from tests.readers.pdf.build import page_of, pdf_of, segments_of, text, with_annotations
 from tests.readers.pdf.covers import BOX, LAYER, LINE, NAME, PAGE_PICTURE, SCAN, SENTENCE, WITHOUT_NAME, field, words_of
+from tests.support.limits import known_limit
 
 ROUNDED = "149.5 696 m 186 696 l 186.5 700 186.5 706 186 710 c 149.5 710 l f "
 PHOTO = Image.effect_noise((40, 40), 80)
@@ -82,6 +83,8 @@ def test_words_that_can_be_read_stay(cover, page):
         (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "white"), ""),
         (PAGE_PICTURE + "1 g " + LINE, Image.new("RGB", (2, 2), "navy"), SENTENCE),
         (PAGE_PICTURE + "/Clear gs " + LINE, SCAN, SENTENCE),  # text with effects
+        (text(SENTENCE, more="7 Tr") + PAGE_PICTURE, Image.new("RGB", (2, 2), "navy"), SENTENCE),  # filled with it
+        (text(SENTENCE, more="7 Tr"), None, ""),  # letters that only clip, and that nothing fills
         (LINE + "/Half gs q 300 0 0 200 50 600 cm /P Do Q", PHOTO, SENTENCE),
         (f"q 1 g {ROUNDED} Q " + LINE, None, SENTENCE),
         (f"q {ROUNDED} Q " + LINE, None, WITHOUT_NAME),
@@ -349,3 +352,34 @@ def test_links_bookmarks_and_titles_go_with_their_words(cover, is_secret):
     found = document.properties["Title"], document.outline[0].title, len(document.pages[0].links)
     assert found == (("Rent of", "5 Tenant", 0) if is_secret else ("Rent of QUIGLEY", "5 Tenant Quigley", 1))
     assert ("quigley" in agendaparse.parse(out.getvalue()).to_json().lower()) != is_secret
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        LINE + BOX + "f",
+        known_limit(
+            text("The tenant of the plot is Quigley", 489), reason="The end of a line that runs off its page is kept."
+        ),
+        known_limit(f"0 0 149 800 re W n {LINE}", reason="The end of a line that runs out of its cell is kept."),
+        known_limit(
+            LINE + "".join(f"1.6 w 149 {y} m 186 {y} l S " for y in range(697, 710)),
+            reason="Level strokes that are each a path of their own count as rules, and hide nothing.",
+        ),
+        known_limit(
+            "1 0 0 rg 90 690 200 30 re f " + text("Q7"),
+            reason="A score of up to two characters in the colour of its cell is kept.",
+        ),
+    ],
+)
+def test_hidden_words_are_left_out_wherever_they_are(content):
+    assert "Q" not in words_of(pdf_of(content))[0]
+
+
+@pytest.mark.parametrize(
+    "x",
+    [100.5, known_limit(100, reason="The last character of a tiny label can fall outside the pixels that are tested.")],
+)
+def test_a_tiny_label_on_a_poster_is_left_out_under_a_box(x):
+    content = text("12/8/0.9", x, more="/F1 1.8 Tf") + "98 698 12 6 re f"
+    assert words_of(pdf_of(content, size=(2384, 1684))) == ("", True)

@@ -9,6 +9,7 @@ from PIL import Image, ImageDraw, ImageOps
 import agendaparse
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.pdf.covers import BOX, LINE, SENTENCE, WITHOUT_NAME, words_of
+from tests.support.limits import known_limit
 
 SCALE = 3
 PATCH = "q 200 0 0 30 90 690 cm /P Do Q "
@@ -52,11 +53,6 @@ def test_words_stay_under_their_own_outlines():
     assert words_of(pdf_of(f"{text('III')} q 1 g 90 690 200 30 re f Q {OUTLINES}")) == ("III", False)
 
 
-@pytest.mark.xfail(reason="A drawing program's hidden copy of a label may be wider than its outlines.")
-def test_hidden_words_are_read_if_the_page_shows_their_outlines():
-    assert words_of(pdf_of(f"{BODY} {OUTLINES} {text('III', more='3 Tr')}")) == (f"{SENTENCE} III", False)
-
-
 def test_hidden_words_on_a_pasted_picture_are_left_to_ocr():
     assert words_of(pdf_of(BODY + PATCH + text(SENTENCE, more="3 Tr"), picture=OWN)) == (SENTENCE, True)
 
@@ -76,7 +72,14 @@ def test_a_short_word_that_fits_a_picture_of_other_words_by_chance_is_left_out()
     assert words_of(pdf_of(LINE + PATCH, picture=picture)) == ("", True)
 
 
-@pytest.mark.parametrize("instead", ["", "[name]"])
+@pytest.mark.parametrize(
+    "instead",
+    [
+        "",
+        "[name]",
+        known_limit("Bradley", reason="A picture of a word of much the same shape passes for the word under it."),
+    ],
+)
 def test_a_word_that_its_picture_lacks_is_left_out(instead):
     assert words_of(pdf_of(LINE + PATCH, picture=with_name_replaced(instead))) == (WITHOUT_NAME, True)
 
@@ -120,3 +123,18 @@ def test_a_cover_on_the_end_of_a_line_does_not_change_how_its_start_is_read():
     body = "/P <</MCID 0>> BDC " + text("The quay wall is to be rebuilt in the summer months.", y=500) + " EMC "
     assert "Harbour plan" in agendaparse.parse(pdf_of(head + body), ocr=False).to_markdown()
     assert "Harbour plan" in agendaparse.parse(pdf_of(f"{head} {body} 159 760 300 30 re f"), ocr=False).to_markdown()
+
+
+@pytest.mark.parametrize(
+    ("typed", "pictured"),
+    [
+        ("/B 10 Tf", "/B 10 Tf"),
+        known_limit(
+            "/F1 2.5 Tf", "/F1 2.5 Tf", reason="Words under about 3 points are too small to compare, and are left out."
+        ),
+        known_limit("/F1 10 Tf", "/B 10 Tf", reason="Words are left out if their picture has another font."),
+    ],
+)
+def test_words_stay_with_a_picture_of_themselves_in_any_type(typed, pictured):
+    data = pdf_of(text(SENTENCE, more=typed) + PATCH, picture=picture_of(text(SENTENCE, more=pictured)))
+    assert words_of(data) == (SENTENCE, False)

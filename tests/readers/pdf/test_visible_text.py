@@ -6,10 +6,12 @@ from io import BytesIO
 
 import pytest
 from pikepdf import Dictionary, Name, Pdf
+from PIL import Image
 
 import agendaparse
 from agendaparse.readers import read
 from tests.readers.pdf.build import page_of, pdf_of, segments_of, text
+from tests.support.limits import known_limit
 
 
 def shown(operators: str) -> str:
@@ -151,3 +153,15 @@ def test_a_body_that_is_tagged_as_an_artifact_is_read():
         pdf.save(tagged := BytesIO())
     assert read(tagged.getvalue()).tags
     assert len(agendaparse.parse(tagged.getvalue()).minutes[0].attendance) == 2
+
+
+@pytest.mark.parametrize(
+    "fill",
+    [
+        "q 600 0 0 800 0 0 cm /P Do Q",
+        known_limit(box(90, 200, "0 0 1 rg"), reason="Letters that only clip a filled shape are left out."),
+    ],
+)
+def test_letters_that_clip_a_fill_are_read(fill):
+    content = text("Sale of the pound", more="7 Tr") + fill
+    assert segments_of(content, picture=Image.new("RGB", (2, 2), "navy")) == ["Sale of the pound"]

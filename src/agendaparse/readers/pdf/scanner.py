@@ -44,6 +44,7 @@ from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links, without_covered
 from agendaparse.readers.pdf.matrix import Matrix, page_matrix, rounded
 from agendaparse.readers.pdf.objects import ObjectReader, is_thin, marked_content_id
+from agendaparse.readers.pdf.outlined_copies import show_outlined_copies
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
@@ -308,7 +309,7 @@ class PageScanner:
             round(size * sqrt(up_x * up_x + up_y * up_y), 2),
             font.bold or mode == c.FPDF_TEXTRENDERMODE_FILL_STROKE,
             font.italic or (rotation == 0 and is_slanted(up_x, up_y)),
-            WHITE if colour is None else colour,  # transparent text counts as white
+            WHITE if colour is None or mode == c.FPDF_TEXTRENDERMODE_CLIP else colour,  # transparent counts as white
         )
         self._appearances[state] = self._intern(style), rotation, is_askew(along_x, along_y)
         return self._appearances[state]
@@ -345,8 +346,10 @@ class PageScanner:
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
-    found = find_suspects([part[0] for part, _ in texts], page.paints_before, page.paints, page.result)
-    if not (suspects := [(suspect, texts[suspect.position][0]) for suspect in found]):
+    parts = [part for part, _ in texts]
+    paints_before, paints = show_outlined_copies(parts, page.paints_before, page.paints, page.characters, page.result)
+    found = find_suspects([run for run, _, _ in parts], paints_before, paints, page.result)
+    if not (suspects := [(suspect, parts[suspect.position]) for suspect in found]):
         return texts
     from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow
 

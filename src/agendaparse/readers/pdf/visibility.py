@@ -27,6 +27,7 @@ from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.utils.grouping import group_pairs
 
 MIN_COVERED_LETTERS = 4  # fewer in a long word are under the stroke of a stamp, and the word can be read
+MIN_BLANK_PX = 6  # a large plan is rendered so coarsely that a letter or two can fall between its pixels
 
 Render = Callable[..., Raster]
 """Takes a region, and whether to draw `annotations`."""
@@ -70,7 +71,7 @@ def split_by_visibility(
         if has_stand_ins:
             seen &= Mask.of_strokes(shown, scan.is_sideways, SAME_COLOUR)
         for suspect, part in group:
-            if not _has_blank(part[0], seen):  # which saves looking at each letter
+            if not _has_blank(part[0], seen, raster.scale):  # which saves looking at each letter
                 continue
             boxes = dict(_character_boxes(part, characters, to_page))
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
@@ -154,9 +155,9 @@ def _moved(part: Part, boxes: dict[int, Box], copy: Copy) -> tuple[Part, dict[in
     return (replace(run, box=move(run.box)), raw, start), {offset: move(box) for offset, box in boxes.items()}
 
 
-def _has_blank(run: Run, seen: Mask) -> bool:
+def _has_blank(run: Run, seen: Mask, scale: float) -> bool:
     """Whether so much of a run is unseen in one place that a word may be lost."""
-    shortest = min(MIN_BLANK * run.style.size, length_along(run, run.box)) / 2
+    shortest = min(max(MIN_BLANK * run.style.size, MIN_BLANK_PX / scale), length_along(run, run.box)) / 2
     return seen.longest_gap(middle_of(run), run.rotation in SIDEWAYS) >= shortest
 
 
