@@ -11,6 +11,7 @@ from PIL import Image, ImageChops, ImageOps, ImageStat
 
 from agendaparse import parse, save_pdf
 from tests.readers.pdf.build import pdf_of, text, with_annotations
+from tests.support.limits import known_limit
 
 TITLE = text("Report on the allotments", y=750)
 SIZE = (200, 100)
@@ -92,6 +93,44 @@ def test_the_unseen_part_of_a_picture_is_blanked(case, save):
     assert is_blank(picture)
 
 
+def in_pattern(pdf, picture):
+    tile = pdf.make_stream(PICTURE.encode(), PatternType=1, PaintType=1, TilingType=1, XStep=600, YStep=800)
+    tile.BBox, tile.Resources = [0, 0, 600, 800], {"/XObject": {"/P": picture}}
+    pdf.pages[0].Resources.Pattern = {"/Tile": tile}
+
+
+def in_stamp(pdf, picture):
+    look = pdf.make_stream(f"{CROP} {PICTURE}".encode(), Subtype=Name.Form, BBox=[100, 400, 300, 500])
+    look.Resources = {"/XObject": {"/P": picture}}
+    pdf.pages[0].Annots = [pikepdf.Dictionary(Subtype=Name.Stamp, Rect=look.BBox, AP={"/N": look})]
+
+
+def nearly_opaque(pdf, picture):
+    pdf.pages[0].Resources.ExtGState.Half.ca = 0.98
+
+
+@pytest.mark.parametrize(
+    ("content", "change"),
+    [
+        ("/X Do " + COVER + "f", in_form),
+        known_limit(
+            "/Pattern cs /Tile scn 100 400 200 50 re f",
+            in_pattern,
+            reason="The picture of a fill pattern is copied whole.",
+        ),
+        known_limit("", in_stamp, reason="The picture of an annotation is copied whole."),
+        known_limit(
+            f"{PICTURE} /Half gs {COVER} f",
+            nearly_opaque,
+            reason="What lies under a cover that is not quite opaque is copied.",
+        ),
+    ],
+)
+def test_a_picture_is_blanked_however_it_is_drawn(content, change, save):
+    (picture,) = save(changed(page(content, form=PICTURE), change))
+    assert is_blank(picture)
+
+
 def test_what_a_scribble_hides_is_blanked(save):
     strokes = "".join(f"120 {y} m 180 {y + 0.5} l " for y in range(461, 480, 3))
     (picture,) = save(page(f"{PICTURE} 2.6 w {strokes} S"))
@@ -158,6 +197,19 @@ def test_a_blanked_picture_keeps_its_colours_and_its_compression(colour, kind, e
     with pikepdf.open(tmp_path / "saved.pdf") as pdf:
         picture = pdf.pages[0].Resources.XObject.P
         assert (picture.Filter, picture.ColorSpace) == expected
+
+
+def test_a_blanked_jpeg_keeps_the_colours_of_fine_lines(save, tmp_path):
+    lines = Image.frombytes("RGB", SIZE, bytes([255, 0, 0, 0, 160, 255]) * (SIZE[0] * SIZE[1] // 2))
+
+    def stored(pdf, picture):
+        lines.save(file := BytesIO(), "JPEG", quality=95, subsampling=0)
+        picture.write(file.getvalue(), filter=Name.DCTDecode)
+
+    save(changed(page(f"{PICTURE} {COVER} f"), stored))
+    with pikepdf.open(tmp_path / "saved.pdf") as pdf:
+        changes = ImageChops.difference(PdfImage(pdf.pages[0].Resources.XObject.P).as_pil_image(), lines)
+    assert max(high for _, high in changes.crop((100, 50, *SIZE)).getextrema()) < 20
 
 
 def test_a_part_that_its_own_mask_hides_is_blanked(save):

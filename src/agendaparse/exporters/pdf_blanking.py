@@ -96,7 +96,7 @@ def _in_fewest_colours(pixels: Image.Image) -> Image.Image:
 
 def _write(picture: Object, pixels: Image.Image, *, is_lossy: bool = False) -> None:
     if is_lossy and pixels.mode != "1" and max(pixels.size) <= MAX_JPEG_SIDE_PX:
-        pixels.save(jpeg := BytesIO(), "JPEG", quality=JPEG_QUALITY)
+        pixels.save(jpeg := BytesIO(), "JPEG", quality=JPEG_QUALITY, subsampling=0)  # which keeps fine coloured lines
         picture.write(jpeg.getvalue(), filter=Name.DCTDecode)
     else:
         picture.write(zlib.compress(pixels.tobytes()), filter=Name.FlateDecode)
