@@ -7,6 +7,7 @@ from agendaparse.layout.stages import lay_out
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.readers import read
 from tests.layout.build import layout_pages, lines, page, run
+from tests.support.limits import known_limit
 
 START = "The Clerk was asked to obtain three prices for the work on the"
 
@@ -52,3 +53,27 @@ def test_bold_words_are_rejoined_too():
 def test_a_change_of_bold_after_a_dash_starts_a_block(bold, blocks):
     printed = [*lines(START, START, y=200), run("Repairs to the north-", y=300, bold=bold), run("East gate", y=312)]
     assert len(layout_pages(page(printed))[0].items[1:]) == blocks
+
+
+@pytest.mark.parametrize(
+    ("end", "start", "expected"),
+    [
+        ("resolu-", "tion", "resolution"),
+        known_limit(
+            "unfin-",
+            "ished",
+            "unfinished",
+            reason="A word keeps its hyphen unless it is also printed whole, or its second half is a suffix.",
+        ),
+        known_limit("RESOLU-", "TION", "RESOLUTION", reason="A word in capitals keeps its hyphen."),
+        known_limit(
+            "on-",
+            "going",
+            "on-going",
+            reason="A typed hyphen is lost if the word is elsewhere printed only without one.",
+        ),
+    ],
+)
+def test_only_a_typed_hyphen_stays(end, start, expected):
+    runs = [run("Work is ongoing.", y=200), *lines(f"{START} {end}", f"{start} fence.", y=300)]
+    assert layout_pages(page(runs))[0].items[-1].text == f"{START} {expected} fence."

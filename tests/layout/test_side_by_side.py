@@ -7,6 +7,7 @@ import pytest
 from agendaparse.document import Page, Run, Shape, Table
 from agendaparse.layout.stages import lay_out
 from tests.layout.build import BODY, document, layout_pages, page, rule, run, texts, vertical_rule, wrapped
+from tests.support.limits import known_limit
 
 HALF = 421.0
 
@@ -68,3 +69,12 @@ def test_each_table_follows_its_caption(left, right):
     (layout,) = layout_pages(page([*runs, *more_runs, run("Outlook", 60, 240)], shapes=[*rules, *more_rules]))
     order = [item.cells[0].text if isinstance(item, Table) else item.text for item in layout.items]
     assert order == ["Income", "Income 0", "Costs", "Costs 0", "Outlook"]
+
+
+@pytest.mark.parametrize(
+    "order", ["1234", known_limit("4123", reason="The pages of a booklet are not put back in order.")]
+)
+def test_the_pages_of_two_sheets_are_in_order(order):
+    halves = [half(f"P{number}-", HALF * (at % 2), f"Page {number}") for at, number in enumerate(order)]
+    words = first_words(sheet(*halves[:2]), sheet(*halves[2:], number=2))
+    assert [word for word in words if word.endswith("-1")] == ["P1-1", "P2-1", "P3-1", "P4-1"]

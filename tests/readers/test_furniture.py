@@ -7,6 +7,7 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.source import identify_text
+from tests.support.limits import known_limit
 
 HEAD = "Harbour Committee - 4 June 2030"
 PARTS = {
@@ -97,6 +98,11 @@ def test_a_stamp_is_found_in_any_markup(line):
             [text for page in "234" for text in ("Survey of the north pier", page)],
         ),
         ("TITLE + 2 + Page 8 + LONG + 3 + Page 9 + TITLE", ["2", "Page 8", "3", "Page 9"]),
+        known_limit(
+            "TEXT / Pier survey Page 3 / TEXT / Pier survey Page 4 / TEXT",
+            ["Page 3", "Page 4"],
+            reason="A stamp that one space separates from a footer stays, unless others have lines of their own.",
+        ),
     ],
 )
 def test_stamps_and_page_numbers_are_taken(sketch, furniture):
@@ -204,6 +210,11 @@ def test_text_that_resembles_furniture_is_kept(sketch):
         ("TEXT / Survey, page 1 / \f / TEXT / TEXT / Survey, page 2 / \f / TEXT", 2),
         ("Page 1 / Appendix 1 / TEXT / Page 2 / Appendix 2 / TEXT", 0),
         ("Page 1 / Lot HB12 / TEXT / Page 2 / TEXT / Page 3 / TEXT / Page 4 / Lot HB12", 0),
+        known_limit(
+            "TITLE / TEXT / HEAD / Report on Tolls / Cllr Ash spoke.",
+            1,
+            reason="A running head stays above a line that may start a paper.",
+        ),
     ],
 )
 def test_running_heads_need_evidence(sketch, count):
@@ -305,7 +316,15 @@ def text_with_cells(before, cells, after):
 
 @pytest.mark.parametrize(
     ("before", "pages", "after"),
-    [("Page 26", [27], "Page 28"), ("Page 26", [27, 28, 29], "Page 30"), ("Page 26", [27], ""), ("", [27], "Page 28")],
+    [
+        ("Page 26", [27], "Page 28"),
+        ("Page 26", [27, 28, 29], "Page 30"),
+        ("Page 26", [27], ""),
+        ("", [27], "Page 28"),
+        known_limit(
+            "", [27], "", reason="A stamp stays in the sentence of a cell unless its number continues those around it."
+        ),
+    ],
 )
 def test_a_stamp_that_fits_the_series_leaves_the_middle_of_a_sentence(before, pages, after):
     text = text_with_cells(before, [f"We lifted the Page {page} boards." for page in pages], after)
@@ -403,6 +422,7 @@ def test_one_bold_line_selects_no_other_reader(title):
         ("<b>Pier</b> / 1<sup>st</sup>", "plain"),
         ("<b>Pier</b><br>Pond", "html"),
         ("<p><b>Pier</b>", "html"),
+        known_limit("# Pier / TEXT", "markdown", reason="A text is read as Markdown only if it has two signs of it."),
     ],
 )
 def test_the_other_markup_of_a_text_selects_its_reader(sketch, kind):
@@ -434,3 +454,17 @@ def test_numbers_at_the_tops_of_short_pages_are_page_numbers_below_a_numbered_fo
     pack = parse_text("\n\n".join(pages))
     headings = [(block.label, block.text) for block in pack.sections[0].blocks if block.kind == "heading"]
     assert headings[-4:] == [(None, title) for title in titles]
+
+
+@pytest.mark.parametrize(
+    "end",
+    [
+        "TEXT",
+        known_limit(
+            "Page 1 / TEXT / Page 2",
+            reason='A heading that is only "Agenda Item 3" is taken for a stamp if the text has page stamps.',
+        ),
+    ],
+)
+def test_the_heading_of_a_minute_is_no_stamp(end):
+    assert taken(f"TITLE / Agenda Item 3 / Pier / TEXT / {end}", "item_stamp") == []

@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.readers.lost_breaks import find_joined_words, has_lost_line_breaks
 from tests.extractors.short_papers import minutes, report, sheet
+from tests.support.limits import known_limit
 
 PAPERS = [minutes(), report(), sheet("Venue: Mill Hall")]
 PROSE = "The pier is old and needs repair. "
@@ -71,3 +72,14 @@ def test_words_that_ran_together_need_review(case):
 )
 def test_long_tokens_that_are_whole(token):
     assert find_joined_words(" ".join(map(token.format, range(5)))) is None
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        "Itwasagreedthattheclerkwouldmend",
+        known_limit("Penderfynwydbodycyngoryncymeradwyo", reason="Words that ran together are found only in English."),
+    ],
+)
+def test_words_that_ran_together_are_found(start):
+    assert find_joined_words(" ".join(start + end for end in ("pier", "kiosk", "lamp", "gate", "wall")))

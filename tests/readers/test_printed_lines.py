@@ -7,6 +7,7 @@ import pytest
 from agendaparse.layout.stages import lay_out
 from agendaparse.readers.text.reader import read_text
 from tests.readers.markdown.reading import items_of, texts
+from tests.support.limits import known_limit
 
 PROSE = [
     "The clerk reported that the contractor had been asked to repair the roof of the",
@@ -37,6 +38,11 @@ def read_lines(*lines: str) -> list[tuple[str | None, str]]:
         pytest.param([f"{FULL}\n---", "2", "next year."], [(None, f"{FULL} next year.")], id="over a page end"),
         pytest.param(["(Image omitted)", "**2.**Budget"], [("2.", "Budget")], id="a placeholder, and tight bold"),
         pytest.param(["***An up**-date.***"], [(None, "An up-date.")], id="emphasis span by span"),
+        known_limit(
+            [f"{FULL}.", "It is short."],
+            [(None, f"{FULL}. It is short.")],
+            reason="A sentence that ends at the end of a printed line also ends its paragraph.",
+        ),
     ],
 )
 def test_lines_are_rejoined(lines: list[str], expected: list[tuple[str | None, str]]) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse import parse_text
+from tests.support.limits import known_limit
 
 
 @pytest.mark.parametrize(
@@ -99,3 +100,20 @@ def test_the_decisions_of_this_meeting_are_not_a_log():
         "Applicant | Amount | Decision of meeting\nRowers | £40 | RESOLVED to pay half\nDivers | £9 | RESOLVED to pay"
     ).minutes
     assert [found.text for found in minutes.items[1].resolutions] == ["to pay half", "to pay"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Parks\t250\tMay\nPier\t400\tJune\nQuay\t90\tJuly",
+        known_limit(
+            "Service | Cost\nParks | 250\nPier | 400", reason="Two columns with one bar between them stay paragraphs."
+        ),
+        known_limit(
+            "Ref Action Lead Status\nH1 Dredge the dock Clerk Red\nH2 Mend the pier Warden Green",
+            reason="Columns that only one space separates stay paragraphs.",
+        ),
+    ],
+)
+def test_a_typed_table_is_found(text):
+    assert any(block.table for block in parse_text(text).sections[0].blocks)

@@ -12,6 +12,7 @@ from agendaparse.readers.scan.selection import needs_ocr
 from agendaparse.readers.undecodable import has_undecodable_words
 from tests.layout.build import lines, run
 from tests.readers.pdf.build import pdf_of, text
+from tests.support.limits import known_limit
 
 SOUND = "The surveyor had found that the rails of the pier were sound but rusty."
 DECISION = "That the pier be painted in the spring."
@@ -50,6 +51,10 @@ def with_unmapped_line(words=DECISION):
         "\x01\x03\x04\x05 \x06\x03\x07\x08!\x0e\x0f\x04\x10 \x11\x07\x05\x12",
         "".join(chr(0xF000 + ord(letter)) for letter in DECISION),
         "\ufffd\ufffd\ufffd\ufffd " * 5,
+        known_limit(glyphs("Pier"), reason="One word or digit in a font without a character map may not be noticed."),
+        known_limit(
+            "Uibu uif qjfs cf qbjoufe", reason="A line whose font maps its glyphs to the wrong letters is not noticed."
+        ),
     ],
 )
 def test_glyph_numbers_are_undecodable(words):

@@ -5,6 +5,7 @@ import pytest
 from agendaparse.document import Box, Shape
 from agendaparse.layout.stages import lay_out
 from tests.layout.build import document, lines, page, rule, run, texts
+from tests.support.limits import known_limit
 
 BAND = Shape("area", Box(410, 110, 590, 730), fill=0xF2F2F2)
 TEXT = lines("It was agreed that the old pier be let to the rowing club for", "five years.", x=50, y=300, size=10)
@@ -18,7 +19,16 @@ def laid_out(label, *shapes, text=TEXT):
 
 @pytest.mark.parametrize(
     ("label", "shapes"),
-    [("Commented [AA1]: ", [BAND]), ("Comment [ann2]: ", []), ("Deleted: ", [BAND, rule(50, 410, 297)])],
+    [
+        ("Commented [AA1]: ", [BAND]),
+        ("Comment [ann2]: ", []),
+        ("Deleted: ", [BAND, rule(50, 410, 297)]),
+        known_limit(
+            "Kommentar [AA1]: ",
+            [BAND],
+            reason="A comment stays in the text unless it has one of Word's English labels.",
+        ),
+    ],
 )
 def test_balloons_are_quoted_in_a_note_and_are_no_part_of_the_text(label, shapes):
     layout = laid_out(label, *shapes)

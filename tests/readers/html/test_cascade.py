@@ -8,6 +8,7 @@ import pytest
 
 import agendaparse
 from agendaparse.readers.html import selectors
+from tests.support.limits import known_limit
 
 MANY = ", ".join(f"p:not(.other{number})" for number in range(100))
 
@@ -88,7 +89,37 @@ def is_read(markup: str) -> bool:
     return is_found
 
 
-@pytest.mark.parametrize("rules", HIDING, ids=lambda rules: rules[-90:])
+@pytest.mark.parametrize(
+    "rules",
+    [
+        *HIDING,
+        known_limit(
+            "@media (min-width: 1px) { span { display: none } }",
+            reason="A rule that depends on a size, in `@media` or `@container`, hides nothing.",
+        ),
+        known_limit(
+            "@supports not (display: unknown) { span { display: none } }",
+            reason="A rule in `@supports not` hides nothing.",
+        ),
+        known_limit("@scope (p) { span { display: none } }", reason="A rule in `@scope` hides nothing."),
+        known_limit(
+            f"{MANY} {{ span {{ display: none }} }}",
+            reason="A rule that is nested under over 30 selectors hides nothing.",
+        ),
+        known_limit(
+            "span:dir(ltr) { display: none }", reason="A rule with a pseudo-class that cssselect2 lacks is ignored."
+        ),
+        known_limit("span { filter: blur(1em) }", reason="Blurred text is kept."),
+        known_limit(
+            "span { color: color(display-p3 1 1 1) }",
+            reason="A colour in a wide space is not compared with its background.",
+        ),
+        known_limit(
+            "span { color: black; background: linear-gradient(black, #111) }", reason="Text on a gradient is kept."
+        ),
+    ],
+    ids=lambda rules: rules[-90:],
+)
 def test_rules_that_hide(rules):
     assert not is_read(page(rules))
 

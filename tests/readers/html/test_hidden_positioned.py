@@ -6,6 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.readers import read
+from tests.support.limits import known_limit
 
 PICTURE = '<img src="page.png" style="position:absolute;left:0;top:0" width="892" height="1262">'
 BOX = '<div style="position:absolute;left:0;top:40px;width:400px;{}"></div>'
@@ -78,7 +79,21 @@ ON_WHAT_THE_FILE_LACKS = [
 
 
 @pytest.mark.parametrize(
-    ("markup", "is_kept"), CASES + [(markup, True) for markup in ON_WHAT_THE_FILE_LACKS], ids=lambda _: ""
+    ("markup", "is_kept"),
+    [
+        *CASES + [(markup, True) for markup in ON_WHAT_THE_FILE_LACKS],
+        known_limit(
+            prose("color:white;left:600px", NAVY),
+            False,
+            reason="White positioned text is kept if the file has any picture or colour.",
+        ),
+        known_limit(
+            prose("position:static;margin-top:-50px;color:white", '<img src="navy.png" height="90">'),
+            True,
+            reason="White text is left out if only a negative margin puts it on a picture.",
+        ),
+    ],
+    ids=lambda _: "",
 )
 def test_positioned_text(markup, is_kept):
     pack = agendaparse.parse(markup.encode())

@@ -6,6 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.readers import read
+from tests.support.limits import known_limit
 
 WORDS = "<p>The tenant is Quigley.</p>"
 NONE = 'style="display:none"'
@@ -104,3 +105,17 @@ def test_a_closed_block(markup):
 def test_the_title_of_a_panel_is_read_and_another_button_is_not(control, is_read):
     texts = [block.text for block in read(page(f'{control}<div class="collapse">{WORDS}</div>')).items]
     assert ("Moorings" in texts) == is_read
+
+
+@pytest.mark.parametrize(
+    "control",
+    [
+        "<button>Rents</button>",
+        known_limit(
+            "<h2>Rents</h2>",
+            reason="A panel that its own `style` closes is left out if only a script shows what opens it.",
+        ),
+    ],
+)
+def test_a_panel_that_a_script_opens_is_read(control):
+    assert "Quigley" in agendaparse.parse(page(f"{control}<div {NONE}>{WORDS}</div>")).to_json()

@@ -13,6 +13,7 @@ from agendaparse.readers import read
 from agendaparse.readers.markdown.reader import read_markdown
 from agendaparse.readers.source import identify
 from tests.readers.markdown.reading import items_of, pages_of, texts
+from tests.support.limits import known_limit
 
 
 def rows(text: str, number: int = 0) -> list[list[str]]:
@@ -396,3 +397,16 @@ def test_a_rule_may_have_single_dashes():
     short, long = (agendaparse.parse(table.format(rule).encode()).to_markdown() for rule in ("-", "---"))
     assert short == long
     assert "| Item | Fee |" in short
+
+
+@pytest.mark.parametrize(
+    "item",
+    [
+        "Lamps\n   To agree their repair.",
+        known_limit("Lamps\n   Report of the Clerk", reason="An indented line joins the title above it."),
+        known_limit("Lamps            Clerk", reason="A column that is aligned with spaces joins the title."),
+    ],
+)
+def test_the_title_of_an_agenda_item_ends_before_its_details(item):
+    pack = agendaparse.parse_text(f"# Ambry Town Council\n\n## Agenda\n\n1. Apologies\n2. {item}\n3. Kiosks")
+    assert pack.agenda[1].title == "Lamps"

@@ -13,6 +13,7 @@ from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers import read
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.pdf.covers import PAGE_PICTURE, words_of
+from tests.support.limits import known_limit
 
 LINES = [
     "The tenant Quigley has paid no rent",
@@ -172,3 +173,22 @@ def test_a_photograph_on_a_scan_is_a_cover(page, place, expected):
 def test_a_scan_that_has_its_paper_and_its_print_in_two_pictures_stays(page):
     paper = Image.new("RGB", (2, 2), "ivory")
     assert words_of(with_second_picture(f"{PAGES[page]} q 600 0 0 800 0 0 cm /Q Do Q", paper, SCAN)) == (WHOLE, False)
+
+
+@pytest.mark.parametrize(
+    "picture",
+    [
+        painted("white"),
+        known_limit(Image.new("RGB", (2, 2), "white"), reason="A wholly blank picture keeps its layer."),
+        known_limit(
+            scan_of(by_line().replace("Quigley", "Ashdown")),
+            reason="A scan is compared by its strokes, so other print passes for a word of its layer.",
+        ),
+        known_limit(
+            ImageChops.offset(painted("white"), 50, 12),
+            reason="A blank is not noticed if the layer does not line up with its scan.",
+        ),
+    ],
+)
+def test_a_layer_is_left_out_where_its_scan_lacks_the_words(picture):
+    assert "Quigley" not in words_of(pdf_of(PAGES["layer of words"], picture=picture))[0]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.readers.text.headings import heading_rows, right_margins
+from tests.support.limits import known_limit
 
 PROSE = "The council met and said many things about the weather and the state of the roads in the"
 MORE = "parish, and went home at nine."
@@ -87,6 +88,10 @@ def test_title_over_a_block_of_labels() -> None:
         (MORE, "Seconded by Mrs Jackson", PROSE),  # a line of its own in running text
         ("Appendices:", "Appendix A - Photographs", "of the beam and of all that was found under it"),
         ("Page 12", PROSE),
+        known_limit(
+            ("The choice falls to Cabinet", "", PROSE),
+            reason="A short sentence without a full stop is a heading if its verb could be a noun.",
+        ),
     ],
 )
 def test_no_headings(lines: tuple[str, ...]) -> None:

@@ -16,6 +16,7 @@ from agendaparse.readers.text.title_grids import (
     pair_stacked_fields,
     split_row_of_fields,
 )
+from tests.support.limits import known_limit
 
 SHEET = "Pier Committee|Tuesday 4 June 2030|7.00 pm|Guildhall, Ambry|"
 MINUTES = "Ambry Town Council|Minutes of the Cabinet held on 7 May 2030|Present: Councillors Ann Ash and Bo Elm|"
@@ -49,6 +50,14 @@ def cited(text, record):
         "Committee Members Substitute Members|Mrs Ann Ash Mr Ed Fir|Mr Bo Elm",
         "Membership||Reserves||Councillor Ann Ash|Councillor Bo Elm||Councillor Ed Fir|",
         "MEMBERS |SUBSTITUTES | |Cllr Ann Ash |Cllr Bo Elm | |Cllr Ed Fir | ",
+        known_limit(
+            "Membership Reserves|Ann Ash (Chair) Ed Fir|Bo Elm",
+            reason="Two columns of names without titles are all taken for members.",
+        ),
+        known_limit(
+            "Membership Reserves|Councillor Ann Ash (Chair)|Councillor Bo Elm|Councillor Ed Fir",
+            reason="A name that is alone on its line is taken for a member.",
+        ),
     ],
 )
 def test_members_beside_substitutes(lists):
@@ -336,6 +345,16 @@ def test_a_spare_label_does_not_go_to_an_outcome():
         (
             "Ann Ash Bob Elm|ann.ash@example.org bob.elm@example.org|Cy Oak, Treasurer, 01632 960101",
             {"Ann Ash": None, "Bob Elm": None, "Cy Oak": "Treasurer"},
+        ),
+        known_limit(
+            "Ann Ash Bob Elm|clerk@example.org finance@example.org",
+            {"Ann Ash": None, "Bob Elm": None},
+            reason="Two officers on a line are one, unless their addresses have their names.",
+        ),
+        known_limit(
+            "Ann Ash Bob Elm|Town Clerk Finance Officer|ann.ash@example.org bob.elm@example.org",
+            {"Ann Ash": "Town Clerk", "Bob Elm": "Finance Officer"},
+            reason="Officers who were side by side have no job titles.",
         ),
     ],
 )

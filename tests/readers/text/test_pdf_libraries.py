@@ -13,6 +13,7 @@ from agendaparse.readers.text.page_edges import page_parts
 from agendaparse.readers.text.reader import read_text
 from agendaparse.readers.text.side_labels import with_side_labels
 from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
+from tests.support.limits import known_limit
 
 PROSE = """\
 The Clerk said that the boards at the far end of the pier had been lifted in March and that
@@ -179,7 +180,16 @@ def test_text_that_needs_no_repair(repair, text):
 
 
 @pytest.mark.parametrize(
-    "line", ["NONE", "NOTED", "CLLR FIR", "RESOLVED THAT THEY BE LET", "TUESDAY 2 JULY 2030", "PART II"]
+    "line",
+    [
+        "NONE",
+        "NOTED",
+        "CLLR FIR",
+        "RESOLVED THAT THEY BE LET",
+        "TUESDAY 2 JULY 2030",
+        "PART II",
+        known_limit("MILL LANE", reason="A short line under a long title in capitals is taken for the rest of it."),
+    ],
 )
 def test_complete_line_is_not_the_rest_of_a_title(line):
     title = "LETTING OF THE KIOSKS BESIDE THE NORTH STAGE"
@@ -187,7 +197,14 @@ def test_complete_line_is_not_the_rest_of_a_title(line):
 
 
 @pytest.mark.parametrize(
-    "line", ["It is recommended that they be let.", "Di Yew, Director of Finance", "Director of Finance", "Town Clerk"]
+    "line",
+    [
+        "It is recommended that they be let.",
+        "Di Yew, Director of Finance",
+        "Director of Finance",
+        "Town Clerk",
+        known_limit("Ann Ash", reason="A name under a long subject is taken for the rest of it."),
+    ],
 )
 def test_complete_line_is_not_the_rest_of_a_subject(line):
     text = f"Report to: Cabinet\nSubject: Letting the Northern Kiosks in 2031\n{line}\n\nBackground\n{PROSE}"
@@ -430,3 +447,36 @@ def test_the_pages_of_a_minute_book_are_no_minute_numbers():
 def test_one_row_that_resembles_prose_does_not_flatten_a_table():
     rows = "Mend the pier\tMay\tto\tJune\topen\n" * 3
     assert with_plain_spaces(f"{rows}Pond\tMay\tto\tJuly\topen").startswith(rows)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "That the fee for a berth be raised by 7.5 per cent",
+        known_limit(
+            "That the berths in the harbour be limited to            45",
+            reason="A whole number under 100 in the right margin is lost from a recommendation.",
+        ),
+    ],
+)
+def test_a_recommendation_keeps_its_number(line):
+    text = f"Report to: Cabinet\nSubject: Fees\n\n1. Recommendation\n\n{line}\n\n2. Background\n\n{PROSE}"
+    (report,) = agendaparse.parse_text(text).reports
+    assert [one.text for one in report.recommendations] == [" ".join(line.split())]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Berth 7.5 Yes",
+        known_limit(
+            "Berth   7.5   Yes", reason="A decimal between two cells of words becomes the number of a paragraph."
+        ),
+    ],
+)
+def test_a_decimal_stays_in_its_line(line):
+    text = (
+        f"Report to: Cabinet\nSubject: Fees\n\n1. Recommendation\n\nThat they rise.\n\n2. Background\n\n{PROSE}\n{line}"
+    )
+    (report,) = agendaparse.parse_text(text).reports
+    assert report.content[-1].paragraphs[-1].text == "Berth 7.5 Yes"

@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
+from tests.support.limits import known_limit
 
 RAGGED = """The clerk
 reported that the contractor had been asked to repair the roof of the hall.
@@ -31,6 +32,9 @@ def test_only_early_breaks_make_a_text_ragged():
         "Type of paper: / Routine | Written by: / Ann Ash",
         "The plan titled “Safer / Moorings” was received.",
         "6.   Petition / - Mill Lane",
+        known_limit(
+            "Ann / Ash | Bo / Elm", reason="Lines are rejoined by their wording, so names are divided wrongly."
+        ),
     ],
 )
 def test_ragged_lines_are_rejoined(paragraphs):

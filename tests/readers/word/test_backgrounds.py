@@ -12,6 +12,7 @@ from agendaparse.readers import read
 from tests.readers.word.build import STYLES, docx, p, packed, row, table
 from tests.readers.word.fragments import text_run
 from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
+from tests.support.limits import known_limit
 
 NAVY = "1F3864"
 PLACE = (0, 30, 200, 40)
@@ -209,3 +210,28 @@ def test_the_copy_of_a_text_box_for_old_readers_is_not_read():
     both = f'<mc:Choice Requires="wps">{text}</mc:Choice><mc:Fallback>{text}</mc:Fallback>'
     data = file_of(box(solid(NAVY)).replace(text, f"<mc:AlternateContent>{both}</mc:AlternateContent>"))
     assert [run.text for run in read(data).pages[0].runs].count("Quigley") == 1
+
+
+@pytest.mark.parametrize(
+    ("data", "is_seen"),
+    [
+        pytest.param(file_of(name()), False, id="blank page"),
+        known_limit(
+            file_of(p(floating(shape(), (0, 400, 200, 80), behind=1)) + name()),
+            False,
+            reason="White text is kept if any filled shape or picture is behind the text of its file.",
+        ),
+        known_limit(
+            file_of(box(NO_FILL) + p() * 20 + p("Plots", SHADING)),
+            False,
+            reason="White text in a box without a fill is kept if its file has any picture or colour.",
+        ),
+        known_limit(
+            file_of(name(), header=p(floating(shape(), (0, 0, 200, 200)))),
+            True,
+            reason="White text is left out if it lies on a shape of a header that is under 75 mm long.",
+        ),
+    ],
+)
+def test_white_text_is_read_only_on_a_colour(data, is_seen):
+    assert ("Quigley" in agendaparse.parse(data).to_json()) == is_seen

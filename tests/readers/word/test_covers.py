@@ -14,6 +14,7 @@ from agendaparse.readers.word import covers
 from tests.readers.word.build import docx, p, row, table
 from tests.readers.word.fragments import text_run
 from tests.readers.word.shapes import NO_FILL, floating, inline, old_shape, picture, shape, solid
+from tests.support.limits import known_limit
 
 SECTION = '<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:left="1440" w:right="1440" w:top="1440"/></w:sectPr>'
 OPENING = p("One tenant has paid no rent.")
@@ -211,3 +212,36 @@ def test_an_icon_stays_in_a_paragraph_that_has_a_bar_elsewhere():
     drawings = floating(shape(), (300, 0, 42, 13)) + inline(shape(solid("FF0000")), 10, 10)
     (page,) = read(file_of(p(WORDS + drawings))).pages
     assert [one.fill for one in page.shapes] == [0xFF0000]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        over(BAR),
+        known_limit(
+            over(floating(shape(solid("FFFFFF")), NAME)),
+            reason='Only a black bar, or a box that says "Redacted", hides words.',
+        ),
+        known_limit(over(floating(shape(outline="ellipse"), (55, -5, 62, 23))), reason="Only a rectangle hides words."),
+        known_limit(over(floating(shape(), (65, 3, 42, 8))), reason="A bar under 20 by 9 points hides nothing."),
+        known_limit(over(floating(shape(turn=10), (60, -3, 52, 20))), reason="A bar that slants hides nothing."),
+        known_limit(
+            over(floating(shape(), (0, 72, 590, 120), origin="page page")),
+            reason="A bar that is placed from the top of the page hides nothing.",
+        ),
+        known_limit(
+            over(
+                floating(shape(), (0, 0, 450, 13)).replace(
+                    "<wp:posOffset>0</wp:posOffset>", "<wp:align>right</wp:align>", 1
+                )
+            ),
+            reason="A bar that is centred, or is placed from the right, hides nothing.",
+        ),
+        known_limit(
+            p(floating(shape(), (65, 113, 42, 16))) + p(PHOTO) + p(WORDS),
+            reason="A bar hides nothing if a picture lies between its paragraph and the words.",
+        ),
+    ],
+)
+def test_words_are_left_out_under_any_cover(body):
+    assert "Quigley" not in agendaparse.parse(file_of(body)).to_json()

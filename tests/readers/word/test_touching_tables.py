@@ -4,6 +4,7 @@ import pytest
 
 from tests.readers.word.build import cell, docx, row, table
 from tests.readers.word.reading import items
+from tests.support.limits import known_limit
 
 SIDES = "".join(f'<w:{side} w:val="single"/>' for side in ("top", "left", "bottom", "right"))
 BORDERS = f"<w:tblBorders>{SIDES}</w:tblBorders>"
@@ -26,6 +27,11 @@ ITEMS = [row("Ref", "Business", "Who"), row("1", "Pier", "Clerk")]
         ([[row("June")], [PAYMENT, PAYMENT]], 1),
         ([[row("Item", "Subject", "Decision"), row("1", "Pier", "Agreed")]], 2),
         ([[row("1", "Pier"), row("2", "Lamps")], [row("3", "Dues"), row("4", "Steps")]], 2),
+        known_limit(
+            [[row("Plot", "Tenant", "Rent"), row("North", "Ash", "£20.00")]],
+            2,
+            reason="A touching table with equally many columns is more rows, unless its header has usual names.",
+        ),
     ],
 )
 def test_another_header_or_other_columns_start_a_table(following, expected):
@@ -36,3 +42,21 @@ def test_another_header_or_other_columns_start_a_table(following, expected):
 def test_payments_between_numbered_rows_do_not_divide_them():
     parts = [[row("1", "Pier"), row("2", "Payments")], [HEADER, PAYMENT], [row("3", "Lamps")]]
     assert len(items(docx("".join(table(*rows, properties=BORDERS) for rows in parts)))) == 1
+
+
+@pytest.mark.parametrize(
+    "above",
+    [
+        ITEMS,
+        known_limit(
+            [row("1", "Pier"), row("2", "Payments")],
+            reason="A table that touches numbered rows without a header is read as more of them.",
+        ),
+    ],
+)
+def test_a_table_below_numbered_rows_is_a_table_of_its_own(above):
+    body = "".join(
+        table(*rows, properties=BORDERS)
+        for rows in [above, [row("Item", "Subject", "Decision"), row("1", "Pier", "Agreed")]]
+    )
+    assert len(items(docx(body))) == 2
