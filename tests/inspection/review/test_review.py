@@ -336,7 +336,7 @@ def test_a_pack_in_parts_is_one_page(browser: Any, tmp_path: Path) -> None:
     assert highlight.find_element("xpath", "..") == next(
         pdf_page for pdf_page in pdf_pages if pdf_page.get_dom_attribute("data-page") == "2"
     )
-    assert "page 1 of report.pdf" in browser.execute_script("return quoteOf(['reports', 0, 'title'])")
+    assert browser.execute_script("return quoteOf(['reports', 0, 'title'])").endswith(", report.pdf, PDF page 1)")
 
 
 def test_three_hundred_pages_are_drawn_as_they_come_into_view(browser: Any, tmp_path: Path) -> None:

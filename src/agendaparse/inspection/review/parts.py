@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate
 from typing import Any, NamedTuple
 
@@ -15,24 +15,29 @@ class ReviewData(NamedTuple):
     """The review data of one file: its result, its pages, and their images by page number.
 
     `traced` is the result that knows the numbers of its blocks, if the one to show was given by the caller.
+    `in_own_file` has each renumbered place of combined files as it was.
     """
 
     pack: AgendaPack
     pages: list[dict[str, Any]]
     images: Iterator[tuple[int, str]]
     traced: AgendaPack | None = None
+    in_own_file: Mapping[Where, Where] = {}
 
 
 def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
     """Combine several files. Each page is labelled with its number in its own file."""
     names = file_names([part.pack for part in parts])
     starts = dict(zip(names, accumulate((len(part.pages) for part in parts), initial=0), strict=False))
+    in_own_file: dict[Where, Where] = {}
 
     def renumbered(place: Where) -> Where:
         if place.page is None or place.file is None:
             return place
         label = f"{place.label or place.page} of {place.file}"
-        return place.model_copy(update={"page": place.page + starts[place.file], "label": label})
+        shown = place.model_copy(update={"page": place.page + starts[place.file], "label": label})
+        in_own_file[shown] = place
+        return shown
 
     pages = []
     for name, part in zip(names, parts, strict=True):
@@ -45,4 +50,5 @@ def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
     images = (
         (number + starts[name], url) for name, part in zip(names, parts, strict=True) for number, url in part.images
     )
-    return ReviewData(map_evidence(merge_packs([part.pack for part in parts]), renumbered), pages, images)
+    pack = map_evidence(merge_packs([part.pack for part in parts]), renumbered)
+    return ReviewData(pack, pages, images, in_own_file=in_own_file)

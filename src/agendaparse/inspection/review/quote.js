@@ -10,16 +10,18 @@ function quoteOf(path) {
       : headline(path).join(", ");
   const paper = [valueAt(path.slice(0, 2)), DATA.pack.meeting].find((one) => one?.committee || one?.council);
   const item = path.map((_, end) => valueAt(path.slice(0, end + 1))).findLast((one) => one?.number);
-  const place = locationsOf(path)[0];
   const source = [
     paper?.committee || paper?.council,
     paper?.date && `${path[0] === "minutes" ? "minutes of " : ""}${formatDate(paper.date)}`,
     item && `item ${item.number}`,
-    place?.label && `printed page ${place.label}`,
-    !place?.file && DATA.pack.source.name && DATA.pack.source.name + (place?.page ? `, PDF page ${place.page}` : ""),
-    place?.lines && `line ${place.lines[0]}${place.file ? ` of ${place.file}` : ""}`,
+    citationOf(locationsOf(path)[0] ?? {}),
   ];
   return `${words} (${source.filter(Boolean).join(", ")})`;
+}
+
+// The words are made in `citations.py`, so that they are those of every other output.
+function citationOf({ file, page, label, lines }) {
+  return DATA.citations[[file, page, label, lines?.[0], lines?.[1]].join("|")] ?? DATA.pack.source.name;
 }
 
 document.getElementById("quote").addEventListener("click", (event) => {

@@ -24,6 +24,7 @@ from agendaparse.document.reprint import as_printed
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.words import OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
 from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
+from agendaparse.inspection.review.citations import citations_of
 from agendaparse.inspection.review.page_images import page_images
 from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.inspection.review.parts import ReviewData, combine_files
@@ -178,7 +179,7 @@ def _render_html(
     first: int | None,
     lines: tuple[int, int] | None = None,
 ) -> ReviewPage:
-    pack, pages, images, traced = content
+    pack, pages, images, traced, _ = content
     last = pack.source.page_count
     if first is not None and last and not 1 <= first <= last:
         warn_caller(f"There is no page {first} to show first. Give a PDF page from 1 to {last}.")
@@ -190,6 +191,7 @@ def _render_html(
         "pack": shown.model_dump(mode="json"),
         "blocks": dict(blocks_by_path(shown, _without_text(traced) if traced else shown)),
         "pages": pages,
+        "citations": citations_of(content._replace(pack=shown)),
         "first": first,
         "lines": lines,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
