@@ -53,6 +53,32 @@ def test_a_text_and_its_clauses_have_one_wording(user):
         user.paste(f"{paths[index]}.text", CLAUSES[index]["text"])
 
 
+@pytest.mark.parametrize(("index", "text"), [(0, "that: (b) the fees rise."), (1, "that: (a) the pier be let;")])
+def test_the_words_of_a_deleted_clause_leave_the_text(user, index, text):
+    user.open(pack(m.Resolution(text=TEXT, clauses=CLAUSES)))
+    user.press(f"{DECISION}.clauses[{index}]", "Delete")
+    assert value_of(user, f"{DECISION}.text") == text
+    user.paste(f"{DECISION}.clauses[{1 - index}].text", "dues fall.")
+    file = user.save()
+    (decision,) = item_of(user.corrected(file)).resolutions
+    assert decision.text == f"that: ({'ba'[index]}) dues fall."
+    assert [clause.text for clause in decision.clauses] == ["dues fall."]
+
+    user.open(user.paper, corrections=file)
+    user.press(f"{DECISION}.clauses[{index}]", "Restore")
+    assert value_of(user, f"{DECISION}.text") == TEXT.replace(CLAUSES[1 - index]["text"], "dues fall.")
+
+
+def test_a_text_stays_if_the_user_typed_it_or_deletes_all_its_clauses(user):
+    user.open(pack(m.Resolution(text=TEXT, clauses=CLAUSES)))
+    for index in range(len(CLAUSES)):
+        user.press(f"{DECISION}.clauses[{index}]", "Delete")
+    assert value_of(user, f"{DECISION}.text") == TEXT
+    user.paste(f"{DECISION}.text", BENCH)
+    user.press(f"{DECISION}.clauses[0]", "Restore")
+    assert value_of(user, f"{DECISION}.text") == BENCH
+
+
 def test_a_decision_goes_and_comes_with_its_motion(user):
     motions = (m.Motion(text=BENCH, outcome="carried"), m.Motion(text=PLAQUE, outcome="lost"))
     user.open(pack(m.Resolution(text=BENCH, basis="motion", motion_index=0), motions=motions))
@@ -125,3 +151,55 @@ def test_a_click_on_a_decision_selects_it_and_cites_nothing_else(user, write):
     result = user.corrected()
     assert (item_of(result).resolutions, len(item_of(result).paragraphs)) == ((), 2)
     assert result.minutes[0].attendance[3].where == ()
+
+
+def add_attendee(user, name):
+    user.press("minutes[0].attendance", "Add")
+    user.paste(user.focused_path.rpartition(".")[0] + ".person", name)
+
+
+def test_an_old_click_is_not_cited_although_it_has_the_name(user):
+    filler = [f"Members noted letter {number} about the green." for number in range(60)]
+    user.open(joining.pdf([*MINUTES, "Mr Fir, Ms Oak and Mr Bay had written.", *filler]))
+    user.click_text("Mr Fir")
+    user.paste("minutes[0].items[0].title", "Old pier")
+    add_attendee(user, "Di Fir")
+    user.click_text("Mr Fir")
+    user.browser.execute_script("document.getElementById('pages').scrollBy(0, 1000)")
+    add_attendee(user, "Jo Oak")
+    user.click_text("Mr Fir")
+    add_attendee(user, "Al Bay")
+    added = {entry.person.name: bool(entry.where) for entry in user.corrected().minutes[0].attendance}
+    assert (added["Di Fir"], added["Jo Oak"], added["Al Bay"]) == (False, False, True)
+
+
+def test_a_click_serves_its_own_minute_after_a_change(user):
+    user.open(joining.pdf(MINUTES))
+    user.click_text("Resolved: That")
+    user.keys(DELETE)
+    user.press(f"{ITEM}.actions", "Add")
+    (action,) = item_of(user.corrected()).actions
+    assert (action.text, action.where[0].page) == ("Resolved: That a bench be bought.", 1)
+
+
+@pytest.mark.parametrize(
+    ("place", "words"),
+    [
+        ({"page": 14, "label": "12"}, "paper.pdf, printed page 12 (PDF page 14)"),
+        ({"lines": (4, 6)}, "paper.pdf, lines 4-6"),
+        ({"page": 2, "file": "annex.pdf"}, "annex.pdf, PDF page 2"),
+    ],
+)
+def test_a_quote_is_cited_as_in_a_frame(user, place, words):
+    item = m.AgendaItem(number="1", title="Lamps", where=[place])
+    user.open(m.AgendaPack(source=m.Source(sha256="0" * 64, name="paper.pdf"), agenda=[item]))
+    assert user.browser.execute_script("return quoteOf(['agenda', 0])") == f"“Lamps” (item 1, {words})"
+
+
+def test_an_added_record_is_quoted_with_its_line(user):
+    user.open("\n\n".join(MINUTES).encode())
+    user.click_text("The Clerk described")
+    user.press("minutes[0].items[0].actions", "Add")
+    assert user.browser.execute_script("return quoteOf(parsePath('minutes[0].items[0].actions[0]'))").endswith(
+        "line 9)"
+    )

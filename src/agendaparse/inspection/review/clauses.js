@@ -9,6 +9,38 @@ function followWording(path) {
   else followText(path, earlier, text);
 }
 
+// Makes a change. If it is to a clause, the words of deleted clauses leave the whole text, unless the user has typed
+// that. This is a correction of its own, which can be undone where the words belong to the text but are no clause.
+function changeWithText(path, change) {
+  if (!path.slice(0, -1).includes("clauses")) return change();
+  const record = path.slice(0, path.indexOf("clauses"));
+  const text = [...record, "text"];
+  const isFollowing = originalValue(record) && valueAt(text) === textOfKeptClauses(record);
+  change();
+  if (!isFollowing) return;
+  correct(text, textOfKeptClauses(record));
+  showConsequence(text);
+}
+
+// The text without its deleted clauses. It stays whole if all are deleted, which only says that it has no clauses.
+function textOfKeptClauses(path) {
+  const earlier = originalValue(path);
+  const spans = spansOf(earlier);
+  const kept = [...spans.keys()].filter((at) => actionAt([...path, "clauses", at]) !== "strike");
+  if (!kept.length || kept.length === spans.length) return earlier.text;
+  const opening = earlier.text.slice(0, firstLabelAt(earlier.text, spans));
+  const parts = kept.map((at) => {
+    const label = earlier.text.slice(at ? spans[at - 1].end : opening.length, spans[at].start);
+    const own = at === kept[0] ? label.replace(/^[\s;,.]*((and|or)\s+)?/i, "") : label;
+    return own + valueAt([...path, "clauses", at, "text"]);
+  });
+  return opening + parts.join("") + earlier.text.slice(spans.at(-1).end);
+}
+
+function firstLabelAt(text, spans) {
+  return text.slice(0, Math.max(spans[0].start - 1, 0)).lastIndexOf(" ") + 1;
+}
+
 function textForClauses(path, earlier) {
   return spansOf(earlier).reduceRight((text, { start, end }, at) => {
     const own = [...path, "clauses", at];
@@ -46,7 +78,7 @@ function cutAtLabels(earlier, text) {
   const spans = spansOf(earlier);
   if (!spans.length) return [];
   const closing = earlier.text.slice(spans.at(-1).end);
-  const first = earlier.text.slice(0, Math.max(spans[0].start - 1, 0)).lastIndexOf(" ") + 1;
+  const first = firstLabelAt(earlier.text, spans);
   const labels = spans.map((span, at) => findAgain(earlier.text, at ? spans[at - 1].end : first, span.start, text));
   if (!text.endsWith(closing) || labels.includes(null)) return [];
   const texts = labels.map(({ end }, at) => text.slice(end, labels[at + 1]?.start ?? text.length - closing.length).trim());

@@ -63,8 +63,7 @@ function strikeButton(path) {
   const caption = () => (actionAt(path) === "strike" ? "Restore" : "Delete") + name;
   if (!originalValue(path)) return actionButton("Undo", () => removeNewRecord(path));
   const button = actionButton(caption(), () => {
-    if (actionAt(path) === "strike") undo(path);
-    else strike(path);
+    changeWithText(path, () => (actionAt(path) === "strike" ? undo(path) : strike(path)));
     button.textContent = caption();
     showEdit(path);
     button.scrollIntoView({ block: "nearest" });

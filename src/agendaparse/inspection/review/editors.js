@@ -149,7 +149,7 @@ function followTyping(field, path, node, { control, read, correctOthers }) {
     lastTyped = entry();
     correctOthers?.();
     const problem = problemIn(value, node, path);
-    correct(path, problem ? kept : value);
+    changeWithText(path, () => correct(path, problem ? kept : value));
     field.classList.toggle("refused", Boolean(problem));
     field.querySelector(".reading").textContent = problem ? "" : inWords(value, shape(node));
     showProblem(field, problem);

@@ -65,9 +65,10 @@ function onPageClick(pageView, event) {
         .sort((one, other) => area(one[0]) - area(other[0]))[0]
     : event.target.block;
   const [bbox, text, , number, lines] = block || [];
-  lastClick = block ? { page: page.number, label: page.label, bbox, lines, block: text, number } : null;
   closeFind();
+  forgetClick();
   const paths = page.width ? factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE) : factsFrom(number);
+  if (block) rememberClick({ page: page.number, label: page.label, bbox, lines, block: text, number }, paths, event.clientY);
   showClickedBlock(block, paths);
   if (paths.length) showFact(fieldMatching(paths[0], block), true);
   else if (bbox) markUnclaimed(page, bbox);
@@ -128,7 +129,7 @@ function showClickedBlock(block, paths) {
     .slice(0, MAX_LINKED_FACTS)
     .map((path) => factLink(path, breadcrumbs(path), make("span", { className: "more" }, headline(path).join(" · "))));
   here.replaceChildren(...(block ? [make("strong", {}, state), make("p", {}, block[1])] : []), ...facts);
-  if (block && editing) here.append(make("div", { className: "cited" }, "Add starts from this text. Esc drops it."));
+  if (block && editing) here.append(make("div", { className: "cited" }, "Add starts from this text while it is in view. Esc drops it."));
 }
 
 function breadcrumbs(path) {

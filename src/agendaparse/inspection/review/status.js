@@ -4,6 +4,7 @@ const MAX_QUOTED_CHARS = 60; // of the motion that a change is in
 
 // Updates everything that depends on a changed field or record.
 function showEdit(path) {
+  ageClick();
   renewNotes().forEach(showConsequence);
   showHeadings(path);
   if (path[0] === "minutes" && path[2] === "items" && valueAt(path.slice(0, 4))?.where) showNewDecisions(path.slice(0, 4));
@@ -51,7 +52,7 @@ function showStatus() {
   status.classList.toggle("unsaved", unsaved || refused.length > 0);
   const rows = [
     ...refused.map((path) => changeRow(changeLink(path, "Refused: the entry is not valid"))),
-    ...savedChanges().map(({ path }) => changeRow(changeLink(path, describeChange(path)), () => undo(path))),
+    ...savedChanges().map(({ path }) => changeRow(changeLink(path, describeChange(path)), () => changeWithText(path, () => undo(path)))),
     ...DATA.settled.map(settledRow),
     ...noteRows(),
   ];
