@@ -81,6 +81,14 @@ def test_a_substantive_motion_keeps_the_wording_that_the_user_gave_it(text, deci
     assert wordings(corrected_item(DEBATE, made)) == [ORIGINAL["text"], text, decided]
 
 
+def test_a_substantive_motion_keeps_the_words_of_its_decision_when_it_is_corrected_to_lost():
+    decision = {"text": SUBSTANTIVE["text"], "motion_index": 0}
+    parsed = pack(m.Resolution(**decision), motions=(m.Motion(**SUBSTANTIVE),))
+    lost = field(f"{ITEM}.motions[0]", SUBSTANTIVE, "outcome", "lost")
+    assert wordings(corrected_item(parsed, lost)) == [SUBSTANTIVE["text"]] * 2
+    assert corrected_item(parsed, field(DECISION, decision, "motion_index", None)).motions[0].text is None
+
+
 def test_a_decision_keeps_the_wording_that_the_user_gave_it():
     motion = field(f"{ITEM}.motions[0]", ORIGINAL, "text", "that the pier be sold")
     decision = field(DECISION, {"text": ORIGINAL["text"], "basis": "motion"}, "text", "to sell")

@@ -124,7 +124,8 @@ function followSource(motion) {
   const source = DATA.wordings[formatPath(motion)];
   const path = [...motion, "text"];
   if (kind !== "substantive" || actionAt(path) || (text && !source)) return;
-  if (source) follow(path, shownValue([...motion.slice(0, -2), ...source, "text"]));
+  const record = source && [...motion.slice(0, -2), ...source];
+  if (record) follow(path, actionAt(record) === "strike" ? null : shownValue([...record, "text"]));
   leaveOpen(path, "Parsing takes this again from the original motion or from the decision.");
 }
 

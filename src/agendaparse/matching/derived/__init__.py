@@ -64,11 +64,23 @@ def _worded(item: MinuteItem, index: int, history: History) -> Motion:
     motion = item.motions[index]
     if motion.kind != "substantive" or _has_own_wording(motion, index, history):
         return motion
-    source = source_of_wording(item, index)
+    source = source_of_wording(item, index) or _unlinked_source(item, index, history)
     if source is None or motion.text:
         return motion.model_copy(update={"text": source.text if source else None})
     where = sorted(by_page(motion.where, source.where), key=lambda place: place.page or 0)
     return motion.model_copy(update={"text": source.text, "where": tuple(where)})
+
+
+def _unlinked_source(item: MinuteItem, index: int, history: History) -> Resolution | None:
+    """The decision that worded a motion until that was corrected to not carried. What was moved is still the same."""
+    minute, earlier = history.earlier(MinuteItem), history.at("motions", index).earlier(Motion)
+    if minute is None or earlier is None or item.motions[index].outcome == "carried":
+        return None
+    source = source_of_wording(minute, minute.motions.index(earlier))
+    for position, decision in enumerate(item.resolutions):
+        if source is not None and history.at("resolutions", position).earlier(Resolution) is source:
+            return decision
+    return None
 
 
 def _has_own_wording(motion: Motion, index: int, history: History) -> bool:
