@@ -108,9 +108,24 @@ def test_a_vote_that_contradicts_itself_has_a_warning(user, field, typed, warnin
     assert codes(user.corrected()) == [code]
 
 
+def test_the_list_of_changes_shows_the_words_that_differ(user):
+    user.open(pack(m.Resolution(text=TEXT)))
+    user.paste(f"{DECISION}.text", TEXT.replace("let", "sold"))
+    listed = user.find("#changes .headline").get_property("textContent")
+    assert listed == "…the pier be let; and (b) the… → …the pier be sold; and (b) the…"
+
+
+def test_a_motion_loses_the_words_that_it_had_from_a_deleted_decision(user):
+    motion = m.Motion(kind="substantive", text=BENCH, outcome="carried")
+    user.open(pack(m.Resolution(text=BENCH, motion_index=0), motions=(motion,)))
+    user.press(DECISION, "Delete")
+    assert value_of(user, f"{MOTION}.text") == ""
+    assert item_of(user.corrected()).motions[0].text is None
+
+
 def test_a_date_is_read_day_first_and_shown_in_words(user):
     user.open()
-    for typed in ("10012025", "10/1/2025", "10.01.2025", "Friday 10th Jan 2025", "2025-01-10"):
+    for typed in ("10012025", "10/1/2025", "10.01.2025", "Friday 10th Jan 2025", "10th of January 2025", "2025-01-10"):
         user.paste("meeting.date", typed)
         assert user.fact("meeting.date").find_element("css selector", ".reading").text == "10 January 2025", typed
     for typed in ("32/01/2025", "10/13/2025", "10 Foo 2025", "10/01/1025", "10/01/9999"):
@@ -119,9 +134,10 @@ def test_a_date_is_read_day_first_and_shown_in_words(user):
 
 
 @pytest.mark.parametrize("path", ["membership[0].person", "minutes[0].items[0].motions[0].vote.ayes.people[0].name"])
-def test_a_title_is_not_a_part_of_the_name(user, path):
+@pytest.mark.parametrize("typed", ["Cllr. Di Fir OBE", "Cllr.Di Fir OBE"])
+def test_a_title_is_not_a_part_of_the_name(user, path, typed):
     user.open()
-    user.enter(path, "Cllr. Di Fir OBE")
+    user.enter(path, typed)
     result = user.corrected()
     people = (result.membership[0].person, result.minutes[0].items[0].motions[0].vote.ayes.people[0])
     assert ("Cllr.", "Di Fir", ("OBE",)) in [(person.office, person.name, person.post_nominals) for person in people]

@@ -1,6 +1,7 @@
 // Shows the changes: at each fact, in the headings above it, and in a list that says whether they are saved.
 
 const MAX_QUOTED_CHARS = 60; // of the motion that a change is in
+const CONTEXT_WORDS = 3; // on each side of the words that were changed
 
 // Updates everything that depends on a changed field or record.
 function showEdit(path) {
@@ -67,7 +68,17 @@ function describeChange(path) {
   const kind = shapeAt(path);
   if (action === "strike") return `Deleted: ${headline(path, originalValue(path)).join(" · ")}`;
   if (action === "add" || isShownAsRecord(kind)) return `Added: ${headline(path).join(" · ")}`;
-  return `${describeValue(originalValue(path), kind)} → ${describeValue(valueAt(path), kind)}`;
+  return whereTheyDiffer(describeValue(originalValue(path), kind), describeValue(valueAt(path), kind)).join(" → ");
+}
+
+// Two wordings, without the words that both have far from the change. A row has room only for a few.
+function whereTheyDiffer(...texts) {
+  const [before, after] = texts.map((text) => text.split(" "));
+  const shared = (one, other) => [...one, null].findIndex((word, at) => word !== other[at]);
+  const start = shared(before, after);
+  const end = shared(before.slice(start).reverse(), after.slice(start).reverse());
+  const [head, tail] = [start, end].map((count) => Math.max(0, count - CONTEXT_WORDS));
+  return [before, after].map((words) => (head ? "…" : "") + words.slice(head, words.length - tail).join(" ") + (tail ? "…" : ""));
 }
 
 // Where a fact is: its lists, the item or person that it belongs to and, in a debate, the motion.

@@ -5,7 +5,7 @@ const MONTHS = "january february march april may june july august september octo
 const DAY_FIRST = [
   /^(\d\d)(\d\d)(\d{4})$/,
   /^(\d\d?)[\s./-]+(\d\d?)[\s./-]+(\d{4})$/,
-  /^(?:[a-z]+,? )?(\d\d?)(?:st|nd|rd|th)?[\s./-]*([a-z]{3,})[\s.,/-]*(\d{4})$/,
+  /^(?:[a-z]+,? )?(\d\d?)(?:st|nd|rd|th)?(?: of )?[\s./-]*([a-z]{3,})[\s.,/-]*(\d{4})$/,
 ];
 
 // "10/1/2025", "10012025" or "10th Jan 2025" → "2025-01-10". Any other text is returned as it is.
@@ -34,7 +34,8 @@ function twoDigits(number) {
 
 // "Cllr. Ann Ash OBE" → its `name`, with its `office` and `post_nominals` if it has them.
 function typedName(text) {
-  const words = text.trim().split(/\s+/);
+  const spaceAfter = (whole, word) => (DATA.offices.includes(word.toLowerCase()) ? `${whole} ` : whole); // "Cllr.Ash"
+  const words = text.trim().replace(/^(\p{L}+)\.(?=\S)/u, spaceAfter).split(/\s+/);
   const isOffice = (count) => DATA.offices.includes(words.slice(0, count).join(" ").toLowerCase().replace(/\.$/, ""));
   const start = [...words.keys()].findLast(isOffice) ?? 0;
   const last = words.findLastIndex((word) => !DATA.letters.includes(word.replace(/,$/, "")));
