@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse import SourceError, parse_text
+from agendaparse.archive.export import drafts
 
 MINUTES = """Harnwell Town Council
 Minutes of the Harbour Committee held on 7 May 2030
@@ -62,6 +63,23 @@ def test_a_kill_before_any_rename_leaves_one_export_whole(minutes, report, tmp_p
         assert not [path for path in copy.rglob("*") if path.is_symlink() or path.name.startswith(".draft-")]
 
 
+def test_an_export_follows_a_killed_one_whose_drafts_were_deleted(minutes, tmp_path, monkeypatch):
+    folder, killed = tmp_path / "tables", tmp_path / "killed"
+    take_place = drafts._take_place
+
+    def keep_the_state(file, place):
+        if not killed.exists():
+            shutil.copytree(folder, killed, symlinks=True, ignore=shutil.ignore_patterns(".draft-*"))
+        take_place(file, place)
+
+    monkeypatch.setattr(drafts, "_take_place", keep_the_state)
+    minutes.export(folder)
+    (killed / "own.csv").symlink_to("unmounted/own.csv")
+    minutes.export(killed)
+    assert tables_in(killed) == tables_in(folder)
+    assert [path.name for path in killed.rglob("*") if path.is_symlink()] == ["own.csv"]
+
+
 def test_a_disk_without_links_gets_the_same_export(minutes, report, tmp_path, monkeypatch):
     monkeypatch.setattr(Path, "symlink_to", refuse)
     minutes.export(tmp_path)
@@ -91,8 +109,11 @@ def test_an_export_of_some_tables_leaves_the_others(minutes, report, tmp_path, h
     assert [path.name for path in tmp_path.rglob("*.bak")] == ([] if has_checksums else ["resolutions.csv.bak"])
 
 
-def test_the_tables_that_stayed_are_still_known_as_exported(minutes, report, tmp_path):
+@pytest.mark.parametrize("has_checksums", [True, False])  # a copy of `*.csv` has none
+def test_the_tables_that_stayed_are_still_known_as_exported(minutes, report, tmp_path, has_checksums):
     minutes.export(tmp_path)
+    if not has_checksums:
+        (tmp_path / ".agendaparse-export").unlink()
     report.export(tmp_path, tables="resolutions")
     written = report.export(tmp_path)
     assert tables_in(tmp_path).keys() == {path.name for path in written}

@@ -104,7 +104,8 @@ def _replace_export(folder: Path, drafts: Path, names: list[str], *, keeps_other
             if name in replaced:
                 backup = shutil.copy2(folder / name, backup_path(folder / name))
                 undo.callback(os.remove, backup)
-        replace_together(drafts, [*replaced, CHECKSUMS])
+        # With checksums, an unverified file that stays would count as the user's, and stop the next export.
+        replace_together(drafts, [*replaced, CHECKSUMS] if set(unverified) <= set(replaced) else replaced)
         undo.pop_all()
 
 

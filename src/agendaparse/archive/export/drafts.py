@@ -19,6 +19,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
+from agendaparse.archive.export.ownership import PRINTED_FOLDER
 from agendaparse.archive.storage.lock import lock_file
 from agendaparse.errors import SourceError
 from agendaparse.utils.atomic import is_temporary_name, temporary_name
@@ -36,6 +37,7 @@ def draft_folder(parent: Path) -> Iterator[Path]:
     for path in list(parent.iterdir()):
         if is_temporary_name(path.name) and _is_abandoned(path):
             _remove(path)
+    _remove_orphaned_links(parent)
     drafts = parent / temporary_name()
     try:
         drafts.mkdir()
@@ -107,6 +109,14 @@ def _remove(drafts: Path) -> None:
         if place.is_symlink() and drafts.name in place.readlink().parts:
             _take_place(drafts / _CURRENT / name, place)
     shutil.rmtree(drafts, ignore_errors=True)
+
+
+def _remove_orphaned_links(parent: Path) -> None:
+    """Delete the links into drafts that are gone, because the user deleted those or copied the folder without them."""
+    for path in [*parent.glob("*"), *parent.glob(f"{PRINTED_FOLDER}/*")]:
+        steps = path.readlink().parts if path.is_symlink() else ()
+        if any(is_temporary_name(step) and not (parent / step).exists() for step in steps) and not path.exists():
+            path.unlink()
 
 
 def _is_abandoned(drafts: Path) -> bool:
