@@ -260,6 +260,8 @@ def test_content_may_be_a_list_of_parts(ask):
         ("Busy", {"retry-after": "3"}, 3),
         ("Busy", {"retry-after": "soon"}, None),
         ("Busy", {"retry-after": "Tue, 07 May 2019 19:00:00 GMT"}, 0),
+        ("Busy", {"retry-after": "Tue May  7 19:00:00 2019"}, 0),
+        ("Busy", {"retry-after": f"Tue, 07 May {'9' * 20} 19:00:00 GMT"}, None),
     ],
 )
 def test_the_delay_of_a_rate_limit(body, headers, seconds):

@@ -12,6 +12,8 @@ def retry_after_seconds(header: str) -> float | None:
     if re.fullmatch(r"\d+(?:\.\d+)?", header.strip()):
         return float(header)
     try:
-        return max(0.0, (parsedate_to_datetime(header) - dt.datetime.now(dt.UTC)).total_seconds())
-    except (TypeError, ValueError):  # no date, or one without a time zone
+        until = parsedate_to_datetime(header)
+    except (OverflowError, ValueError):
         return None
+    until = until.replace(tzinfo=until.tzinfo or dt.UTC)  # one of HTTP's three forms of date has no zone
+    return max(0.0, (until - dt.datetime.now(dt.UTC)).total_seconds())
