@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 
 import agendaparse
-from agendaparse.archive.query.search import hit_fields
+from agendaparse.archive.query.search import SearchResults, hit_fields
 from agendaparse.display.view import MAX_ROWS
 
 ITEMS = MAX_ROWS + 20
@@ -42,6 +42,12 @@ def test_only_a_hit_whose_snippet_is_read_gets_one(pack, find_snippet):
 def test_the_view_reads_only_the_hits_that_it_shows(pack, find_snippet):
     assert "20 more" in str(pack.search("dredger"))
     assert find_snippet.call_count == MAX_ROWS
+
+
+def test_chosen_hits_make_results_that_are_grouped_and_shown(pack):
+    chosen = SearchResults(pack.search("dredger")[:3])
+    assert (len(chosen.by_item), chosen.more) == (3, 0)
+    assert "berth" in str(chosen)
 
 
 def test_an_unread_hit_is_compared_copied_and_pickled_like_any_other(pack):

@@ -11,6 +11,7 @@ from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple, Self
 
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
+from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
@@ -161,10 +162,13 @@ class SearchResults(RecordList[Hit]):
     _type_if_empty = Hit
 
     def __init__(self, hits: Iterable[Hit] = (), items: Sequence[str] = ()) -> None:
-        """Collect hits. `items` has the key of the item of each, and then of each match beyond the limit."""
+        """Collect hits. `items` has the key of the item of each, and then of each match beyond the limit.
+
+        Without it, the keys are read from the hits, which is slower.
+        """
         super().__init__(hits)
         self._hits_as_found = tuple(self)
-        self._items = items
+        self._items = items or [item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date) for hit in self]
         self.more = len(items[len(self) :])
 
     @cached_property
