@@ -18,6 +18,7 @@ MAX_RATED_COLUMNS: Final = 200  # ten years of monthly ratings have 120
 MAX_PAGES: Final = 20_000
 MAX_STREAM_BYTES: Final = 64 * MB  # inflated; the largest maps in real packs have a sixth of it
 MAX_DRAWING_STEPS: Final = 5_000_000  # with repeats; a page of text takes 20,000, and a detailed map 450,000
+MAX_STEPS_PER_BYTE: Final = 100  # for all pages of a file, on top of MAX_DRAWING_STEPS; real papers take up to 6
 MAX_DRAWING_DEPTH: Final = 100
 MAX_TREE_NODES: Final = 100_000  # with repeats
 MAX_PAGE_OBJECTS: Final = 60_000

@@ -132,7 +132,7 @@ def save_each(
             numbers = {number for _, number in _pages_of(papers)}
             source = _source_of(name, pack, by_hash)
             originals[name] = stack.enter_context(_open(source, password))
-            Guard(originals[name]).require(sorted(numbers), source.called)
+            Guard(originals[name], size=source.size).require(sorted(numbers), source.called)
             with _reporting_damage():
                 pictures[name] = replace_by_pictures(originals[name], source, password, numbers)
         for path, sections in targets.items():

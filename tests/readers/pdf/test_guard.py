@@ -77,6 +77,19 @@ def test_a_short_chain_with_many_repeats_is_refused():
         (r"BT (a (b) \) {} Do) Tj ET", False),
         ("% {} Do", False),
         ("BI /W 6 /H 1 /BPC 8 /CS /G ID {} Do EI", False),
+        ("BI /W 6 /H 1 /IM true /CS [/I /G 1 <00 FF>] /DP << /K -1 >> ID {} Do EI", False),
+        ("BI /W 1 /H 1 /BPC 8 /CS /G ID x EI BT (EI) Tj ({} Do) Tj ET", False),
+        ("BI /W 6 /H 1 /BPC 8 /CS /G ID  EI (  EI {} Do", True),
+        ("BI /W 6 /H 1 /BPC 8 /CS /G ID  EI %  EI {} Do", True),
+        ("BI /W 6 /H 1 /F [/A85 /Fl] ID 9jqoEI\n{} Do ~>\nEI ", False),
+        ("BI /W 4 /H 1 /BPC 8 /CS /G ID 9jqoEI\n{} Do ~>\nEI ", True),
+        ("BI /W 6 /H 1 /F /A85 ID 9jqoEI\n9jqoEI\n~>\nEI {} Do", True),
+        ("BI n ID {} Do EI", True),
+        ("ID {} Do", True),
+        ("(" * 40 + ")" * 39 + "%) {} Do", True),
+        ("(" * 40 + ")" * 39 + " {} Do)", False),
+        ("<( > {} Do", True),
+        ("<52z30> Do", True),
     ],
 )
 def test_only_a_form_that_is_drawn_counts(instructions, refused):
@@ -85,6 +98,18 @@ def test_only_a_form_that_is_drawn_counts(instructions, refused):
     file.close(form, graphs.form_of(file, [(graphs.as_form, form)] * 2))
     file.content.add("XObject", form, instructions)
     assert is_refused(file.save()) == refused
+
+
+@pytest.mark.parametrize("space", [b"\0", b"\x80", b"\xff"])
+def test_tokens_end_where_they_do_in_pdfium(space):
+    assert is_refused(graphs.loop_of_forms(graphs.as_form).replace(b" Do", space + b"Do"))
+
+
+def test_reading_again_after_each_false_end_of_a_picture_counts(monkeypatch):
+    monkeypatch.setattr(limits, "MAX_DRAWING_STEPS", 100_000)
+    file = graphs.File()
+    file.content.instructions += "BI ID x EI " + "% EI " * 5000
+    assert is_refused(file.save())
 
 
 def test_a_form_without_resources_draws_those_of_its_page():
@@ -133,6 +158,67 @@ def test_the_content_of_a_page_is_measured_whole(filters, encode, listings, size
     stream = pdf.make_stream(encode(b" " * (size // listings)), Filter=list(map(Name, filters)))
     pdf.add_blank_page().Contents = [stream] * listings
     assert (guard.Guard(pdf).check(1).problem in guard.REFUSALS) == refused
+
+
+@pytest.mark.parametrize("holder", ["colour profile", "picture", "mask of a picture", "inline picture"])
+@pytest.mark.parametrize(("size", "refused"), [(LIMIT // 2, False), (2 * LIMIT, True)])
+def test_whatever_pdfium_inflates_whole_is_measured(holder, size, refused, monkeypatch):
+    monkeypatch.setattr(limits, "MAX_STREAM_BYTES", LIMIT)
+    monkeypatch.setattr(limits, "MAX_DRAWING_STEPS", 100_000)
+    pdf = Pdf.new()
+    data = zlib.compress(bytes(size))
+    picture = pdf.make_stream(data, Subtype=Name.Image, Filter=[Name.FlateDecode, Name.DCTDecode])
+    page = pdf.add_blank_page()
+    page.Resources, content = {
+        "colour profile": (
+            Dictionary(ColorSpace={"/C": [Name.ICCBased, pdf.make_stream(data, Filter=Name.FlateDecode)]}),
+            b"/C cs",
+        ),
+        "picture": (Dictionary(XObject={"/X": picture}), b"/X Do"),
+        "mask of a picture": (
+            Dictionary(XObject={"/X": pdf.make_stream(b"", Subtype=Name.Image, Mask=picture)}),
+            b"/X Do",
+        ),
+        "inline picture": (Dictionary(), b"BI /W 1 /H 1 /F /Fl ID %s EI" % data),
+    }[holder]
+    page.Contents = pdf.make_stream(content)
+    assert (guard.Guard(pdf).check(1).problem in guard.REFUSALS) == refused
+
+
+def test_a_scan_may_be_larger_than_the_limit_on_streams(monkeypatch):
+    monkeypatch.setattr(limits, "MAX_STREAM_BYTES", LIMIT)
+    pdf = Pdf.new()
+    scan = pdf.make_stream(zlib.compress(bytes(2 * LIMIT)), Subtype=Name.Image, Filter=Name.FlateDecode)
+    page = pdf.add_blank_page()
+    page.Resources, page.Contents = Dictionary(XObject={"/X": scan}), pdf.make_stream(b"/X Do")
+    assert guard.Guard(pdf).check(1).problem is None
+
+
+def pages_that_share_a_form(length: int, padding: int = 0) -> bytes:
+    """Ten pages with the same chain of forms, in a file with some more bytes."""
+    with Pdf.open(BytesIO(graphs.chain_of_forms(graphs.as_form, length))) as pdf:
+        pdf.pages.extend([pdf.pages[0]] * 9)
+        pdf.Root.Padding = pdf.make_stream(Random(0).randbytes(padding))
+        pdf.save(saved := BytesIO())
+    return saved.getvalue()
+
+
+@pytest.mark.parametrize(("padding", "expected"), [(0, range(3, 8)), (100_000, [10])])
+def test_the_steps_of_all_pages_are_limited_by_the_size_of_the_file(padding, expected, monkeypatch):
+    monkeypatch.setattr(limits, "MAX_DRAWING_STEPS", 20_000)
+    monkeypatch.setattr(limits, "MAX_STEPS_PER_BYTE", 1)
+    data = pages_that_share_a_form(4, padding)
+    pages = read(data, ocr=False).pages
+    readable = sum(bool(page.runs) for page in pages)
+    assert readable in expected
+    assert all("than the size of the file allows" in page.problem for page in pages[readable:])
+    assert len(list(page_images(from_bytes("minutes.pdf", data), None, pages))) == readable
+
+
+def test_refused_pages_use_up_the_steps_of_a_file():
+    with Pdf.open(BytesIO(pages_that_share_a_form(26))) as pdf:
+        checks = list(guard.Guard(pdf).check_pages(range(1, 11)))
+    assert ["size of the file" in check.problem for check in checks] == [False] * 2 + [True] * 8
 
 
 def test_a_font_with_a_damaged_filter_does_not_lose_the_page():

@@ -29,7 +29,7 @@ def opened_with_covers(source: Source, password: str | None, numbers: Collection
         TooLargeError: One of them passes a limit.
     """
     with open_file(source, password, []) as file:
-        Guard(file.structure, file.document).require(numbers, source.called)
+        Guard(file.structure, file.document, size=file.shown.size).require(numbers, source.called)
         for number in numbers:
             if _may_have_covers(file.structure, number):
                 _draw_covers(file.document, file.structure, number)

@@ -18,7 +18,7 @@ from pikepdf import Dictionary, Name, Object, Stream, String
 from agendaparse import limits
 from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
 from agendaparse.readers.pdf.instructions import name_of, tokens
-from agendaparse.readers.pdf.streams import check_size, decode
+from agendaparse.readers.pdf.streams import check_picture_size, check_size, decode, inflated_size
 from agendaparse.readers.pdf.trees import ObjectWalk
 from agendaparse.runtime.deadline import checkpoint
 
@@ -32,9 +32,9 @@ PIXELS_PER_STEP = 1000
 TILES_PER_STEP = 100
 _PAGE_AREA = 595 * 842
 
-NESTED_KEYS = (
+_NESTED_KEYS = (
     *("/Shading", "/ColorSpace", "/CS", "/Group", "/Alternate", "/Function", "/Functions", "/TR", "/TR2", "/SMask"),
-    *("/OC", "/VE", "/Kids"),
+    *("/Mask", "/OC", "/VE", "/Kids"),
 )
 """The entries through which PDFium loads colours, functions, rules for layers and fields, again with every repeat."""
 
@@ -55,6 +55,19 @@ _KIND_NAMED_BY = {
 
 class TooManyStepsError(Exception):
     """A page passes `MAX_DRAWING_STEPS` or `MAX_DRAWING_DEPTH`."""
+
+
+class ResourceWalk(ObjectWalk):
+    """Follows what PDFium loads with a resource, and checks the size of its streams, such as colour profiles."""
+
+    def __init__(self) -> None:
+        """Start with nothing known."""
+        super().__init__(*_NESTED_KEYS)
+
+    def _children(self, node: Object) -> list[Object]:
+        if isinstance(node, Stream):
+            (check_picture_size if is_picture(node) else check_size)(node)
+        return super()._children(node)
 
 
 class _Brush(NamedTuple):
@@ -110,7 +123,7 @@ class StepCounter:
         self.has_patterns = False
         self._open: list[tuple[int, int]] = []  # the drawings that are being read, from the outermost
         self._lookups = 0
-        self._nested = ObjectWalk(*NESTED_KEYS)
+        self._nested = ResourceWalk()
         self._on_any_page: dict[object, float] = {}  # the steps of drawings that use no resources
         self._on_this_page: dict[object, float] = {}
         self._checked_fonts: set[tuple[int, int]] = set()
@@ -146,7 +159,6 @@ class StepCounter:
     def _read(self, content: bytes, resources: _Resources, brush: _Brush) -> None:
         """Add the steps of some instructions."""
         checkpoint()
-        self._add(len(content) // BYTES_PER_STEP)
         saved: list[_Brush] = []
         known: dict[tuple[bytes, bytes, _Brush], tuple[_Brush, float]] = {}
         name = b""
@@ -158,6 +170,9 @@ class StepCounter:
                 characters += max(len(name) - 2, 0)
             elif token.lastgroup == "name":
                 name = token["name"]
+            elif token.lastgroup == "picture":  # PDFium inflates it whole to find its end
+                steps += brush.steps(b"BI", 0)
+                steps += inflated_size(memoryview(content)[token.start("picture") :]) / BYTES_PER_STEP
             elif token.lastgroup == "operator":
                 operator = token["operator"]
                 if operator in _PAINTING:
@@ -177,7 +192,7 @@ class StepCounter:
                 elif operator in _PLAIN_STROKE and brush.stroke:
                     brush = brush._replace(stroke=0)
                 name, characters = b"", 0
-            self._add(steps)
+            self._add(steps + (token.end() - token.start()) / BYTES_PER_STEP)
 
     def _apply(self, operator: bytes, name: bytes, resources: _Resources, brush: _Brush) -> _Brush:
         """Add the steps of an instruction that names a resource, and return the brush after it."""

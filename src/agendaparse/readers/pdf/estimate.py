@@ -6,19 +6,21 @@ To count the steps takes a fifth of the time of a parse, so that is left for the
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from math import inf
 
 from pikepdf import Array, Dictionary, Object, Stream
 
+from agendaparse import limits
 from agendaparse.readers.pdf import drawing_steps
 from agendaparse.readers.pdf.drawing_steps import USE_STEPS, appearances_of, is_picture, picture_steps
 from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
-from agendaparse.readers.pdf.streams import StreamTooLargeError, check_size, decode
-from agendaparse.readers.pdf.trees import ObjectWalk
+from agendaparse.readers.pdf.streams import MAX_RATIO, StreamTooLargeError, check_size, decode
 from agendaparse.runtime.deadline import checkpoint
 
 _STEPS_PER_BYTE = 6  # the shortest instruction that paints has two bytes
 _DO = re.compile(rb"Do(?<![(A-Za-z]Do)(?![A-Za-z])")  # it looks back afterwards, which is much faster
+_INLINE_PICTURE = re.compile(rb"BI(?<![(A-Za-z]BI)(?![A-Za-z])")
 _MAX_DEPTH = 8  # of forms inside each other
 _MAX_PLAIN_NODES = 16  # nested in one resource; a colour space has about three
 
@@ -28,7 +30,7 @@ class Estimator:
 
     def __init__(self) -> None:
         """Start with nothing known."""
-        self._nested = ObjectWalk(*drawing_steps.NESTED_KEYS)
+        self._nested = drawing_steps.ResourceWalk()
         self._plain: set[tuple[str, tuple[int, int]]] = set()
         self._drawn: dict[tuple[int, int], float] = {}
 
@@ -53,11 +55,22 @@ class Estimator:
         if not all(self._is_plain(kind, one) for kind, named in kinds.items() for one in entries(named).values()):
             return inf
         steps: float = _STEPS_PER_BYTE * len(content)
+        if _INLINE_PICTURE.search(content):
+            steps += len(content) * MAX_RATIO / drawing_steps.BYTES_PER_STEP
         if uses := len(_DO.findall(content)):
             if depth and not xobjects:  # a form then draws those of its page
                 return inf
-            steps += uses * max((self._xobject(one, depth + 1) for one in xobjects.values()), default=0)
+            steps += uses * self._largest(xobjects.values(), depth + 1)
         return steps
+
+    def _largest(self, xobjects: Iterable[object], depth: int) -> float:
+        """The steps of the largest XObject. Once one passes the limit, the others are not decoded."""
+        largest: float = 0
+        for drawn in xobjects:
+            largest = max(largest, self._xobject(drawn, depth))
+            if largest > limits.MAX_DRAWING_STEPS:
+                break
+        return largest
 
     def _xobject(self, drawn: object, depth: int) -> float:
         if not isinstance(drawn, Stream):

@@ -68,7 +68,8 @@ def read_pages(file: OpenFile, numbers: Sequence[int]) -> Iterator[Page]:
     document, structure = file.document, file.structure
     with pdfium_lock():
         scanner = PageScanner(document, structure, file.hidden_layers)
-    for number, (problem, patterned) in zip(numbers, Guard(structure, document).check_pages(numbers), strict=True):
+    checks = Guard(structure, document, size=file.shown.size).check_pages(numbers)
+    for number, (problem, patterned) in zip(numbers, checks, strict=True):
         checkpoint()
         refused = problem in REFUSALS
         with pdfium_lock():

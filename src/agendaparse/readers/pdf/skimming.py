@@ -48,7 +48,8 @@ def skim_pages(source: Source, password: str | None, numbers: range) -> list[Ski
         return None
     pages = []
     with structure, opened(source, password, structure, []) as document:
-        for number, check in zip(numbers, Guard(structure, document).check_pages(numbers), strict=False):
+        checks = Guard(structure, document, size=source.size).check_pages(numbers)
+        for number, check in zip(numbers, checks, strict=False):
             checkpoint()
             page = None if check.problem in REFUSALS else _skim(document, number)
             if page is None:

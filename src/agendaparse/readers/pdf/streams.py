@@ -6,6 +6,7 @@ PDFium inflates streams of up to a gigabyte into memory, and silently stops at t
 from __future__ import annotations
 
 import zlib
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -15,7 +16,7 @@ from pikepdf import Object
 from agendaparse import limits
 from agendaparse.readers.pdf.entries import as_list, entries, entry
 
-_MAX_RATIO = 1032  # the best that deflate can do
+MAX_RATIO = 1032  # the best that deflate can do
 _CHUNK_BYTES = 1 << 12  # expands to at most 4 MB
 _DEFLATE = ("/FlateDecode", "/Fl")
 _SHRINKING = ("/ASCII85Decode", "/A85", "/ASCIIHexDecode", "/AHx")
@@ -49,8 +50,8 @@ def page_content(page: Object) -> Content:
     return Content(b" ".join(part.data for part in parts), any(part.is_damaged for part in parts))
 
 
-def decode(stream: Object) -> Content:
-    """Decode a stream. Like PDFium, it keeps the input of a filter that gives nothing.
+def decode(stream: Object, filters: int | None = None) -> Content:
+    """Undo the filters of a stream, or the first few. Like PDFium, it keeps the input of one that gives nothing.
 
     Raises:
         StreamTooLargeError: It is too large.
@@ -59,13 +60,13 @@ def decode(stream: Object) -> Content:
     stored_bytes = len(data)
     is_damaged = False
     parameters = as_list(entry(stream, "/DecodeParms"))
-    for position, name in enumerate(as_list(entry(stream, "/Filter"))):
+    for position, name in enumerate(as_list(entry(stream, "/Filter"))[:filters]):
         own = parameters[position] if position < len(parameters) else None
         decoded = b""
         if name in _DEFLATE:
             decoded, is_cut = _inflate(data)
             is_damaged |= is_cut
-        elif name not in _SHRINKING and len(data) > max(stored_bytes, limits.MAX_STREAM_BYTES // _MAX_RATIO):
+        elif name not in _SHRINKING and len(data) > max(stored_bytes, limits.MAX_STREAM_BYTES // MAX_RATIO):
             raise StreamTooLargeError  # qpdf would expand it a second time, without a limit
         if name not in _DEFLATE or isinstance(own, pikepdf.Dictionary):
             decoded = _decode_with_qpdf(data, name, own) or decoded
@@ -84,14 +85,42 @@ def check_size(stream: Object) -> None:
     if entry(stream, "/Filter") != "/FlateDecode":
         decode(stream)
         return
-    raw = memoryview(stream.get_raw_stream_buffer())
+    for size, left in _inflating(memoryview(stream.get_raw_stream_buffer())):
+        if size + MAX_RATIO * (left + 1) <= limits.MAX_STREAM_BYTES:
+            return
+
+
+def check_picture_size(picture: Object) -> None:
+    """Check all filters of a picture but the last, which PDFium undoes row by row. So a large scan passes.
+
+    Raises:
+        StreamTooLargeError: They give too much.
+    """
+    outer = as_list(entry(picture, "/Filter"))[:-1]
+    if any(name not in _SHRINKING for name in outer):
+        decode(picture, len(outer))
+
+
+def inflated_size(data: memoryview) -> int:
+    """The size of the deflated data at the start of some bytes; 0 if there is none.
+
+    Raises:
+        StreamTooLargeError: It is past the limit.
+    """
+    return max(size for size, _ in _inflating(data))
+
+
+def _inflating(data: memoryview) -> Iterator[tuple[int, int]]:
+    """Inflate data piece by piece. Yield the size so far and the number of bytes left, or raise at the limit."""
     inflater = zlib.decompressobj()
     size = 0
     with suppress(zlib.error):
-        while raw and not inflater.eof and size <= limits.MAX_STREAM_BYTES < size + _MAX_RATIO * (len(raw) + 1):
-            size += len(inflater.decompress(raw[:_CHUNK_BYTES]))
-            raw = raw[_CHUNK_BYTES:]
-    if size > limits.MAX_STREAM_BYTES:
+        while size <= limits.MAX_STREAM_BYTES:
+            yield size, len(data)
+            if not data or inflater.eof:
+                return
+            size += len(inflater.decompress(data[:_CHUNK_BYTES]))
+            data = data[_CHUNK_BYTES:]
         raise StreamTooLargeError
 
 

@@ -1,7 +1,8 @@
 """The one walk over the trees of a PDF, such as its tags, fields, page labels and rules for layers.
 
 Nothing makes them real trees: a node may be listed twice, or inside itself. PDFium and pdfminer follow every listing,
-so thirty nodes that each list the next twice are a billion to them.
+so thirty nodes that each list the next twice are a billion to them. So does pikepdf's `NumberTree`, which
+therefore cannot measure a tree.
 """
 
 from __future__ import annotations
