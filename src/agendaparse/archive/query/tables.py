@@ -37,6 +37,7 @@ from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.matching.names import ID_HASH_CHARS, name_patterns
 from agendaparse.models import AgendaPack
 from agendaparse.runtime.arguments import checks_types
+from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.definitions.columns import ArchiveTable
 from agendaparse.tabular.definitions.schema import PART_ID, PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
@@ -454,6 +455,7 @@ def _decisions(readers: Readers) -> pa.Table:
     return with_paper_flags(pa.concat_tables([minuted, recorded]), readers, files)
 
 
+@collector_paused()
 def _view(name: str, tables: Tables) -> pa.Table:
     """Compute one of `VIEWS`, and add the file of each row."""
     files = _files(tables.catalogue)

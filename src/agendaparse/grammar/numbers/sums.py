@@ -42,18 +42,18 @@ def sums_in(text: str | None) -> list[float]:
     for low, high in pairwise(numbers):
         if (low["pound"] or high["word"]) and _is_range(low, high):
             scales |= {low: _scale(low) or _scale(high), high: _scale(high)}
-    return [
-        round(_number(found) * SCALE[SCALE_WORDS.get(scales[found], "£")], 2) for found in numbers if found in scales
-    ]
+    return [_pounds(found, scales[found]) for found in numbers if found in scales]
 
 
 def with_plain_sums(text: str) -> str:
     """Write each sum of money in one way: "£2.4m" as "£2400000.00", and "40p" as "£0.40"."""
 
     def plain(found: regex.Match[str]) -> str:
-        return f"£{sums_in(found[0])[0]:.2f}" if found["pound"] or found["word"] else found[0]
+        return f"£{_pounds(found, _scale(found)):.2f}" if found["pound"] or found["word"] else found[0]
 
-    return _PENCE_IN_FULL.sub(lambda found: f"£0.{found[1]:0>2}", _SUM.sub(plain, text))
+    if contains_any(text.casefold(), _CURRENCY_SIGNS):
+        text = _SUM.sub(plain, text)
+    return _PENCE_IN_FULL.sub(lambda found: f"£0.{found[1]:0>2}", text)
 
 
 def have_other_sums(text: str, other: str) -> bool:
@@ -71,6 +71,10 @@ def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
     if "and" in joint[0] and not low.string.endswith(("between ", "Between "), 0, low.start()):
         return False
     return bool(high["scale"] or (joint["dash"] and not low.string.startswith("/", high.end())))
+
+
+def _pounds(found: regex.Match[str], scale: str) -> float:
+    return round(_number(found) * SCALE[SCALE_WORDS.get(scale, "£")], 2)
 
 
 def _number(found: regex.Match[str]) -> float:

@@ -26,6 +26,7 @@ MIN_ROUNDED_POUNDS = 100_000
 POST_WORDS = 4  # between a post and the "and" in its name: "Director of Adult Care and Health"
 
 _CONDITIONS: tuple[Role, ...] = ("condition", "consultation")
+_HARMLESS = words.CARRYING_OUT | words.FILLERS
 _NO_TERMS: Terms = frozenset()
 
 
@@ -79,7 +80,7 @@ def compare(asked: Asked, passages: Sequence[Passage], elsewhere: Terms) -> Verd
     Args:
         asked: The clause.
         passages: At least one passage.
-        elsewhere: The terms of the decisions that are about no clause, which may reword a part of this one.
+        elsewhere: The terms of the other clauses, and of decisions that are about none. They may explain a difference.
     """
     against = {passage: name for passage in passages if (name := _turns_down(asked, passage))}
     agreeing = _parts(asked, [passage for passage in passages if passage not in against])
@@ -88,25 +89,24 @@ def compare(asked: Asked, passages: Sequence[Passage], elsewhere: Terms) -> Verd
     known = asked.wording.terms | asked.understood
     done = [part for part in agreeing if part.subject <= known and not _only_notes(part) and not part.is_rider]
     if done:
-        return _verdict("amended" if _are_other_parts(done, list(against)) else None, [*done, *against])
+        to_do = asked.understood.union(*(part.terms for part in asked.parts_that_act))
+        is_partial = all(part.subject <= to_do and part.subject != other.subject for part in done for other in against)
+        return _verdict("amended" if is_partial else None, [*done, *against])
     first, name = next(iter(against.items()))
     spoken_of = _NO_TERMS.union(*(passage.wording.terms for passage in passages))
     is_whole = not any(_listed(asked.wording, asked.wording.terms - spoken_of - asked.asides))
-    return _verdict(name if is_whole or len(first.subject) < 2 or first.subject <= asked.understood else None, [first])
+    return _verdict(name if is_whole else None, [first])
 
 
 def _verdict(name: VerdictName | None, passages: Sequence[Passage]) -> Verdict:
     """Quote passages of one decision with what is printed between them."""
+    if len(passages) == 1:
+        return Verdict(name, passages[0].text, passages[0].record.source)
     quotes = []
     for record, own in group_by(passages, lambda passage: passage.record).items():
         spans = [(start := record.text.find(passage.text), start + len(passage.text)) for passage in own]
         quotes.append(record.text[max(min(spans)[0], 0) : max(end for _, end in spans)])
     return Verdict(name, "\n".join(quotes), passages[0].record.source)
-
-
-def _are_other_parts(done: Sequence[Passage], undone: Sequence[Passage]) -> bool:
-    """Whether what was agreed is not the very thing that was turned down."""
-    return all(passage.subject != other.subject for passage in done for other in undone)
 
 
 def _only_notes(passage: Passage) -> bool:
@@ -120,7 +120,7 @@ def _turns_down(asked: Asked, passage: Passage) -> VerdictName | None:
     if "defers" in passage.verbs and "defers" not in asked.verbs:
         return "deferred" if not extra and not passage.negations and "approves" not in passage.verbs else None
     if passage.negations != asked.negations:
-        is_denied = passage.negations > asked.negations
+        is_denied = passage.negations > asked.negations and terms & words.KEEPING <= passage.wording.terms
         is_allowed = terms <= passage.wording.terms or ("refuses" in asked.verbs and "approves" in passage.verbs)
         is_reversed = _is_opposite(terms, passage.wording.terms)  # "not be closed" agrees with "be kept open"
         return "rejected" if not extra and (is_denied or is_allowed) and not is_reversed else None
@@ -131,6 +131,8 @@ def _turns_down(asked: Asked, passage: Passage) -> VerdictName | None:
 
 def _is_opposite(asked: Terms, decided: Terms) -> bool:
     missing, extra = asked - decided, decided - asked
+    if not (missing and extra):
+        return False
     return any((missing & one and extra & other) or (missing & other and extra & one) for one, other in words.OPPOSITES)
 
 
@@ -140,7 +142,7 @@ def _parts(asked: Asked, passages: Sequence[Passage]) -> list[Passage]:
     missing = asked.wording.terms.difference(*(part.wording.terms for part in parts))
     for passage in passages[1:]:
         terms = passage.wording.terms
-        is_part = len(terms & asked.wording.terms) >= MIN_PART * len(terms) or missing <= terms
+        is_part = len(terms & asked.wording.terms) >= MIN_PART * len(terms)
         if (terms & missing and is_part) or (passage.is_rider and any(passage.record == part.record for part in parts)):
             parts.append(passage)
             missing -= terms
@@ -166,16 +168,18 @@ class _Difference:
         if not self._does_as_asked():
             return None
         if not self._missing and not self._extra and not self._has_new("exception", "amendment"):
-            return "amended" if self._swaps_figures() else "adopted"
-        if self._has_other_figure() or self._has_other_person() or self._has_new_rider():
-            return "amended"
+            return self._verdict_on_order()
+        is_changed = self._has_other_figure() or self._has_other_person() or self._has_new_rider()
         if self._asked.only_notes:
-            return "adopted" if not (self._lost and self._gained) or self._is_reworded() else None
-        if self._has_other_scope():
-            may_be_abridged = _is_one_of_two_verbs(self._old, self._lost) or _is_one_of_two_verbs(
-                self._new, self._gained
-            )
-            return None if may_be_abridged or self._lost & self._elsewhere else "amended"
+            is_alike = not (self._lost and self._gained) or self._is_reworded()
+            return "adopted" if is_alike and not is_changed else None
+        if is_changed:
+            return "amended"
+        if self._gained and any(_listed(self._new, self._extra)):  # "in High Street and Station Road"
+            is_wider = self._missing <= self._asked.asides and self._gained <= self._new.having("name", *FIGURES)
+            return "amended" if is_wider and self._gained.isdisjoint(self._elsewhere) else None
+        if not self._gained and self._drops_a_part():
+            return None if _is_one_of_two_verbs(self._old, self._lost) or self._lost & self._elsewhere else "amended"
         return "adopted" if self._is_reworded() else None
 
     @cached_property
@@ -206,31 +210,28 @@ class _Difference:
         return asked.verbs != {"considers"} or bool(asked.parts_that_act)
 
     def _denies_the_same(self) -> bool:
-        if not self._asked.negations:
-            return not any(passage.negations for passage in self._passages)
-        if sum(passage.negations for passage in self._passages) != self._asked.negations:
+        denials = [passage for passage in self._passages if passage.negations]
+        if sum(passage.negations for passage in denials) != self._asked.negations:
             return False
-        parts = map(wording_of, statements_in(self._asked.clause.text))
+        parts = map(wording_of, statements_in(self._asked.clause.text) if denials else ())
         allowed = [part.terms for part in parts if not part.negations]
-        return not any(passage.negations and passage.wording.terms in allowed for passage in self._passages[1:]) and (
-            len(self._passages) == 1
-            or self._passages[0].wording.terms not in allowed
-            or not self._passages[0].negations
-        )
+        return not any(passage.wording.terms in allowed for passage in denials)
 
     def _cites_other_appendix(self) -> bool:
         old, new = self._old.having("appendix"), self._new.having("appendix")
-        is_of_minutes = any("minutes" in passage.text.lower() for passage in self._passages)
-        return len(old) == len(new) == 1 and old != new and not is_of_minutes
+        is_other = len(old) == len(new) == 1 and old != new
+        return is_other and not any("minutes" in passage.text.lower() for passage in self._passages)
 
     def _has_new(self, *riders: Role) -> bool:
         return any(self._new.count(rider) > self._old.count(rider) for rider in riders)
 
-    def _swaps_figures(self) -> bool:
-        """Whether the same words in the same order have their figures in other places."""
+    def _verdict_on_order(self) -> VerdictName | None:
+        """The verdict on the same terms. Two of them may have changed places: "from parks to roads"."""
         old, new = ([word for word in text.words if word.role in CONTENT] for text in (self._old, self._new))
-        changed = [(one, other) for one, other in zip(old, new, strict=False) if one.text != other.text]
-        return bool(changed) and all(one.role == other.role and one.role in FIGURES for one, other in changed)
+        moved = [index for index, (one, other) in enumerate(zip(old, new, strict=False)) if one.text != other.text]
+        if moved and all(old[index].role == new[index].role in FIGURES for index in moved):
+            return "amended"
+        return None if len(moved) == 2 and moved[1] - moved[0] > 1 else "adopted"
 
     def _has_other_figure(self) -> bool:
         """Whether a sum, a number or a time takes the place of another, in a decision on the same subject."""
@@ -268,23 +269,25 @@ class _Difference:
         is_narrowed = gained & words.LIMITS or gained & new.inside("contrast") & new.having(*FIGURES)
         return bool(is_narrowed) and not self._asked.only_notes and self._repeats_enough(self._lost)
 
-    def _has_other_scope(self) -> bool:
-        """Whether the decision drops a part or a condition of the clause, or adds to one of its lists."""
-        if self._gained:
-            return not self._lost and any(_listed(self._new, self._extra))
+    def _drops_a_part(self) -> bool:
+        """Whether the decision lacks a statement or a condition of the clause, or an entry of one of its lists."""
         parts = self._asked.parts_that_act
         if len(statements_in(self._asked.clause.text)) > 1 and any(map(self._omits, parts)):
             return True
         for rider in _CONDITIONS:
             terms = self._old.inside(rider) & self._lost - words.BOILERPLATE
-            if terms and self._old.count(rider) > self._new.count(rider) and self._lost <= self._old.inside(rider):
+            if (
+                len(terms) > 1
+                and self._old.count(rider) > self._new.count(rider)
+                and self._lost <= self._old.inside(rider)
+            ):
                 return True
         return any(_listed(self._old, self._missing - self._asked.asides))
 
     def _omits(self, part: Wording) -> bool:
         """Whether most of what only one statement of the clause says is missing."""
         own = part.terms - self._asked.understood
-        return len(own & self._missing) > len(own) / 2
+        return len(own & self._missing) > max(1, len(own) / 2)
 
     def _is_reworded(self) -> bool:
         """Whether the differences are those of a clerk who shortens or explains."""
@@ -296,17 +299,18 @@ class _Difference:
             return False
         if self._missing & self._old.having("name") and self._extra & self._new.having("name"):
             return False
-        if gained & _governing_words(self._new, self._old.terms) - words.CARRYING_OUT - words.FILLERS:
+        if not _places(self._old, self._missing).isdisjoint(_places(self._new, self._extra - _HARMLESS)):
+            return False  # one word simply takes the place of another
+        if (gained & _opening(self._new, self._old.terms) | self._extra & _passives(self._new)) - _HARMLESS:
             return False  # it does something else with the same thing
         if not gained:
             return self._repeats_enough(lost) and not _is_beside_comma(self._old, lost)
         return self._is_minor(lost, gained) if lost else len(gained) <= max(1, self._repeated / 3)
 
     def _is_minor(self, lost: Terms, gained: Terms) -> bool:
-        """Whether a few ordinary words of a long clause are reworded, and none simply takes the place of another."""
+        """Whether a few ordinary words of a long clause are reworded."""
         has_names = lost & self._old.having("name") or gained & self._new.having("name")
-        is_few = max(len(lost), len(gained)) * TERMS_PER_REWORDING <= self._repeated
-        return is_few and not has_names and _places(self._old, lost).isdisjoint(_places(self._new, gained))
+        return not has_names and max(len(lost), len(gained)) * TERMS_PER_REWORDING <= self._repeated
 
     def _repeats_enough(self, lost: Terms) -> bool:
         return self._repeated >= MIN_REPEATED * (self._repeated + len(lost))
@@ -358,11 +362,16 @@ def _chosen(wording: Wording) -> Terms:
     return frozenset(chosen)
 
 
-def _governing_words(wording: Wording, repeated: Terms) -> Terms:
-    """The words that may say what is done with some repeated terms: those before them all, and those after "be"."""
+def _opening(wording: Wording, repeated: Terms) -> Terms:
+    """The ordinary words before all the repeated terms, which may say what is done with them."""
     opening = takewhile(lambda word: word.text not in repeated, wording.words)
-    passive = (word for before, word in pairwise(wording.words) if before.text == "be")
-    return frozenset(word.text for word in chain(opening, passive) if word.role == "word")
+    return frozenset(word.text for word in opening if word.role == "word")
+
+
+def _passives(wording: Wording) -> Terms:
+    """The ordinary words that follow "be"."""
+    pairs = pairwise(wording.words)
+    return frozenset(word.text for before, word in pairs if before.text == "be" and word.role == "word")
 
 
 def _places(wording: Wording, terms: Terms) -> set[tuple[str, str]]:
@@ -388,10 +397,9 @@ def _listed(wording: Wording, terms: Terms) -> Iterator[bool]:
         nearby = all_words[max(start - 2, 0) : end + 2]
         if _names_department(before) or _is_joined_to_verb(nearby):
             continue
-        is_name = all_words[start].role != "word"
         previous = next((word for word in reversed(before) if word.role != "small"), None)
-        starts_phrase = not before or before[-1].role not in CONTENT or is_name
-        ends_phrase = not after or after[0].role not in CONTENT or is_name
+        starts_phrase = not before or before[-1].role not in CONTENT
+        ends_phrase = not after or after[0].role not in CONTENT
         has_and = any(map(_is_and, all_words[start:end]))
         follows_joint = previous is not None and (_is_and(previous) or (previous.role == "joint" and has_and))
         yield (follows_joint and ends_phrase) or (starts_phrase and any(map(_is_and, after)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
+from itertools import chain
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.outcome_words import LOST
@@ -37,6 +38,7 @@ _ADOPTS_QUESTION = regex.compile(
 )
 _WITHDRAWN_TO_RETURN = regex.compile(
     r"""(?ix) \b (?: item | report | matter ) \ (?:\w+\ ){1,3} withdrawn \b .{0,120}?
+    \b (?: would | will | be | to | until ) \b .{0,60}?
     \b (?: brought\ (?:back|to) | resubmitted | re-submitted | return | (?: next | future | later )\ meeting )"""
 )
 _LOST = regex.compile(rf"\b{LOST}\b")
@@ -72,6 +74,7 @@ class _Judge:
         self._decisions = [_in_full(decision, item.motions) for decision in item.decisions]
         self._passages = [passage for decision in self._decisions for passage in passages_in(decision)]
         specific = [passage for passage in self._passages if not self._defers_everything(passage)]
+        self._recommended = frozenset[str]().union(*(wording_of(clause.text).terms for clause in clauses))
         self._about = passages_by_clause(clauses, specific)
         self._named: dict[AskedClause, Verdict] = {}
         self._general: list[Verdict] = []
@@ -88,10 +91,10 @@ class _Judge:
             return found
         worded = self._other_option(asked) or self._by_wording(asked)
         named = self._named.get(clause)
-        if named and not (named.name == "adopted" and worded and worded.name == "amended"):
-            if named.name == "amended" and worded and worded.name == "amended":
-                return worded  # which has the new words
-            return Verdict(None) if named.name == "adopted" and self._is_sent_on(asked) else named
+        if named and named.name and worded and worded.name and named.name != worded.name:
+            return worded if (named.name, worded.name) == ("adopted", "amended") else None
+        if named and not (worded and named.name == worded.name == "amended"):  # the decision has the new words
+            return None if named.name == "adopted" and self._is_sent_on(asked) else named
         if worded and worded.name:
             return worded
         found = self._deferral(asked) or self._defeat(asked)
@@ -141,8 +144,6 @@ class _Judge:
     def _add(self, reference: Reference, record: MinutedText) -> None:
         verdict = Verdict(reference.verdict, reference.sentence, record.source)
         groups = group_by(self._clauses, lambda clause: clause.recommendation).values()
-        if all(len(group) == 1 and not group[0].label for group in groups):
-            groups = {"": list(self._clauses)}.values()  # each is printed by itself
         found = [clauses_named(reference, group) for group in groups]
         if not reference.is_understood:
             self._singled_out.update(clause for named in found for clause in named or ())
@@ -150,23 +151,19 @@ class _Judge:
         if all(named is None for named in found):
             self._general.append(verdict)
             return
-        first, *others = [named for named in found if named] or [{}]
+        first, *others = [named for named in found if named] or [[]]
         if not first and reference.verdict != "adopted":  # it sets apart a clause that cannot be found
             self._general.insert(0, Verdict(None))
-        is_clear = all(any(restates(clause, own) for own in first) for named in others for clause in named)
-        for clause, is_whole in (pair for named in (first, *others) for pair in named.items()):
-            if not is_clear:
-                self._named[clause] = Verdict(None)
-            elif is_whole and (clause not in self._named or self._named[clause].name in ("adopted", None)):
-                self._named[clause] = verdict
-            elif not is_whole and reference.verdict != "adopted":
-                self._named[clause] = verdict._replace(name="amended" if self._about[clause] else None)
+        is_clear = all(any(restates(clause, own) for own in first) for clause in chain(*others))
+        for clause in chain(first, *others):
+            if clause not in self._named or self._named[clause].name in ("adopted", None):
+                self._named[clause] = verdict if is_clear else Verdict(None)
 
     def _by_wording(self, asked: Asked) -> Verdict | None:
         passages = self._about[asked.clause]
         if not passages:
             return None
-        return compare(asked, passages, _terms_in(self._unclaimed))
+        return compare(asked, passages, _terms_in(self._unclaimed) | (self._recommended - asked.wording.terms))
 
     def _other_option(self, asked: Asked) -> Verdict | None:
         """The rejection of a numbered option by the choice of another."""
@@ -214,8 +211,7 @@ class _Judge:
                 for sentence in (sentence for line in record.text.splitlines() for _, sentence in sentences(line)):
                     if (self._item.is_deferred and defers_the_item(sentence)) or _WITHDRAWN_TO_RETURN.search(sentence):
                         return Verdict("deferred", sentence, record.source)
-        deferrals = [passage for passage in self._passages if "defers" in passage.verbs]
-        return _quoting("deferred", deferrals[0]) if deferrals and self._item.is_deferred and self._is_single else None
+        return None
 
     def _deferral(self, asked: Asked) -> Verdict | None:
         found = self._deferred
@@ -270,12 +266,12 @@ class _Judge:
         if asked.clause in self._singled_out:
             return None
         if not self._general:
-            return self._bare_decision(asked)
+            return self._bare_approval(asked)
         found = self._general_verdict
         if found.name == "rejected":
             return found if self._is_rejected_with_all(asked) else None
         if found.name == "adopted" and self._amendments and not self._named:
-            found = found._replace(name="amended")
+            return None
         if found.name == "amended" and not self._is_single:
             return found._replace(name="adopted") if self._is_located(found) else None
         return None if found.name != "deferred" and self._is_sent_on(asked) else found
@@ -317,19 +313,13 @@ class _Judge:
                 return _quoting("adopted", passage)
         return None
 
-    def _bare_decision(self, asked: Asked) -> Verdict | None:
-        """A decision without a subject of its own: "that the report be endorsed", "that no action be taken"."""
-        if asked.negations:
+    def _bare_approval(self, asked: Asked) -> Verdict | None:
+        """The words "that the report be endorsed", for a clause that asks only for that."""
+        if asked.negations or asked.wording.terms or "approves" not in asked.verbs:
             return None
-        asks_approval = "approves" in asked.verbs and not asked.wording.terms
-        asks_action = self._is_single and not asked.only_notes and "considers" not in asked.verbs
         for passage in self._unclaimed:
-            if passage.subject or asked.is_sent_on_by(passage):
-                continue
-            if asks_approval and passage.verbs == {"approves"} and not passage.wording.terms:
+            if passage.verbs == {"approves"} and not passage.wording.terms and not asked.is_sent_on_by(passage):
                 return _quoting("adopted", passage)
-            if asks_action and passage.verbs == {"not"} and "action" in passage.wording.terms:
-                return _quoting("rejected", passage)
         return None
 
 

@@ -124,7 +124,7 @@ def passages_by_clause(clauses: Sequence[AskedClause], passages: Sequence[Passag
         subject = passage.subject
         scores = {clause: score for clause in clauses if (score := _likeness(subject, passage, terms[clause]))}
         if scores or not passage.is_rider:
-            owners = _owners(scores, terms, passage)
+            owners = _owners(scores)
         for clause in owners:
             scored[clause].append((scores.get(clause, 0.0), passage))
     return {
@@ -140,17 +140,14 @@ def _likeness(subject: Terms, passage: Passage, clause: Terms) -> float:
     return 2 * shared / (len(whole) + len(clause)) if is_about or shared >= MIN_SHARE_OF_CLAUSE * len(clause) > 0 else 0
 
 
-def _owners(
-    scores: Mapping[AskedClause, float], terms: Mapping[AskedClause, Terms], passage: Passage
-) -> list[AskedClause]:
-    """The best clause, the same clause where a report prints it again, and any other that the passage also repeats."""
+def _owners(scores: Mapping[AskedClause, float]) -> list[AskedClause]:
+    """The best clause, and the same clause where a report prints it again."""
     best = max(scores, key=scores.__getitem__, default=None)
     if best is None:
         return []
     owners = [best]
     for clause in scores.keys() - {best}:
-        is_also_repeated = terms[clause] <= passage.wording.terms and terms[clause].isdisjoint(terms[best])
-        if is_also_repeated or restates(clause, best):
+        if restates(clause, best):
             owners.append(clause)
         elif scores[clause] == scores[best]:
             return []

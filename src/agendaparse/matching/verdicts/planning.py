@@ -15,9 +15,11 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.verdicts.records import AskedClause, MinutedItem, Verdict, VerdictName
 
 _OTHER_CONDITIONS = regex.compile(
-    r"""\b (?: additional | extra | further | new | amended | revised | reworded | added | addition\ of | deletion\ of
-             | removal\ of | omission\ of | (?: amendments? | changes? | variation )\ (?: to | of ) ) (?:\ \w+){0,3}?
-        \ conditions? \b
+    r"""\b (?<! \b (?: no | any ) \ (?:\w+\ ){0,2} )
+        (?: (?: and | plus )\ an? | additional | extra | further | new | amended | revised | reworded | added
+             | addition\ of | deletion\ of | removal\ of | omission\ of
+             | (?: amendments? | changes? | variation )\ (?: to | of ) )
+        (?:\ \w+){0,3}? \ conditions? \b
     | \b conditions? (?:\ \w+){0,4}? \ (?: be | being | was | were | is )
         \ (?: added | amended | varied | deleted | removed | reworded | changed | extended ) \b""",
     regex.IX,

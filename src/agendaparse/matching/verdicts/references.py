@@ -20,6 +20,8 @@ _LABEL = r"""(?: \( (?: \d{1,2} | [a-z] | [ivx]{2,4} ) \)
                    | six ) \b (?!['’]) \)? )"""
 _LABELS = rf"""(?P<label>{_LABEL})
     (?: (?P<joint> ,\ and\ | ,\ ? | \ and\ | \ &\ | \ to\ | \ ?[-–]\ ? ) (?P<label>{_LABEL}) ){{0,20}}"""
+_MEETING = r"""(?: (?:the\ )? (?: members | (?-i: (?: [A-Z][\w-]{1,20}\ ){0,5} )
+    (?: cabinet | council | (?:sub-)?committee | board | panel | executive ) ) \b (?!\ member\b) )"""
 _ORDINAL = r"(?P<ordinal> first | second | third | fourth | fifth | sixth | last | final )"
 _IN_THE_REPORT = rf"""
     (?: ,? \ (?: as\ )? (?: (?: set\ out | contained | detailed | outlined | listed | printed | stated | shown ) \  )?
@@ -35,7 +37,8 @@ _MENTION = regex.compile(
     (?: (?: officers?['’]?s? | report['’]?s? | original | above | remaining | other | two | three | four | five
           | remainder\ of\ the | rest\ of\ the | (?P<amended> amended | revised ) ) \  ){{0,2}}
     (?: {_ORDINAL} (?: (?:,|\ and)\ {_ORDINAL} ){{0,5}} \  )?
-    (?: recommendation (?P<plural>s)? \b (?: \ (?: nos?\.?\ | numbers?\ )? {_LABELS} )? | (?<=the\ ) proposals? \b )
+    (?: recommendation (?P<plural>s)? \b (?: \ (?: nos?\.?\ | numbers?\ )? {_LABELS} )?
+      | (?<=the\ ) proposals (?= (?:\ \w+){{0,3}} \ in\ the\ report ) )
     {_IN_THE_REPORT}""",
     regex.IX,
 )
@@ -44,13 +47,13 @@ _TURN = regex.compile(  # between two mentions
     | (?P<weak> ,?\ and\ | ,\ )"""
 )
 _EXCEPTED = regex.compile(r"(?i)\b(?:except(?: for)?|exception of|save(?: for)?|other than|apart from|excluding) $")
-_OPENING = r"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{1,4} \)\ | \b (?: and | but | that | to | resolved | agreed | vote
+_OPENING = r"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{1,4} \)\ | \b (?: and | but | that | resolved | agreed | decided | vote
                      | cabinet | council | committee | board | panel | members | executive | taken | hands | did
-                     | otherwise
-                     | unanimously | accordingly | formally | duly | therefore | then ) \  )"""
+                     | otherwise | unanimously | accordingly | formally | duly | therefore | then ) \  )"""
+_INFINITIVE = r"(?: (?<! (?: members | cabinet | council | committee | board | panel | executive )\ ) to\ )?"
 _APPROVE = r"(?: approv(?:e|es|ed) | agree[sd]?(?:\ (?:to|with))? | (?:accept|adopt|support)(?:s|ed)? | endorse[sd]? )"
 _VERB_BEFORE = regex.compile(
-    rf"""{_OPENING}
+    rf"""{_OPENING} {_INFINITIVE}
     (?: (?P<rejected> (?: not\ (?:to\ )? | declined?\ to\ ) (?: {_APPROVE} | proceed\ with ) | reject(?:s|ed)?
         | refuse[sd]?
                     | voted\ against )
@@ -79,8 +82,8 @@ _VERB_AFTER = regex.compile(
           \b(?: brought\ back | return | meeting ) )
       | (?P<amended> amended | modified | reworded | revised | changed | altered | replaced | varied | to\ read )
       | (?P<adopted> {CARRIED} | endorsed | supported ) ) \b
-    (?! \ by\ (?: councillor | cllr | the\ (?: chair | leader | portfolio | cabinet\ member ) | officers | some
-        | several ) )"""
+    (?! \ by\ (?! \d | (?: an? | the )\ (?: majority | vote | show | meeting ) | majority | \w+\ votes
+        | {_MEETING} ) )"""
 )
 _VERB_OF_TOPIC = regex.compile(  # "in relation to recommendation (b), to defer a decision"
     r"""(?ix) ,?\ (?:to\ |that\ )?
@@ -91,11 +94,13 @@ _AS_AMENDED = regex.compile(r"(?i),? \(?as (?:amended|revised|modified)\)?,?")
 _SUBJECT = regex.compile(
     rf"{_OPENING} (?: (?:\w+\ )? (?: consideration | decision ) \ (?:of|on) \  | subject\ to\ | with\ )? $"
 )
+_CHANGE = regex.compile(
+    r"""(?ix) \b (?: subject\ to (?!\ (?:the\ )?call) | provid(?:ed|ing)\ that | proviso | on\ condition
+        | amended | amendments? | in\ (?:principle|part) ) \b"""
+)
 _RIDER = regex.compile(
-    r"""(?ix) \b (?: subject\ to (?!\ (?:the\ )?call) | provid(?:ed|ing) | proviso | condition | except | exception
-        | save | but
-        | amend\w* | modifi\w+ | chang\w+ | in\ (?:principle|part) | with\ the | apart\ from | other\ than | only
-        | insofar ) \b"""
+    rf"""{_CHANGE.pattern} | \b (?: provid(?:ed|ing) | condition | except | exception | save | but | amend\w*
+        | modifi\w+ | chang\w+ | with\ the | apart\ from | other\ than | only | insofar ) \b"""
 )
 _ADDITION = regex.compile(
     r"(?i)\b(?:additional|further|extra|new|addition of (?:an?|the following)) (?:recommendation|resolution)"
@@ -114,10 +119,11 @@ _AS_RECOMMENDED = regex.compile(
     r"""(?ix) \W* (?: (?: approved | agreed ) ,?\  )?
     as\ (?: recommended | (?: set\ out | detailed )\ in\ the\ (?:\w+\ )? report ) \W*"""
 )
-_OF_SOME_MEMBERS = regex.compile(
-    r"""(?ix) ^ (?: councillor | cllr | s?he | mr | mrs | ms | dr ) \b (?! .* \b (?: was | were ) \b )
-    | ^ the\ (?: chair\w* | leader | mayor | portfolio | cabinet\ member ) \b (?! .* \b (?: was | were ) \b )
-    | \b (?: some | several | many | other | opposition | ward | local | two | three | number\ of ) \ members \b"""
+_OPENS_AN_ACT = regex.compile(
+    rf"""(?ix) (?: (?: (?:up)?on | after | following | having | when ) \b [^,]{{0,80}}
+        (?: , | vote | taken | hands ) \  )?
+    (?: {_MEETING} | it\ was | an?\ (?:\w+\ )? vote
+      | (?: all\ (?:of\ )? )? (?: the\ (?:[\w'’]+\ )? )? recommendation )"""
 )
 _NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board|Group|Council|Forum|Commission)\b")
 _NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
@@ -148,7 +154,7 @@ def references_in_decision(text: str) -> Iterator[Reference]:
     lower = text.lower()
     if _AS_RECOMMENDED.fullmatch(text):
         yield Reference("adopted", text)
-    if "recommendation" in lower or "the proposal" in lower:
+    if "recommendation" in lower or "the proposals" in lower:
         for _, sentence in sentences(text):
             yield from _references(sentence)
 
@@ -163,7 +169,7 @@ def references_in_narrative(text: str, names: str) -> Iterator[Reference]:
 
 def _is_act_of_meeting(sentence: str, names: str) -> bool:
     """Whether a sentence is about neither a wish, nor another day, nor another body or a few members."""
-    if _NOT_TODAY.search(sentence) or _OF_SOME_MEMBERS.search(sentence):
+    if _NOT_TODAY.search(sentence) or not _OPENS_AN_ACT.match(sentence):
         return False
     return all(terms_of(body) - {"committee"} <= terms_of(names) for body in _NAMED_BODY.findall(sentence))
 
@@ -181,9 +187,8 @@ def _references(sentence: str) -> Iterator[Reference]:
         is_read, verdict = _read(before, after)
         if is_read or is_numbered:
             is_understood = is_read or _EXCEPTED.search(before) is not None
-            is_changed = bool(mention["amended"]) or _has_rider(before, after, sentence[end:], following)
-            if verdict == "adopted" and is_changed:
-                verdict = "amended"
+            if verdict == "adopted":
+                verdict = "amended" if mention["amended"] else _approval(before, after, sentence[end:], following)
             positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
             yield Reference(
                 verdict, sentence, _labels(mention), positions, mention["pointer"] is not None, is_understood
@@ -212,14 +217,16 @@ def _read(before: str, after: str) -> tuple[bool, VerdictName | None]:
     return True, next(name for name in names if verb.groupdict().get(name))
 
 
-def _has_rider(before: str, after: str, rest: str, following: regex.Match[str] | None) -> bool:
-    """Whether an approval comes with a change that is neither to a numbered clause nor the addition of one."""
-    if _ADDITION.search(after + rest[:MAX_CONTEXT_CHARS]) and not _AS_AMENDED.search(after):
-        return False
+def _approval(before: str, after: str, rest: str, following: regex.Match[str] | None) -> VerdictName | None:
+    """What an approval amounts to with its riders. A change to a numbered clause, or a new clause, is no rider."""
+    rest = rest[:MAX_CONTEXT_CHARS]
+    if _ADDITION.search(after + rest) and not _AS_AMENDED.search(after):
+        return "adopted"
     is_located = following is not None and bool(following["label"] or following["ordinal"])
-    if is_located and _RIDER.search(before + after) is None:
-        return False
-    return _RIDER.search(before + after + ("" if is_located else rest[:MAX_CONTEXT_CHARS])) is not None
+    context = before + after + ("" if is_located else rest)
+    if _CHANGE.search(context):
+        return "amended"
+    return None if _RIDER.search(context) else "adopted"
 
 
 def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
@@ -233,39 +240,26 @@ def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
     return tuple(text for text in plain if text not in (",", "and", ",and", "&"))
 
 
-def clauses_named(reference: Reference, clauses: Sequence[AskedClause]) -> dict[AskedClause, bool] | None:
-    """Find the clauses of one recommendation that a statement names, each with whether it is named whole.
-
-    Returns:
-        None if the statement is about all of them.
-    """
+def clauses_named(reference: Reference, clauses: Sequence[AskedClause]) -> list[AskedClause] | None:
+    """Return the clauses of one recommendation that a statement names, or None if it is about all of them."""
     if reference.positions:
-        return {clauses[index]: True for index in reference.positions if index < len(clauses)}
+        return [clauses[index] for index in reference.positions if index < len(clauses)]
     labels = [(clause.label or "").lower() for clause in clauses]
     found = [_index_of(label, labels) for label in reference.labels]
-    if reference.is_pointer and len(found) == 1 and not (found[0] and "." in labels[found[0][0]]):
-        return None  # "in section 2" is where they all are, even if one has the label 2
-    if not found or (reference.is_pointer and not any(found)):
-        return None
-    named = {clauses[place[0]]: place[1] for place in found if place}
-    for index, label in enumerate(reference.labels):
-        if label == "to" and (first := found[index - 1]) and (last := found[index + 1]):
-            named |= dict.fromkeys(clauses[first[0] : last[0]], True)
-    is_general = reference.is_pointer and len(named) == len(clauses)
-    return None if is_general else named
+    named = {index for index in found if index is not None}
+    for first, joint, last in zip(found, reference.labels[1:], found[2:], strict=False):
+        if joint == "to" and first is not None and last is not None:
+            named.update(range(first, last))
+    if reference.is_pointer:
+        is_section = len(found) == 1 and not any("." in labels[index] for index in named)  # "in section 2" has them all
+        if is_section or len(named) in (0, len(clauses)):
+            return None
+    return [clauses[index] for index in sorted(named)] if found else None
 
 
-def _index_of(label: str, labels: Sequence[str]) -> tuple[int, bool] | None:
-    """The place of the clause with a label, and False if that is of a part: "4c" of "4". "2" may be "3.2"."""
-    fits = (
-        (True, [own == label for own in labels]),
-        (
-            True,
-            [
-                own.endswith(f".{label}") or (own.isalpha() and regex.sub(r"^[\d.]+", "", label) == own)
-                for own in labels
-            ],
-        ),
-        (False, [own == label[:-1] and own[-1:].isdecimal() and label[-1].isalpha() for own in labels]),
-    )
-    return next(((found.index(True), is_whole) for is_whole, found in fits if found.count(True) == 1), None)
+def _index_of(label: str, labels: Sequence[str]) -> int | None:
+    """The place of the one clause with a label. "2" may be the clause "3.2", and "4b" the clause "b"."""
+    letter = label.lstrip("0123456789.")
+    same = [index for index, own in enumerate(labels) if own == label]
+    same = same or [index for index, own in enumerate(labels) if own.endswith(f".{label}") or own == letter != ""]
+    return same[0] if len(same) == 1 else None

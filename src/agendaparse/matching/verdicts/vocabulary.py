@@ -26,7 +26,7 @@ _SMALL_WORDS = """
     those from into upon will shall should would may can has have had having do does did s st nd rd th which who
     there such so hereby also now then therefore further formally duly accordingly unanimously respect relation
     regard regarding relating concerning per each every given give gives gave take takes taken took make makes made
-    set out outlined detailed described attached appended contained submitted presented circulated shown listed
+    set out outlined detailed described attached appended contained shown listed
     included above below within report reports paper content contents draft proposed proposal proposals following
     said effect go ahead proceed proceeds proceeded progressed pursued cabinet council committee sub board panel
     member members full resolve resolves resolved decide decides decided decision recommended recommendation
@@ -93,10 +93,10 @@ _ENDING = _stems(
     "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
 )
 _PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility pause delay suspend")
-_DEGREES = _stems("before after until all some more less over under minimum permanent free without")
+_DEGREES = _stems("before after until all some more less over under minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
-CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay delegate")
+CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
 FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate")
 """Words that a clerk may put before a subject without changing it."""

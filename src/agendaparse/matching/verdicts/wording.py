@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple, cast
 
@@ -25,21 +25,19 @@ from agendaparse.matching.verdicts.vocabulary import (
 
 _LABEL = r"(?: \d{1,3} (?:\.\d{1,3}){0,3} [a-z]? | [a-z] | [ivx]{2,4} ) \b"
 _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
-    rf"""(?<![\w£.]) (?:
+    rf"""\ ? (?: (?<![\w£.]) (?:
       (?P<appendix> (?: appendi(?:x|ces) | annexe?s? ) \  {_LABEL} (?: (?:,|\ and|\ &|\ to)\ (?!a\ ){_LABEL} ){{0,9}} )
     | (?P<option> option \  (?: {_LABEL} | (?:one|two|three|four|five)\b ) )
     | (?P<small> (?: para(?:graph)? | section | table | recommendation ) s? \  \(? {_LABEL} \)?
                  (?: (?:,|\ and|\ &|\ to|\ ?[-–])\ ?\d[\d.]{{0,8}} ){{0,9}}
         | \( (?: annex | appendix | see | copy ) [^()]{{0,80}} \)   # "(see page 4)"
-        | \( (?-i:[A-Z]{{2,8}}) s? \)                                   # "(HRA)"
         | (?: ^ \d{{1,2}}[a-z]? | \(? (?: [a-z] | [ivx]{{2,4}} ) | \(\d{{1,2}} ) [.)] (?=\s|$)   # a label
         | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
-        | report\ (?: by | of | from )\ the (?-i: \ [A-Z]\w+ (?: (?:\ (?: of | for | and ))? \ [A-Z]\w+ ){{0,6}} )
         | (?! approved | agreed | noted | refused | rejected | deferred ) [a-z]{{3,20}}ed
           (?= \ (?: in | at )\ (?: section | para | appendix | table | th(?:e|is)\ report ) )  # "costed in table 2"
-        | for\ the\ purposes?\ of | (?: plus | \+ )\ VAT | as\ soon\ as\ (?: possible | practicable )
+        | for\ the\ purposes?\ of | (?: plus | \+ )\ vat | as\ soon\ as\ (?: possible | practicable )
         | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
-        | or\ not\b
+        | or\ not\b | (?<!be\ ) (?: submitted | presented | circulated ) \b
         | no\.?(?=\ ?\d) | up\ to\b | as\ (?:well\ as|follows) | (?: to | of )\ the(?:se)?\ minutes
         | agree[sd]?\ (?= that\b | to\ note | to\ receive ) )
     | (?P<considers> (?: reviews? | examines? | comments?\ (?:up)?on | comments? )
@@ -72,8 +70,11 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     | (?P<time> \d\d? (?: [.:]\d\d )? \ ? [ap]\.?m\b | \d\d:\d\d ) )
     | (?P<number> \d{{1,3}} (?:,\d{{3}}){{1,4}} | \d{{1,12}} (?:\.\d{{1,6}})? )
     | (?P<joint> [,&] | and\b )
-    | (?P<word> [^\W\d_]+ )""",
-    re.IGNORECASE | re.VERBOSE,
+    | (?P<word> [^\W\d_]+ ) )""",
+    re.VERBOSE,
+)
+_LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place"
+    r"\([A-Z]{2,8}s?\)|[Rr]eport (?:by|of|from) the [A-Z]\w+(?:(?: (?:of|for|and))? [A-Z]\w+){0,6}"
 )
 _DIGIT = re.compile(r"\d")
 _NUMERIC_DATE = re.compile(r"\d[-./]\d\d?[-./]\d")
@@ -102,24 +103,29 @@ class Wording:
         negations: How many of these verbs refuse or deny.
     """
 
-    __slots__ = ("_roles", "negations", "terms", "verbs", "words")
+    __slots__ = ("_present", "_roles", "negations", "terms", "verbs", "words")
 
     def __init__(self, words: tuple[Word, ...]) -> None:
         """Summarise some words."""
         self.words = words
         self._roles = [word.role for word in words]
-        self.terms: Terms = frozenset(word.text for word in words if word.role in CONTENT)
+        self._present = frozenset(self._roles)
+        self.terms: Terms = frozenset([word.text for word in words if word.role in CONTENT])
         verbs = [word.role for word in words if word.role in _VERBS and word.rider is None]
         self.verbs = frozenset(verbs)
         self.negations = verbs.count("not") + verbs.count("refuses")
 
     def having(self, *roles: Role) -> Terms:
         """Return the words that have some roles."""
-        return frozenset(word.text for word in self.words if word.role in roles)
+        if self._present.isdisjoint(roles):
+            return frozenset()
+        return frozenset([word.text for word in self.words if word.role in roles])
 
     def inside(self, *riders: Role | None) -> Terms:
         """Return the terms in some kinds of rider. None stands for the main statement."""
-        return frozenset(word.text for word in self.words if word.rider in riders and word.role in CONTENT)
+        if self._present.isdisjoint(RIDERS) and None in riders:
+            return self.terms
+        return frozenset([word.text for word in self.words if word.rider in riders and word.role in CONTENT])
 
     def count(self, role: Role) -> int:
         """Return how many words have a role."""
@@ -129,41 +135,55 @@ class Wording:
 @lru_cache(maxsize=8192)
 def wording_of(text: str) -> Wording:
     """Read a text. A rider, such as "subject to a survey", lasts until the next one or until the main verb."""
-    words: list[Word] = []
-    main: list[Word] = []
+    words = _words_in(_with_plain_figures(text))
+    for index, word in enumerate(words):
+        if word.role in _VERBS and word.role != "not" and index and words[index - 1].text in _DETERMINERS:
+            words[index] = Word(word.text, "word" if word.role in ("refuses", "defers") else "small")
+    start = next((index for index, word in enumerate(words) if word.role in RIDERS), len(words))
+    return Wording((*words[:start], *_with_riders(words, start)))
+
+
+def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
+    """The words from the first rider on, each with the rider that it is in."""
     rider: Role | None = None
-    read = list(_words_in(_with_plain_figures(text) if _DIGIT.search(text) or "welve" in text else text))
-    for index, word in enumerate(read):
+    main = list(words[:start])
+    for index, word in enumerate(words[start:], start):
         if word.role in RIDERS:
             rider = word.role
-        elif rider and word.role in _VERBS and any(near.text == "be" for near in read[max(index - 1, 0) : index + 2]):
+        elif word.role in _VERBS and any(near.text == "be" for near in words[index - 1 : index + 2]):
             rider = None
         elif rider == "reason" and word.text == "," and not any(earlier.role in CONTENT for earlier in main):
             rider = None  # "having heard the objectors, to make the order"
         if rider is None:
             main.append(word)
-        if word.role in _VERBS and word.role != "not" and index and read[index - 1].text in _DETERMINERS:
-            words.append(Word(word.text, "word" if word.role in ("refuses", "defers") else "small", rider))
-        else:
-            words.append(word._replace(rider=rider) if rider else word)
-    return Wording(tuple(words))
+        yield Word(word.text, word.role, rider)
 
 
 def _with_plain_figures(text: str) -> str:
+    if "month" in text:
+        text = _MONTHS_OF_YEARS.sub(lambda found: f"{int(found[1]) // 12 if found[1].isdecimal() else 1} year", text)
+    if not _DIGIT.search(text):
+        return text
     for found in reversed(find_dates(text) if _NUMERIC_DATE.search(text) else []):  # others are compared as words
         date = f"{found.date.day} {FULL_MONTHS[found.date.month - 1]} {found.date.year}"
         text = text[: found.start] + date + text[found.end :]
-    text = _MONTHS_OF_YEARS.sub(lambda found: f"{int(found[1]) // 12 if found[1].isdecimal() else 1} year", text)
-    return with_plain_sums(_SPAN_OF_YEARS.sub(r"\1 20\2", text))
+    return with_plain_sums(_SPAN_OF_YEARS.sub(lambda found: f"{found[1]} 20{found[2]}", text))
 
 
-def _words_in(text: str) -> Iterator[Word]:
-    for found in _PHRASE.finditer(text):
+def _words_in(text: str) -> list[Word]:
+    """The phrases are found in lower case, which is twice as fast as ignoring case."""
+    text = _LEFT_OUT.sub(" ", text.replace("İ", "I"))  # the one letter that is longer in lower case
+    words = []
+    for found in _PHRASE.finditer(text.lower()):
         role = cast("Role", found.lastgroup)
-        if role == "word":
-            yield _word(found[0], is_first=found.start() == 0)
-        else:
-            yield Word(_plain_form(found[role].lower(), role), role)
+        start, end = found.span(role)
+        words.append(_word(text[start:end], start == 0) if role == "word" else _phrase(found[role], role))
+    return words
+
+
+@lru_cache(maxsize=8192)
+def _phrase(text: str, role: Role) -> Word:
+    return Word(_plain_form(text, role), role)
 
 
 def _plain_form(text: str, role: Role) -> str:
@@ -179,7 +199,7 @@ def _plain_form(text: str, role: Role) -> str:
 
 
 @lru_cache(maxsize=65_536)
-def _word(printed: str, *, is_first: bool) -> Word:
+def _word(printed: str, is_first: bool) -> Word:
     word = fold(printed)
     if word in MONTH_OF_WORD and printed[0].isupper():
         return Word(MONTH_OF_WORD[word], "time")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final
 
@@ -51,8 +52,13 @@ def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[R
     }
     with_main = set(main.values()) - {None}
     rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
-    same = grouped(rows, lambda row: (row["item_id"] or row["report"], *term_list(row["text"])))
+    counts = Counter(map(_subject, rows))
+    same = grouped(rows, lambda row: (_subject(row), *(term_list(row["text"]) if counts[_subject(row)] > 1 else ())))
     return [row for row, *_ in same.values()]
+
+
+def _subject(row: Row) -> object:
+    return row["item_id"] or row["report"]
 
 
 def _is_reprint(report: Row) -> bool:
