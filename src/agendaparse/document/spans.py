@@ -9,18 +9,18 @@ class Spans:
     def __init__(self) -> None:
         """Start above the first row."""
         self._below: dict[int, int] = {}  # column -> further rows that a cell above covers
-        self._taken: set[int] = set()
+        self.taken: set[int] = set()  # the columns of this row that cells above cover
         self._column = 0
 
     def begin_row(self) -> None:
         """Move to the next row."""
-        self._taken = set(self._below)
+        self.taken = set(self._below)
         self._below = {column: left - 1 for column, left in self._below.items() if left > 1}
         self._column = 0
 
     def place(self, rowspan: int, colspan: int) -> int:
         """Return the column of the row's next cell, which has these spans."""
-        while self._column in self._taken:
+        while self._column in self.taken:
             self._column += 1
         column = self._column
         self._column += colspan

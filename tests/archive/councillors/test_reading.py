@@ -84,6 +84,15 @@ def test_only_a_name_is_required(tmp_path, data):
         ("Warden, Ann Mary", "Ann Mary Warden"),
         ("Cllr Tom Bailie", "Tom Bailie"),
         ("Ann Mayor Ash", "Ann Mayor Ash"),
+        ("Cllr Ann Ash*", "Ann Ash"),
+        ("Chairman: Cllr Ann Ash", "Ann Ash"),
+        ("Vice Chair - Ann Ash", "Ann Ash"),
+        ("Ann Ash Chairman", "Ann Ash"),
+        ("Ash A.M.", "A.M. Ash"),
+        ("Ash AM", "AM Ash"),
+        ("ASH A", "A ASH"),
+        ("Ann A", "Ann A"),
+        ("Wei NG", "Wei NG"),
     ],
 )
 def test_a_name_loses_its_office_and_honours_and_has_the_usual_order(printed, name):
@@ -111,6 +120,7 @@ def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
         (b"name,elected\nAnn Ash,no\n", "nobody in it who was elected"),
         (b"name,election_id,elected\nAnn Ash,local.elm.2030-05-02,\n", "nobody in it who was elected"),
         (b"candidate,votes\nAnn Ash,12\n", "does not say who was elected"),
+        (b"candidate,votes received\nAnn Ash,12\n", "does not say who was elected"),
         (b"name,ward,seats\nAnn Ash,Quay,1\nBo Elm,Quay,1\n", "does not say who was elected"),
         (b"PK\x03\x04 and no more", "not an .xlsx workbook"),
         (b"name,from,to\nAnn Ash,2030-05-02,2029-05-02\n", "column 'to' of row 2, which is before"),
@@ -152,18 +162,22 @@ def test_beside_a_surname_a_name_is_whole_or_not(name):
 
 
 HEADERS = {
-    "name": ["Councillor", "councillorName", "Member's name", "Name of Elected Member", "Full Name", "person_name"],
-    "given": ["First Name", "Forename(s)", "firstName", "Given names"],
+    "name": [
+        "Councillor", "councillorName", "Member's name", "Name of Elected Member", "Full Name", "person_name",
+        "Ward Councillor", "Parish Councillors", "Election Candidate",
+    ],
+    "given": ["First Name", "Forename(s)", "firstName", "Given names", "Other names"],
     "surname": ["Last name", "SURNAME", "Family name"],
     "party": ["Political Party/Group", "Group/Party", "PARTY_NAME", "Political affiliation", "Party or group"],
     "group": ["Political Group", "Group name"],
-    "ward": ["Ward(s) represented", "Electoral Division", "Ward / Division", "post_label", "wardName"],
+    "ward": ["Ward(s) represented", "Electoral Division", "Ward / Division", "post_label", "wardName", "Member's ward"],
     "council": ["Local Authority", "organisation_name", "Council name"],
     "from": ["Date first elected", "election_date", "In office since", "Start of term", "Year elected", "Member since"],
     "to": ["Term ends", "End date", "Year of retirement", "Term of office expires"],
-    "spellings": ["Also known as", "Other spellings"],
+    "spellings": ["Aliases", "Other spellings"],
+    "known as": ["Also known as", "Preferred first name"],
     None: ["Electoral Commission Party Code", "party_id", "Group Leader", "Next Election", "Ward code", "Date", "Post"],
-}
+}  # fmt: skip
 
 
 @pytest.mark.parametrize("field", HEADERS)
@@ -180,6 +194,31 @@ def test_every_column_is_read_or_named_as_ignored():
     assert ignored.startswith("Ignored columns: 'Side', 'Division', 'Term'. To use one, rename its header to name,")
 
 
+@pytest.mark.parametrize(
+    "columns",
+    [
+        {"Name": "Ann Ash", "Description": "Ann keeps bees.", "Political party": "Tide"},
+        {"Name": "Ann Ash", "Party at election": "Reed", "Current party": "Tide"},
+        {"Member": "Yes", "Councillor name": "Ann Ash", "Party": "Tide"},
+        {"Name": "Ann Ash", "Party": "Tide", "Group": "None"},
+        {"Initials": "A", "First name": "Ann", "Surname": "Ash", "Party": "Tide"},
+    ],
+)
+def test_of_two_columns_the_better_is_read(columns):
+    (term,) = terms(pd.DataFrame([columns]))[""]
+    assert (term.name, term.party) == ("Ann Ash", "Tide")
+
+
+def test_initials_may_stand_for_first_names_and_a_total_is_nobody(tmp_path):
+    assert [term.name for term in read(tmp_path, b"Initials,Surname\nA M,Ash\nTotal,1\n")[""]] == ["A M Ash"]
+
+
+@pytest.mark.parametrize("names", [{"Name": "ASH, Elizabeth"}, {"First name": "Elizabeth", "Surname": "ASH"}])
+@pytest.mark.parametrize(("known_as", "spelling"), [("Liz", "Liz ASH"), ("Liz Fir", "Liz Fir")])
+def test_one_word_that_somebody_is_known_as_is_a_first_name(names, known_as, spelling):
+    assert terms(pd.DataFrame([names | {"Known as": known_as}]))[""][0].spellings == (spelling,)
+
+
 def test_a_group_is_preferred_to_a_party_and_case_makes_no_second_one(tmp_path):
     data = b"name,party,group\nAnn Ash,Reed,TIDE\nBo Elm,Tide,\nCy Oak,TIDE,\nDi Fir,tide,\n"
     assert [term.party for term in read(tmp_path, data)[""]] == ["Tide"] * 4
@@ -193,6 +232,9 @@ def test_a_group_is_preferred_to_a_party_and_case_makes_no_second_one(tmp_path):
         ({"From": "05/2027", "To": "2028-02"}, "2027-05-01", "2028-02-29"),
         ({"From": "2027", "To": "2027"}, "2027-01-01", "2027-12-31"),
         ({"Term of office": "2027-2031"}, "2027-01-01", "2031-12-31"),
+        ({"Term of office": "2027-31"}, "2027-01-01", "2031-12-31"),
+        ({"Term of office": "2027/2031"}, "2027-01-01", "2031-12-31"),
+        ({"From": "2027", "To": "TBC"}, "2027-01-01", "None"),
         ({"Term": "06/05/2027 to present"}, "2027-05-06", "None"),
     ],
 )
@@ -207,6 +249,7 @@ def test_a_workbook_is_read_from_the_sheet_that_has_the_list(tmp_path):
     sheet = book.create_sheet()
     for row in (["Councillors"], [], ["Name", "Party", "Ward", "From"], ["Zoë Ash", "Tide", "Quay", ZOE.start]):
         sheet.append(row)
+    sheet["G4"] = "a note without a header"
     book.save(tmp_path / "list.xlsx")
     assert terms(tmp_path / "list.xlsx") == {"": [ZOE]}
 
@@ -217,6 +260,20 @@ def test_a_saved_page_is_read_without_the_address_under_a_name(tmp_path):
     <tr><td><img src="a.jpg"></td><td><p><a href="a">Councillor Zoë
     Ash</a></p><p>1 Pier Road</p></td><td>Tide<br>(Leader)</td><td>Quay</td><td>2 May 2030</td></tr></table>"""
     assert read(tmp_path, page.encode()) == {"": [ZOE]}
+
+
+def test_a_saved_page_may_have_a_table_for_each_ward_and_cells_that_span(tmp_path):
+    top = "<table><tr><th>Ward</th><th colspan=2>Councillor</th><th>Party</th></tr>"
+    page = f"""<!DOCTYPE html><html><body>
+    {top}<tr><td rowspan=2>Quay</td><td>Ann Ash</td><td>E-mail</td><td>Tide</td></tr>
+    <tr><td colspan=2>Bo Elm</td><td>Reed</td></tr></table>
+    {top}<tr><td>Mill</td><td colspan=2>Cy Oak</td><td>Tide</td></tr></table>
+    <table><tr><th>Name</th></tr><tr><td>Di Fir, Clerk</td></tr></table>"""
+    assert [term[:3] for term in read(tmp_path, page.encode())[""]] == [
+        ("Ann Ash", "Tide", "Quay"),
+        ("Bo Elm", "Reed", "Quay"),
+        ("Cy Oak", "Tide", "Mill"),
+    ]
 
 
 def test_a_list_in_the_form_of_open_council_data_is_read(tmp_path):

@@ -19,7 +19,8 @@ _MONTH_OR_YEAR: Final = regex.compile(
     | (?P<month>\p{{L}}+) (?: [.,]?[-\s] {_YEAR} | -(?P<year>\d\d) )  # "May 2030", which Excel saves as "May-30"
     """
 )
-_BETWEEN_DAYS: Final = regex.compile(r"\s(?:-|to|until)(?:\s|$)|[–—]|(?<=\b\d{4})-(?=\d{4}$|\p{L}|$)")
+_BETWEEN_DAYS: Final = regex.compile(r"\s(?:-|to|until)(?:\s|$)|[–—]|(?<=\b\d{4})[-/](?=\d{4}$|\p{L}|$)")
+_SHORT_TERM: Final = regex.compile(r"^((19|20)\d\d)\s?[-–/]\s?(1[3-9]|[2-9]\d)$")  # "2027-31"; "2030-05" is a month
 
 
 class Days(NamedTuple):
@@ -47,5 +48,5 @@ def read_days(text: str) -> Days | None:
 
 def split_term(text: str) -> tuple[str, str] | None:
     """The two ends of a term such as "2027-2031" or "May 2027 to present"; None if it does not start with a date."""
-    start, *ends = (part.strip() for part in _BETWEEN_DAYS.split(text))
+    start, *ends = (part.strip() for part in _BETWEEN_DAYS.split(_SHORT_TERM.sub(r"\1-\2\3", text)))
     return (start, ends[0]) if len(ends) == 1 and read_days(start) else None

@@ -17,6 +17,7 @@ from agendaparse.matching.names import canonical_name, normalise_name
 
 _FILE: Final = "councillors/list.json"
 _OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal".split())
+_KINDS: Final = {"dc": "district", "bc": "borough", "mbc": "metropolitan borough"}  # "CC" may be of three kinds
 
 
 class CouncillorList(NamedTuple):
@@ -49,8 +50,12 @@ class CouncillorList(NamedTuple):
 
 def _is_same_council(name: str, other: str) -> bool:
     """Whether one normalised name is the other, with at most some words for its kind added."""
-    shorter, longer = sorted(({"council", *name.split()}, {"council", *other.split()}), key=len)
+    shorter, longer = sorted(map(_words, (name, other)), key=len)
     return shorter <= longer and longer - shorter <= _OPTIONAL_WORDS
+
+
+def _words(name: str) -> set[str]:
+    return {"council", *(word for printed in name.split() for word in _KINDS.get(printed, printed).split())}
 
 
 def store_list(rows: list[Cells], store: Store, sources: Collection[str], named: str | None) -> None:

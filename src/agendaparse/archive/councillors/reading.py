@@ -9,14 +9,15 @@ from typing import Any, Final, NamedTuple
 from agendaparse.archive.councillors import elections
 from agendaparse.archive.councillors.days import read_days, split_term
 from agendaparse.archive.councillors.elections import Cells
-from agendaparse.archive.councillors.headers import NAME_FIELDS, field_of, likeness_to_header
+from agendaparse.archive.councillors.headers import NAME_FIELDS, field_of, likeness_to_header, preference
 from agendaparse.archive.councillors.sheets import MAX_TITLE_ROWS, Sheet, read_sheet, refusal
+from agendaparse.grammar.names.registers import last_name, read_registered_name
 from agendaparse.matching.names import canonical_name, normalise_name
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.utils.grouping import group_pairs
 
 NO_VALUE: Final = frozenset(
-    {"", "-", "–", "n/a", "present", "current", "ongoing", "to date", "date", "vacant", "vacancy", "vacant seat"}
+    {"", "-", "–", "n/a", "tbc", "present", "current", "ongoing", "to date", "date", "vacant", "vacancy", "vacant seat"}
 )
 """Cells, in lower case, that count as empty."""
 
@@ -72,13 +73,13 @@ def _rows_below(header: list[str], sheet: Sheet) -> Iterator[tuple[int, list[str
 
 
 def _choose_columns(header: Sequence[str], rows: Sequence[Sequence[str]]) -> dict[str, int]:
-    """The index of each field's column. Of several, it is one that is headed with the field's name, or the first."""
+    """The index of each field's column. Of several, it is the one with the best header, or else the first."""
     columns: dict[str, int] = {}
     for at, name in enumerate(header):
         field = field_of(name)
         if field in ("elected", "election", "term"):
             field = _field_by_values(name, field, {row[at] for row in rows} - {""})
-        if field and (field not in columns or name.strip().lower() == field):
+        if field and (field not in columns or preference(name, field) > preference(header[columns[field]], field)):
             columns[field] = at
     fields = list(map(field_of, header))
     if "election" in columns and "elected" in fields:  # until the count, the column of results is empty
@@ -101,7 +102,8 @@ def _field_by_values(header: str, field: str, values: set[str]) -> str | None:
 
 def _is_councillor(cells: Cells, number: int, headers: Mapping[str, str]) -> bool:
     """Whether a row has a name and, in the results of elections, whether that is a winner of a council's seat."""
-    if (cells.get("name") or cells.get("surname", "")).lower() in NO_VALUE:
+    name = cells.get("name") or cells.get("surname", "")
+    if name.lower() in NO_VALUE or name.isdecimal():  # a number is a total
         return False
     if "election" in cells and not elections.council_of_election(cells["election"]):
         return False
@@ -113,9 +115,13 @@ def _is_councillor(cells: Cells, number: int, headers: Mapping[str, str]) -> boo
 
 
 def _checked(cells: Cells, number: int, headers: Mapping[str, str]) -> Cells:
-    """A row with its group as its party, and with the dates and the council that other columns imply."""
-    if cells.get("group", "").lower() not in NO_VALUE:
+    """A row with its group as its party, and with the names, dates and council that other columns imply."""
+    if cells.get("group", "").lower() not in NO_VALUE | {"none"}:
         cells["party"] = cells["group"]
+    if "initials" in cells and cells.keys().isdisjoint(("name", "given")):
+        cells["given"] = cells["initials"]
+    if cells.get("known as", "").lower() not in NO_VALUE:
+        cells["spellings"] = "; ".join(filter(None, (cells.get("spellings"), _known_as(cells))))
     if term := split_term(cells.get("term", "")):
         cells = {field: day for field, day in zip(("from", "to"), term, strict=True) if day} | cells
     if "council" not in cells and (council := elections.council_of_election(cells.get("election", ""))):
@@ -125,6 +131,14 @@ def _checked(cells: Cells, number: int, headers: Mapping[str, str]) -> Cells:
         raise refusal(f"has no council in row {number}, in the column {column!r}", "Fill it in, or delete the column.")
     _check_dates(cells, number, headers)
     return cells
+
+
+def _known_as(cells: Cells) -> str:
+    """The whole name by which somebody is known. One word is a first name, and no other councillor's surname."""
+    known = cells["known as"]
+    if " " in known or ";" in known:
+        return known
+    return f"{known} {cells.get('surname') or last_name(read_registered_name(cells['name'])[0])}"
 
 
 def _check_dates(cells: Cells, number: int, headers: Mapping[str, str]) -> None:

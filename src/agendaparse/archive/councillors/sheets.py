@@ -5,11 +5,12 @@ from __future__ import annotations
 import csv
 import io
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from itertools import islice
 from typing import Any, Final
 
 from agendaparse.archive.councillors.headers import likeness_to_header
+from agendaparse.document.spans import Spans
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.readers.source import Source, decode, decode_page, identify, open_source
 from agendaparse.runtime.interruptions import reraise_interruption
@@ -18,7 +19,7 @@ from agendaparse.utils.extras import how_to_install
 Sheet = list[list[str]]
 
 MAX_TITLE_ROWS: Final = 20  # above the header
-MAX_COLUMNS: Final = 200  # of a workbook, where formatting alone can make a row thousands of cells wide
+MAX_COLUMNS: Final = 200  # of a workbook or a page, where formatting alone can make a row thousands of cells wide
 MAX_ROWS: Final = 500_000  # of a workbook; the United Kingdom has about 120,000 councillors of all tiers
 
 _LINE_BREAK: Final = "\u2028"  # unlike a new line, it is not in the markup already
@@ -40,7 +41,7 @@ def read_sheet(source: Any) -> Sheet:
         if media_type == "application/zip":
             return _best(_worksheets(file))
         if media_type == "text/html":
-            return _best(_tables(decode_page(file.text_content(), file.name) or ""))
+            return _joined(_tables(decode_page(file.text_content(), file.name) or ""))
         if (text := decode(file.text_content())) is not None:
             return _csv_rows(text)
     raise refusal("is neither a text file, an .xlsx workbook nor a pandas data frame")
@@ -48,6 +49,12 @@ def read_sheet(source: Any) -> Sheet:
 
 def _best(sheets: Iterable[Sheet]) -> Sheet:
     return max(sheets, key=_best_header, default=[])
+
+
+def _joined(tables: Sequence[Sheet]) -> Sheet:
+    """The best table of a web page with all that start as it does, since each ward may have its own."""
+    best = _best(tables)
+    return [row for table in tables if table[:1] == best[:1] for row in table]
 
 
 def _best_header(sheet: Sheet) -> tuple[int, int]:
@@ -84,7 +91,13 @@ def _worksheets(file: Source) -> list[Sheet]:
 def _cells(worksheet: Any) -> Sheet:
     worksheet.reset_dimensions()  # the size that a file states is often wrong
     rows = islice(worksheet.iter_rows(values_only=True), MAX_ROWS + 1)
-    return [["" if value is None else str(value) for value in row[:MAX_COLUMNS]] for row in rows]
+    return _with_wide_top([["" if value is None else str(value) for value in row[:MAX_COLUMNS]] for row in rows])
+
+
+def _with_wide_top(sheet: Sheet) -> Sheet:
+    """Make each row that may be the header as wide as any. Only in a CSV file is a cell beyond it a mistake."""
+    width = max(map(len, sheet), default=0)
+    return [row + [""] * (width - len(row)) for row in sheet[:MAX_TITLE_ROWS]] + sheet[MAX_TITLE_ROWS:]
 
 
 def _tables(markup: str) -> list[Sheet]:
@@ -92,10 +105,24 @@ def _tables(markup: str) -> list[Sheet]:
     from lxml import html
 
     page = html.document_fromstring(markup.encode(), html.HTMLParser(encoding="utf-8"))
-    return [
-        [list(map(_first_line, row.xpath("td | th"))) for row in table.xpath("tr | */tr")]
-        for table in page.iter("table")
-    ]
+    return list(map(_table_rows, page.iter("table")))
+
+
+def _table_rows(table: Any) -> Sheet:
+    """The rows of a table. A cell that spans several, as a ward does beside its councillors, is in each."""
+    from agendaparse.readers.html.tables import span_of
+
+    spans = Spans()
+    rows: Sheet = []
+    for element in table.xpath("tr | */tr"):
+        spans.begin_row()
+        cells = {at: rows[-1][at] for at in spans.taken if at < MAX_COLUMNS}
+        for cell in element.xpath("td | th"):
+            width = span_of(cell, "colspan")
+            start = spans.place(span_of(cell, "rowspan"), width)
+            cells |= dict.fromkeys(range(start, min(start + width, MAX_COLUMNS)), "") | {start: _first_line(cell)}
+        rows.append([cells.get(at, "") for at in range(min(max(cells, default=-1) + 1, MAX_COLUMNS))])
+    return rows
 
 
 def _first_line(cell: Any) -> str:

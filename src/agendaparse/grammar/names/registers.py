@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.first_names import are_forms_of_one_name
+from agendaparse.grammar.names.first_names import are_forms_of_one_name, is_first_name
 from agendaparse.grammar.names.parse import parse_person
 from agendaparse.grammar.names.person import OFFICE, OFFICE_ALONE, is_job_title, is_post_nominal, name_parts, parse_role
 from agendaparse.grammar.names.titles import CLLR
@@ -18,7 +18,9 @@ _KNOWN_AS: Final = regex.compile(
     | \s (?: \( (?P<name>\p{Lu}\p{Ll}+) \) | ["“‘'] (?P<name>\p{Lu}\p{L}+) ["”’'] ) (?=\s\p{L})  # "Elizabeth (Liz) Ash"
     """
 )
-_NOTE: Final = regex.compile(r"\s*\(([^()]*)\)|\s[-–]\s.*")
+_NOTE: Final = regex.compile(r"\s*\(([^()]*)\)|\s[-–]\s.*|\s*[*†]+")
+_LABEL: Final = regex.compile(r"(?P<label>[^:]+?)(?::|\s[-–])\s+(?P<rest>\S.*)")  # "Vice Chair - Ann Ash"
+_INITIALS_LAST: Final = regex.compile(r"(?P<surname>\p{Lu}\S{2,}) (?P<initials>\p{Lu}(?:[. ]{0,2}\p{Lu}){0,2}\.?)")
 _UP_TO_OFFICE: Final = regex.compile(  # another office counts only at the start, as it may be a name too
     rf"^(?:(?:.*\s)?(?i:{CLLR})|(?:The\s)?(?:{OFFICE}))\.?\s+(?=\S)"
 )
@@ -34,6 +36,8 @@ def read_registered_name(text: str) -> list[str]:
     """
     if len(text) > MAX_CHARS:
         return [text]
+    if (labelled := _LABEL.fullmatch(text)) and _is_post(labelled["label"]):
+        text = labelled["rest"]
     known_as = [match["name"].strip(" \"“”‘’'") for match in _KNOWN_AS.finditer(text)]
     text = _KNOWN_AS.sub("", text)
     before_surname, surname = _in_order(_NOTE.sub("", text))
@@ -41,7 +45,7 @@ def read_registered_name(text: str) -> list[str]:
     given = name_parts(name)[1][:-1]
     notes = (match[1] for match in _NOTE.finditer(text) if match[1] and match[1].istitle())
     known_as += [note for note in notes if any(are_forms_of_one_name(note.lower(), word) for word in given)]
-    return [name, *(other if " " in other else f"{other} {surname or _surname(name)}" for other in known_as)]
+    return [name, *(other if " " in other else f"{other} {surname or last_name(name)}" for other in known_as)]
 
 
 def _in_order(text: str) -> tuple[str, str]:
@@ -53,10 +57,19 @@ def _in_order(text: str) -> tuple[str, str]:
     if len(parts) > 1:
         return " ".join(parts[1:]), _without_titles(parts[0])
     words = _UP_TO_OFFICE.sub("", "".join(parts)).split()
+    if (turned := _INITIALS_LAST.fullmatch(" ".join(words))) and _are_surname_and_initials(*turned.groups()):
+        return turned["initials"], turned["surname"]
     size = next((at for at, word in enumerate(words) if not _CAPITALS.fullmatch(word)), 0)
     if size and _is_surname(words[:size]) and not words[size].isupper():
         return " ".join(words[size:]), " ".join(words[:size])
     return " ".join(words), ""
+
+
+def _are_surname_and_initials(word: str, letters: str) -> bool:
+    """Whether a word and the capitals after it are as in "Ash A M" or "Ash AM", and not "Ann LEE" or "Mr NG"."""
+    if word.lower() in HONORIFICS or is_first_name(word.lower()):
+        return False
+    return len(letters) == 1 or not letters.isalpha() or (is_post_nominal(letters) and not word.isupper())
 
 
 def _is_honours(text: str, *, after: str) -> bool:
@@ -86,12 +99,12 @@ def _without_titles(text: str) -> str:
     """
     text = _UP_TO_OFFICE.sub("", text)
     person = parse_person(f"Cllr {text}")
-    if person and " " in (person.position or "") and " " in person.name:
+    if person and (person.role or " " in (person.position or "")) and " " in person.name:
         return person.name
     return " ".join(word for at, word in enumerate(text.split()) if not (at and is_post_nominal(word)))
 
 
-def _surname(name: str) -> str:
+def last_name(name: str) -> str:
     """The last word of a name, with any particles before it."""
     words = name.split()
     start = next((at for at, word in enumerate(words) if at and word.lower() in PARTICLES), -1)

@@ -38,7 +38,7 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
     for row, in_head in rows_of(element):
         spans.begin_row()
         for cell in row:
-            colspan, rowspan = _span(cell, "colspan"), _span(cell, "rowspan")
+            colspan, rowspan = span_of(cell, "colspan"), span_of(cell, "rowspan")
             cells.append(
                 Cell(
                     number,
@@ -112,7 +112,8 @@ def cell_text(cell: HtmlElement) -> str:
     return " ".join(cell.text_content().split())
 
 
-def _span(cell: HtmlElement, name: str) -> int:
+def span_of(cell: HtmlElement, name: str) -> int:
+    """A cell's `rowspan` or `colspan`."""
     value = (cell.get(name) or "1").strip()
     return min(max(parse_int(value) or 1, 1), MAX_SPAN)
 
