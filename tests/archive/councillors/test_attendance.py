@@ -5,6 +5,7 @@ import pytest
 import agendaparse
 from tests.archive.councillors.samples import held, vote, with_list
 from tests.archive.papers import ELMBURY
+from tests.support.limits import known_limit
 
 PARISH = "Quillby Parish Council"
 THREE = "Ann Ash, Bo Elm and Cy Oak"
@@ -159,6 +160,7 @@ def test_a_term_without_dates_does_not_reach_the_time_of_a_predecessor(tmp_path)
         (["H Barker", "H Parker", "H Barker"], 2),
         (["H Hall", "H Hill", "H Hall"], 2),
         (["Paula Fir", "Paul Fir", "Paula Fir"], 2),
+        (["Frances Fir", "Francis Fir", "Frances Fir"], 2),
     ],
 )
 def test_a_slip_of_one_letter_makes_no_second_member(tmp_path, names, people):
@@ -180,6 +182,28 @@ def test_two_councillors_on_the_list_are_never_a_slip(tmp_path):
 def test_a_member_with_a_title_who_is_always_absent_has_a_rate(tmp_path, name, rows):
     papers = series(*[f"{THREE}\n\nApologies: {name} and Cllr Ed Yew"] * 2, council=PARISH)
     assert len(with_list(tmp_path, papers).tables.attendance_rates.with_words("name", "Fir")) == rows
+
+
+@pytest.mark.parametrize(
+    ("guest", "listed"),
+    [
+        ("Rev. Di Fir", [("Ann Ash",)]),
+        known_limit("Rev. Di Fir", [], reason="Without a list, a vicar is taken for a member with a title."),
+        known_limit("Cllr Di Fir", [], reason="Nothing shows that this councillor is of another tier."),
+    ],
+)
+def test_a_guest_who_only_sends_apologies_has_no_rate(tmp_path, guest, listed):
+    papers = series(*[f"{THREE}\n\nApologies: {guest} and Cllr Ed Yew"] * 2, council=PARISH)
+    assert not with_list(tmp_path, papers, *listed, council=PARISH).tables.attendance_rates.with_words("name", "Fir")
+
+
+@pytest.mark.parametrize(
+    "name", ["Di Fir", known_limit("D Fir", reason="Initials in minutes without a date make a second person.")]
+)
+def test_a_member_is_one_person_in_minutes_without_a_date(tmp_path, name):
+    dated, undated = series(*[f"{name}, {THREE}"] * 2)
+    archive = with_list(tmp_path, [dated, undated.replace(" held on 4 April 2030", "")])
+    assert len({row["person_id"] for row in archive.tables.attendance_rates.with_words("name", "Fir").rows()}) == 1
 
 
 @pytest.mark.parametrize(("note", "rows"), [("Play Scheme Organiser", 0), ("family illness", 1), ("Vice Chair", 1)])

@@ -6,6 +6,7 @@ import pytest
 
 import agendaparse
 from tests.archive.councillors.samples import held, vote, with_list
+from tests.support.limits import known_limit
 
 OTHERS = "Bo Elm, Cy Oak and "
 ANN = ("Ann Ash", "Tide")
@@ -25,6 +26,10 @@ CASES = {  # the names at successive meetings, the list, and the party that each
     "two who fit one": (["Mr P Ash", "Mrs P Ash"], [("Pat Ash", "Tide")], [None, None]),
     "a spelling decides": (["Mr P Ash", "Mrs P Ash"], [("Pat Ash", "Tide", "", "", "", "Mrs P Ash")], [None, "Tide"]),
     "one fits better": (["Mr P Ash", "Mrs Pat Ash"], [("Pat Ash", "Tide")], [None, "Tide"]),
+    "a title that goes with another first name": (["Mr A Ash", "Mrs A Ash", "Mr Ash"], [ANN], [None, "Tide", None]),
+    "a title that the list gives": (["Mr A Ash"], [(*ANN, "", "", "", "Mr A Ash")], ["Tide"]),
+    "a title before the same first name": (["Mr Ann Ash"], [ANN], ["Tide"]),
+    "a title that would choose": (["Mr J Ash"], [("John Ash", "Tide"), ("Jane Ash", "Quay")], [None]),
     "a successor": (["Ann Ash", "Ash"], [UNTIL_APRIL, ("Ed Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"]),
     "a predecessor's spelling": (
         ["Ash", "Ash"], [(*UNTIL_APRIL, "Ash"), ("Ed Ash", "Quay", "", "2030-04-02")], ["Tide", "Quay"],
@@ -108,6 +113,10 @@ def test_an_officer_or_a_visitor_is_not_their_namesake(tmp_path, entry):
         ("Also present: Ward Councillor Ash", "Tide"),
         ("Apologies: Mrs A Ash (Leader of the Council)", "Tide"),
         ("Apologies: Mrs A Ash (Cabinet Member for Finance)", "Tide"),
+        known_limit("Also present: Cllr Ash (Quillby Town Council)", None, reason="A council in brackets is not read."),
+        known_limit(
+            "Apologies: Mrs A Ash (co-opted member)", None, reason="She is taken for the only Ash on the list."
+        ),
     ],
 )
 def test_at_a_district_a_visitor_with_a_members_surname_has_no_party(tmp_path, entry, party):
@@ -125,6 +134,9 @@ def test_at_a_district_a_visitor_with_a_members_surname_has_no_party(tmp_path, e
         ("Quillby District Council", "North Quillby", None),
         ("Quillby Town Council", "Quillby", None),
         ("Quillby District Council", "Quillby Town Council", None),
+        ("Quillby District Council", "Quillby DC", "Tide"),
+        ("Quillby Council", "Quillby MBC", "Tide"),
+        ("Quillby District Council", "Quillby CC", None),
     ],
 )
 def test_a_row_is_only_for_its_council(tmp_path, council, listed, party):
@@ -203,12 +215,24 @@ def test_wards_make_two_people_of_one_name_in_a_list(tmp_path, notes, expected):
 
 
 @pytest.mark.parametrize(
+    "names",
+    [("Ann Ash", "Alf Ash"), known_limit(("Ann Ash", "Ann Ash"), reason="One name on the list is one person.")],
+)
+def test_each_councillor_has_the_party_of_their_ward(tmp_path, names):
+    paper = held("March", "A Ash (Quay Ward), A Ash (Mill Ward) and Cy Oak")
+    found = parties(with_list(tmp_path, [paper], *zip(names, ("Tide", "Reed"), ("Quay", "Mill"), strict=True)))
+    assert set(found) == {"Tide", "Reed"}
+
+
+@pytest.mark.parametrize(
     ("printed", "listed", "is_likely"),
     [
         ("Gordon Ball", "Priya Bull", False),
         ("Gordon Ball", "Priya Ball", False),
         ("Mr T Ball", "Priya Ball", False),
         ("Mr P Ball", "Mrs Priya Ball", False),
+        ("Mr A Ball", "Ann Bull", False),
+        ("Paula Ball", "Paul Ball", False),
         ("P Ball", "Priya Bull", True),
         ("Bob Ball", "Robert Ball", True),
         ("R Ball", "Bob Ball", True),

@@ -7,6 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.matching.people.parties import Ballot, Division, is_group
 from tests.archive.councillors.samples import held, vote, with_list
+from tests.support.limits import known_limit
 
 TIDE, QUAY = ("Ash", "Elm", "Oak", "Yew", "Vine"), ("Fir", "Box", "Bay")
 
@@ -30,8 +31,18 @@ def test_somebody_who_is_named_on_two_sides_is_no_rebel():
     assert list(map(Division(ballots).with_party, ballots)) == [None, True, True, True, None]
 
 
+@pytest.mark.parametrize(
+    ("party", "with_party"),
+    [("Labour", False), known_limit("Labour and Co-operative", False, reason="Without a group, they are two parties.")],
+)
+def test_a_rebel_is_one_of_the_party(party, with_party):
+    ballots = [Ballot(0, party, "no"), *(Ballot(voter, "Labour", "aye") for voter in (1, 2, 3))]
+    assert Division(ballots).with_party(ballots[0]) is with_party
+
+
 def test_independents_have_a_line_only_as_a_group():
     alone = ["Independent", "IND", "Independent / Other", "Non-aligned", "No group", "Independent (ungrouped)"]
+    alone += ["Un-aligned", "Standalone Independent", "Individual member", "Independent Candidate", "OTH"]
     groups = ["Independent Group", "Quay Independents", "Tide", "Independent Alliance"]
     assert list(filter(is_group, alone + groups)) == groups
 

@@ -164,7 +164,8 @@ class Membership:
         """Whether somebody who never sat among the members is named unlike them. It takes two of three signs.
 
         Those present are called councillors; so are absent members; and the person has an honorific that none has.
-        But a title such as "Dr" may stand in place of "Cllr", if its bearer is expected at several meetings.
+        But a title such as "Dr" may stand in place of "Cllr", if its bearer is expected at several meetings,
+        unless the council has a list, which lacks them.
         """
         if any(row["office"] or row["role"] or row["status"] in ATTENDING for row in entries):
             return False
@@ -173,7 +174,8 @@ class Membership:
         titled = sum(sum(bool(row["office"]) for row in rows) >= MIN_SHARE_TITLED * len(rows) for rows in by_presence)
         people = (filter(None, map(parse_person, {row["name"] for row in rows})) for rows in (entries, members))
         own, usual = ({person.honorific for person in group if person.honorific} for group in people)
-        if len({row["meeting"] for row in entries}) > 1 and any(map(_is_personal_title, own)):
+        is_expected = len({row["meeting"] for row in entries}) > 1 and not self._people.councillors(entries[0])
+        if is_expected and any(map(_is_personal_title, own)):
             return False
         has_own_honorific = bool(titled and own - usual)
         return titled + has_own_honorific > 1 and entries[0]["person_id"] not in self._voters

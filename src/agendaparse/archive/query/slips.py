@@ -16,7 +16,7 @@ from agendaparse.archive.query.membership import body_of
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.similar_names import MAX_HANDOVER, MIN_MISPRINT_LETTERS, shortened_forms
 from agendaparse.grammar.names.person import name_parts
-from agendaparse.grammar.names.spellings import spellings_agree, with_initials_apart
+from agendaparse.grammar.names.spellings import genders_differ, spellings_agree, with_initials_apart
 from agendaparse.matching.names import differ_by_a_letter
 from agendaparse.utils.grouping import group_pairs
 
@@ -108,6 +108,5 @@ def _is_one_letter_away(slip: _Listed, usual: _Listed) -> bool:
         return False
     if at == 0 and word[-1] != other[-1] and {word[-1], other[-1]} != {"i", "y"}:  # "Paul" and "Paula"; not "Trudi"
         return False
-    genders = {name_parts(person.name)[0] for person in (slip, usual)} - {""}
     mended = " ".join(other if own == word else own for own in slip.words)
-    return len(genders) < 2 and spellings_agree(mended, " ".join(usual.words)) is not None
+    return not genders_differ(slip.name, usual.name) and spellings_agree(mended, " ".join(usual.words)) is not None

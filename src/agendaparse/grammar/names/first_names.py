@@ -22,26 +22,50 @@ _FORMS: Final = tuple(
     susan:suzanne:sue:susie terence:terry thomas:tom:tommy victoria:vicky:vicki william:bill:billy:willie
     """.split()
 )
-_FIRST_NAMES: Final = frozenset(
+_MENS: Final = frozenset(
     """
-    adam adrian alan alastair albert alex alice alison amy andrea angus ann anna anne arthur audrey barry ben bernard
-    beryl beverley bo brenda brian bridget bruce bryan carl carol carole caroline carolyn charlotte cheryl chris claire
-    clare clive colin craig cy cyril dafydd dan darren dawn debra denis denise dennis derek di diana diane don donald
-    donna doreen doug duncan ed eileen elaine emily emma eric fiona frances fred gail gareth gary gavin george gerard
-    glyn gordon greg gwen gwyn hannah hazel heather helen hilary hugh huw irene jan jane janet janice jason jean jeremy
-    jo joan joanna joanne jonathan josephine joy joyce julia julian julie june karen kay keith ken kevin kim laura len
-    lesley leslie linda lisa lorna lorraine louise lucy lyn lynda lynn lynne malcolm maria marian marie marilyn marion
-    mark martin mary matt matthew melanie michelle mohammed muhammad nancy nigel norma norman oliver pam pamela pat paul
-    paula pauline pete peter phil philip rachel ray raymond rhian rita rob robin rod roger ron rose roy ruth sally sam
-    samantha sara sarah sharon sheila shirley sian simon sophie stella sylvia teresa tim timothy tracey tracy trevor val
-    valerie vanessa veronica vic victor vivien wendy yvonne zoe
+    adam adrian alan alastair albert alec alexander andrew andy angus anthony antony arthur barry ben bernard bill bob
+    brian bruce bryan carl charles chas christopher clive colin craig cyril dafydd dan daniel darren dave david denis
+    dennis derek dick don donald doug duncan ed edward eric francis frank fred frederick gareth gary gavin geoff
+    geoffrey george gerald gerard glyn gordon graeme graham greg harry henry hugh huw iain ian jack james jason jeff
+    jeffrey jeremy jim jimmy joe john johnny jon jonathan joseph julian keith ken kenneth kenny kevin larry laurence
+    lawrence len malcolm mark martin matt matthew michael mick mike mohammed muhammad neal ned neil nicholas nick nigel
+    norman oliver paddy patrick paul pete peter phil philip ray raymond richard rick rob robert rod roger ron ronald roy
+    sean shaun simon stephen steve steven stewart stuart ted terence thomas tim timothy tom tommy tony trevor victor
+    william
     """.split()
-).union(*_FORMS)
+)
+_WOMENS: Final = frozenset(
+    """
+    alice alison amanda amy angela angie ann anna anne audrey babs barbara becky beryl beth betty brenda bridget carole
+    caroline carolyn catherine cathy charlotte cheryl chrissie christine claire clare dawn debbie deborah debra denise
+    diana diane donna doreen dorothy dot eileen elaine eleanor elizabeth ellie emily emma fiona frances gail gill
+    gillian gwen hannah hazel heather helen irene jacqueline jacqui jane janet janice jennie jennifer jenny jill joan
+    joanna joanne josephine joy joyce judith judy julia julie june karen kate katharine katherine kathleen kathryn kathy
+    katie laura libby linda lisa liz lizzie lorna lorraine louise lucy lynda lynne maggie mandy margaret maria marie
+    marilyn marion mary maureen meg melanie michelle nancy nikki norma pam pamela patricia paula pauline peggy penelope
+    penny philippa pippa rachel rebecca rhian rita rose rosemary rosie ruth sally samantha sandra sara sarah sharon
+    sheila shirley sian sophie stella sue susan susie suzanne sylvia teresa tina tricia trish valerie vanessa veronica
+    vicki vicky victoria wendy yvonne zoe
+    """.split()
+)
+_ANYBODYS: Final = frozenset(
+    """
+    alex andrea beverley bo carol chris cy di gwyn hilary jan jean jo kay kim lesley leslie lyn lynn marian pat robin
+    sam tracey tracy val vic vivien
+    """.split()
+)
+_FIRST_NAMES: Final = _ANYBODYS.union(_MENS, _WOMENS, *_FORMS)
 
 
 def is_first_name(word: str) -> bool:
     """Whether a word in lower case is a common first name."""
     return word in _FIRST_NAMES
+
+
+def usual_gender(word: str) -> str:
+    """Return "m" or "f" for a first name in lower case that nearly always goes with "Mr" or with "Ms"; else nothing."""
+    return "m" if word in _MENS else "f" if word in _WOMENS else ""
 
 
 def are_forms_of_one_name(first: str, second: str) -> bool:

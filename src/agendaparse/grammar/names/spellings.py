@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.first_names import are_forms_of_one_name, initials_of
+from agendaparse.grammar.names.first_names import are_forms_of_one_name, initials_of, usual_gender
 from agendaparse.grammar.names.person import name_parts, same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.text import folded_words
@@ -38,19 +38,28 @@ def with_initials_apart(name: str) -> str:
     return _JOINED_INITIALS.sub(lambda word: word[0] if word[0].lower() in HONORIFICS else " ".join(word[0]), name)
 
 
+def genders_differ(a: str, b: str) -> bool:
+    """Whether one name is a man's and the other a woman's, by its title or else by a common first name."""
+    (gender, words), (other_gender, other_words) = name_parts(a), name_parts(b)
+    first, other_first = (own[0] if len(own) > 1 else "" for own in (words, other_words))
+    if first != other_first:  # "Mrs John Ash" and "John Ash" are left to their titles
+        gender, other_gender = gender or usual_gender(first), other_gender or usual_gender(other_first)
+    return len({gender, other_gender} - {""}) > 1
+
+
 def may_be_short_form(a: str, b: str) -> bool:
     """Whether two people of one surname have forms of one first name, as "Will Ash" and "William Henry Ash" do."""
-    (gender, words), (other_gender, other_words) = name_parts(a), name_parts(b)
-    if len(words) < 2 or len(other_words) < 2 or len({gender, other_gender} - {""}) > 1:
+    words, other_words = name_parts(a)[1], name_parts(b)[1]
+    if len(words) < 2 or len(other_words) < 2 or genders_differ(a, b):
         return False
     return words[0] != other_words[0] and are_forms_of_one_name(words[0], other_words[0])
 
 
 def given_names_may_agree(a: str, b: str) -> bool:
     """Whether nothing before two surnames contradicts. "Mr P M Ash" may be Mike Ash, but not Tom Ash."""
-    (gender, words), (other_gender, other_words) = (name_parts(with_initials_apart(name)) for name in (a, b))
-    if len({gender, other_gender} - {""}) > 1:
+    if genders_differ(a, b):
         return False
+    words, other_words = (name_parts(with_initials_apart(name))[1] for name in (a, b))
     fewer, more = sorted((words[:-1], other_words[:-1]), key=len)
     return not fewer or any(_may_be_one_given_name(fewer[0], word) for word in more)
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from agendaparse.grammar.names.person import name_parts, post_kind
-from agendaparse.grammar.names.spellings import names_agree
+from agendaparse.grammar.names.spellings import genders_differ, names_agree
 from agendaparse.grammar.names.words import OFFICE_KINDS, PRINCIPAL_COUNCILS
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.people.mentions import Mention
@@ -68,6 +68,13 @@ class Councillor(NamedTuple):
         genders = {name_parts(spelling)[0] for spelling in (name, *spellings)} - {""}
         return name in spellings or (any(names_agree(name, spelling) for spelling in spellings) and len(genders) < 2)
 
+    def is_ruled_out_by_title(self, name: str) -> bool:
+        """Whether a title goes with none of their first names, as "Mr A Ash" does not with Ann Ash.
+
+        This only prevents a match. A first name is too weak a sign to choose between two councillors.
+        """
+        return all(genders_differ(name, spelling) for spelling in (self.name, *self.other_spellings))
+
 
 def seat_of(councillor: Councillor | None, date: dt.date | None) -> dict[str, str | None]:
     """The `party` and `ward` on a day. Terms that contradict each other give none."""
@@ -114,6 +121,8 @@ class ListedNamesakes:
         serving = [councillor for councillor in fitting if councillor.may_serve(mention.date)]
         if len(serving) > 1:
             serving = [councillor for councillor in serving if _has_ward_of(mention, councillor)] or serving
+        if len(serving) == 1 and serving[0].is_ruled_out_by_title(name):
+            return ()
         if not is_full:
             return tuple(serving)
         return tuple([councillor for councillor in serving if councillor.name == name] or serving or fitting)

@@ -14,10 +14,11 @@ MIN_PARTY_VOTERS: Final = 3  # of two, neither can vote against most of the part
 
 _NO_PARTY: Final = frozenset(
     """independent independents ind indep annibynnol unaligned nonaligned unaffiliated ungrouped unattached other others
-    no non none not unknown unspecified""".split()
+    oth no non none not un unknown unspecified individual""".split()
 )
 _BESIDE_NO_PARTY: Final = frozenset(
-    "aligned affiliated grouped specified party political description affiliation member councillor in a any of".split()
+    """aligned affiliated grouped specified standalone party political description affiliation member councillor
+    candidate in a any of""".split()
 )
 
 
