@@ -251,6 +251,13 @@ def test_only_councillors_are_reported_as_unmatched(tmp_path):
     assert line.endswith(": Di Fir; Ed Yew")
 
 
+@pytest.mark.parametrize(("year", "reported"), [(2030, "Di Fir"), (2028, "Di Fir; Ivy Vine")])
+def test_somebody_whom_the_whole_council_does_not_name_is_not_reported(tmp_path, year, reported):
+    papers = [held("March", f"{OTHERS}Di Fir"), held("June", f"{OTHERS}Ivy Vine", body="Cabinet", year=year)]
+    archive = with_list(tmp_path, [paper.replace("Councillors ", "") for paper in papers], ("Bo Elm",), ("Cy Oak",))
+    assert [line.partition(": ")[2] for line in archive.check().unmatched_councillors] == [reported]
+
+
 def test_an_archive_that_was_linked_with_an_office_in_a_listed_name_keeps_the_party(tmp_path, monkeypatch):
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr("agendaparse.archive.councillors.terms.read_registered_name", lambda name: [name])

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import datetime as dt
+from collections.abc import Collection, Iterator, Sequence
 from itertools import product
 from typing import Final
 
@@ -22,6 +23,7 @@ from agendaparse.matching.people.posts import Listing
 
 MAX_NAMES: Final = 20  # in one sentence
 MIN_SHARE_TITLED: Final = 3 / 4  # of the mentions of those on the list, if a title shows who is a councillor
+MAX_ABSENCE: Final = dt.timedelta(days=183)  # after which a councillor loses their seat
 
 _COLUMNS: Final = ["council", "committee", "pack", "person_id", "name", "office", "position", "part", "meeting_date"]
 _VOTING: Final = frozenset({"proposer", "seconder", "aye", "no", "abstention"})
@@ -63,15 +65,19 @@ def _unlisted_councillors(rows: Sequence[Row], known: KnownPeople) -> set[str]:
     listed = [row for row in is_matched[True] if row["part"] in COUNCILLOR_ROLES - _VOTING]
     uses_titles = bool(listed) and sum(bool(row["office"]) for row in listed) >= MIN_SHARE_TITLED * len(listed)
     people = grouped(is_matched[False], lambda row: row["person_id"] or row["name"]).values()
+    sittings = {row["meeting_date"] for row in listed if _is_at_council(row) and row["part"] == "present"} - {None}
     return {
         max(sorted(row["name"] for row in own), key=len)
         for own in people
-        if _is_councillor(own, uses_titles=uses_titles)
+        if _is_councillor(own, sittings, uses_titles=uses_titles)
     }
 
 
-def _is_councillor(mentions: Sequence[Row], *, uses_titles: bool) -> bool:
-    """Whether somebody votes, or is listed as the council's members are and never with a job or another council."""
+def _is_councillor(mentions: Sequence[Row], sittings: Collection[dt.date], *, uses_titles: bool) -> bool:
+    """Whether somebody votes, or is listed as the council's members are and never with a job or another council.
+
+    `sittings` are the days on which the whole council met.
+    """
     if is_job_title(mentions[0]["name"]):  # "the Leader"
         return False
     if any(row["part"] in _VOTING for row in mentions):
@@ -79,7 +85,19 @@ def _is_councillor(mentions: Sequence[Row], *, uses_titles: bool) -> bool:
     listings = [Listing.of(row | {"status": row["part"]}) for row in mentions]
     if any(is_outsider(listing) or listing.status == "contact" for listing in listings):
         return False
-    return any(listing.status in COUNCILLOR_ROLES and (listing.office or not uses_titles) for listing in listings)
+    needs_title = uses_titles or _is_only_on_committees(mentions, sittings)
+    return any(listing.status in COUNCILLOR_ROLES and (listing.office or not needs_title) for listing in listings)
+
+
+def _is_only_on_committees(mentions: Sequence[Row], sittings: Collection[dt.date]) -> bool:
+    """Whether the whole council met in somebody's time and never names them, as with a co-opted member."""
+    dates = {row["meeting_date"] for row in mentions} - {None}
+    is_near = any(abs(date - sitting) <= MAX_ABSENCE for date, sitting in product(dates, sittings))
+    return is_near and not any(map(_is_at_council, mentions))
+
+
+def _is_at_council(row: Row) -> bool:
+    return bool(row["council"]) and row["committee"] == row["council"]
 
 
 def _is_likely(name: str, listed: str, unseen: set[str]) -> bool:
