@@ -97,7 +97,6 @@ def by_date(frame):
 
 
 def assert_is_brief(frame):
-    frame = frame.drop(columns="motion") if frame.columns[-1] == "motion" else frame  # this long id is out of the way
     assert 3 < frame.drop(columns=["previous_status", "direction"], errors="ignore").shape[1] <= 14
     assert frame.columns[-1] == ("citation" if "citation" in frame else "council")
 
@@ -106,6 +105,9 @@ def test_every_table_has_a_brief_frame(pack):
     for name in (*TABLES, "source", "meeting", "quality", "corrections"):
         frame, whole = pack.to_frame(name), pack.to_frame(name, brief=False)
         assert_frame_equal(frame, whole.iloc[:, : frame.shape[1]], obj=name)
+        if name == "member_votes":  # a pivot needs the id of the motion, which is so long that it comes last
+            assert frame.columns[-1] == "motion"
+            frame = frame.drop(columns="motion")
         if name in TABLES:
             assert_is_brief(frame)
             assert "council" in frame
