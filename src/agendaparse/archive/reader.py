@@ -323,7 +323,7 @@ class Archive(ArchiveResult):
         return CheckReport(
             tuple(check_papers(self)),
             unmatched_councillors=unmatched_councillors(self.tables.catalogue),
-            doubtful_parties=doubtful_parties(self.tables["people"]),
+            doubtful_parties=doubtful_parties(self.tables),
         )
 
     @checks_types()

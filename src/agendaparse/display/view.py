@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.display.status import status_word
-from agendaparse.matching.people.parties import Ballot, Division
+from agendaparse.matching.people.parties import Ballot, Division, unnamed_voters
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
@@ -201,11 +201,12 @@ class Tally(NamedTuple):
         separator = "; " if any("," in name for name in names) else ", "
         if not self.parties:
             return separator.join(names)
-        division = Division(
+        ballots = (
             Ballot(name, self.parties.get(name), own_side)
             for own_side, voters in zip(SIDES, self.names, strict=True)
             for name in voters
         )
+        division = Division(ballots, unnamed_voters(self.counts, self.names))
         groups = sorted(group_by(names, self.parties.get).items(), key=lambda group: (not group[0], -len(group[1])))
         lines = []
         for party, own in groups:

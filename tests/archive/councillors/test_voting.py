@@ -47,6 +47,21 @@ def test_independents_have_a_line_only_as_a_group():
     assert list(filter(is_group, alone + groups)) == groups
 
 
+@pytest.mark.parametrize("result", ["Carried.", "Carried by 9 votes to 3."])
+def test_those_who_are_named_only_because_they_dissent_are_not_the_party(tmp_path, result):
+    words = f"{result} Councillors Ash, Elm and Oak voted against, and Councillor Yew abstained."
+    paper = held("March", ", ".join(TIDE), ("Pier", f"It was moved that the pier be let. {words}"))
+    archive = with_list(tmp_path, [paper], *((f"Sam {name}", "Tide") for name in TIDE))
+    assert archive.sql("select party, with_party from member_votes").fetchall() == [("Tide", None)] * 4
+    assert "against their party" not in archive.meeting(date="2030-03-04")._repr_html_()
+
+
+@pytest.mark.parametrize(("unnamed", "expected"), [(1, False), (2, None)])
+def test_a_line_holds_if_those_who_are_not_named_cannot_change_it(unnamed, expected):
+    ballots = [Ballot(voter, "Tide", side) for voter, side in enumerate(["no", "aye", "aye", "aye"])]
+    assert Division(ballots, unnamed).with_party(ballots[0]) is expected
+
+
 @pytest.fixture(scope="module")
 def archive(tmp_path_factory):
     """Yew always votes with the other party, and Vine does once."""

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Final, NamedTuple
+from collections.abc import Collection, Iterable, Iterator
+from typing import Final, NamedTuple
 
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.identities import known_people
-from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.matching.people.parties import Ballot, Division
-
-if TYPE_CHECKING:
-    from agendaparse.archive.query.tables import TableReader
+from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
+from agendaparse.matching.people.parties import Ballot, Division, unnamed_voters
 
 MIN_QUESTIONS: Final = 3  # on which a member sides with another party against their own, before that is reported
+
+_COUNTS: Final = ("ayes", "noes", "abstentions")
+_NAMES: Final = ("ayes_named", "noes_named", "abstentions_named")
 
 
 class PartyVote(NamedTuple):
@@ -29,21 +30,28 @@ class PartyVote(NamedTuple):
         return self.division.with_party(self.ballot)
 
 
-def party_votes(people: TableReader) -> Iterator[PartyVote]:
-    """Yield the named votes among some rows of `people`, which must have all the voters on each question."""
+def party_votes(tables: Readers, ids: Collection[str] | None = None) -> Iterator[PartyVote]:
+    """Yield each named vote, or only those on the rows of `votes` that have some ids."""
+    people, votes = tables["people"].where(record_table="votes"), tables["votes"]
+    if ids is not None:
+        people, votes = people.filter(is_in("record", ids)), votes.filter(is_in("id", ids))
     known = known_people(people.catalogue)
-    for rows in grouped(people.where(record_table="votes").rows(), "record").values():
+    printed = by_id(votes, *_COUNTS, *_NAMES)
+    for key, rows in grouped(people.rows(), "record").items():
+        unnamed = unnamed_voters(
+            [printed[key][side] for side in _COUNTS], [printed[key][side] or () for side in _NAMES]
+        )
         ballots = [Ballot(row["person_id"], known.seat(row)["party"], row["part"]) for row in rows]
-        division = Division(ballots)
+        division = Division(ballots, unnamed)
         yield from (PartyVote(row, ballot, division) for row, ballot in zip(rows, ballots, strict=True))
 
 
-def doubtful_parties(people: TableReader) -> tuple[str, ...]:
+def doubtful_parties(tables: Readers) -> tuple[str, ...]:
     """Return a sentence for each member who votes mostly with another party where the two parties differ."""
-    if not known_people(people.catalogue).listed.councils:
+    if not known_people(tables["people"].catalogue).listed.councils:
         return ()
     members: dict[tuple[str, str, str], list[PartyVote]] = {}
-    for vote in party_votes(people):
+    for vote in party_votes(tables):
         if vote.ballot.party and vote.with_party is not None:
             members.setdefault((vote.row["name"], vote.row["person_id"], vote.ballot.party), []).append(vote)
     return tuple(

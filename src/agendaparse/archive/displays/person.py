@@ -276,7 +276,7 @@ def _against_party(person: ArchivedPerson, votes: Sequence[Mention], tables: Tab
     """Those of a person's votes in which most of their party took another side."""
     if not votes or not known_people(tables.catalogue).listed.councils:
         return []
-    cast = party_votes(tables["people"].filter(is_in("record", {mention.record for mention in votes})))
+    cast = party_votes(tables, {mention.record for mention in votes})
     records = {vote.row["record"] for vote in cast if vote.row["person_id"] == person.id and vote.with_party is False}
     return [mention for mention in votes if mention.record in records]
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Sequence
 from functools import lru_cache
 from typing import Final, NamedTuple
 
@@ -33,13 +34,16 @@ class Ballot(NamedTuple):
 class Division:
     """The named votes on one question. Somebody who is named on two sides counts for neither."""
 
-    def __init__(self, ballots: Iterable[Ballot]) -> None:
-        """Count the sides of each party. `lines` has the side that most of its voters took, if there is one."""
+    def __init__(self, ballots: Iterable[Ballot], unnamed: float = 0) -> None:
+        """Count the sides of each party. `lines` has the side that most of its voters took, if there is one.
+
+        A party has no line if the voters who are not named could have outvoted it.
+        """
         distinct = set(ballots)
         times_named = Counter(ballot.voter for ballot in distinct)
         self._clear = {ballot for ballot in distinct if times_named[ballot.voter] == 1}
         sides = group_pairs((party, side) for _, party, side in self._clear if party and is_group(party))
-        self.lines = {party: line for party, own in sides.items() if (line := _commonest(own))}
+        self.lines = {party: line for party, own in sides.items() if (line := _commonest(own, unnamed))}
 
     def with_party(self, ballot: Ballot) -> bool | None:
         """Whether somebody voted as most of their party did; None if it had no line."""
@@ -47,11 +51,22 @@ class Division:
         return ballot.side == line if line and ballot in self._clear else None
 
 
-def _commonest(sides: list[str]) -> str | None:
+def unnamed_voters(counts: Sequence[int | None], names: Sequence[Sequence[str]]) -> float:
+    """How many voted without being named, from the printed counts and names of each side, the ayes first.
+
+    Minutes often name only those who object or abstain. Without a count of the ayes, there may then be any number.
+    """
+    if counts[0] is None and not names[0]:
+        return math.inf
+    return sum(max((count or 0) - len(named), 0) for count, named in zip(counts, names, strict=True))
+
+
+def _commonest(sides: list[str], unnamed: float) -> str | None:
     if len(sides) < MIN_PARTY_VOTERS:
         return None
     (side, count), *others = Counter(sides).most_common()
-    return None if others and others[0][1] == count else side
+    lead = count - (others[0][1] if others else 0)
+    return side if lead > unnamed else None
 
 
 @lru_cache(maxsize=256)

@@ -51,7 +51,8 @@ MEMBER_VOTES: Final = define_record_table(
         (
             "with_party",
             BOOLEAN,
-            "Whether most of their party voted so; null for a tie, under three of its voters, or an independent.",
+            "Whether most of their party voted so; null for a tie, under three of its voters, an independent, "
+            "or too few named voters.",
         ),
         ("title", TEXT, "Title of the minute."),
         ("motion_text", TEXT, "Text of the motion."),

@@ -25,7 +25,7 @@ def member_votes(tables: Readers) -> Iterator[Row]:
     minutes = by_id(tables["minutes"], "title", "matter_id", "warning_codes")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
     seat_at = _seats(tables)
-    for vote in party_votes(tables["people"]):
+    for vote in party_votes(tables):
         row = vote.row
         motion = motions[row["record"].removesuffix("/vote")]
         yield minutes[motion["minute"]] | row | {
