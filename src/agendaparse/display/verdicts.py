@@ -44,7 +44,7 @@ def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
         lines = shortened(text, max_chars).splitlines() if max_chars else text.splitlines()
         return Outline([OutlineLine(line) for line in lines], cue, style="decided" if cue == "Minutes" else "")
 
-    has_vote = clause.ayes is not None or clause.noes is not None
+    has_vote = clause.verdict == "rejected" and (clause.ayes is not None or clause.noes is not None)
     vote = Tally(None, clause.ayes, clause.noes).text if has_vote else ""
     title = f"{(clause.verdict or 'No verdict').capitalize()} {_label(clause)}".strip()
     changes = (("Dropped", clause.dropped), ("Added", clause.added))

@@ -6,7 +6,9 @@ from typing import NamedTuple
 
 import pytest
 
+from agendaparse.display.verdicts import verdict_lines
 from agendaparse.matching.verdicts.changed_words import changed_words
+from agendaparse.models import ClauseVerdict
 from tests.archive.papers import archive_of, minutes, report, saved_page
 
 VERDICTS = {"A": "adopted", "M": "amended", "R": "rejected", "D": "deferred", "-": None}
@@ -94,6 +96,12 @@ def test_a_meetings_view_starts_with_a_rejection_and_its_vote(tmp_path):
     assert row["evidence"].endswith("the motion was lost by 2 votes to 7.")
     start = words(meeting).partition("Attendance")[0]
     assert all(part in start for part in ("Not as recommended", "Bandstand Sale", "Rejected", "2 for, 7 against"))
+
+
+def test_an_amended_clause_does_not_show_the_vote_on_the_whole_decision():
+    clause = ClauseVerdict("1", "Sell the pier.", "amended", "that half of the pier be sold", ayes=36, noes=4)
+    (entry,) = verdict_lines([clause])
+    assert entry.title == "Amended (1)"
 
 
 def test_a_meeting_that_did_as_recommended_has_no_such_part(tmp_path):

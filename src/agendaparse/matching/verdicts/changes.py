@@ -231,7 +231,11 @@ class _Difference:
         moved = [index for index, (one, other) in enumerate(zip(old, new, strict=False)) if one.text != other.text]
         if moved and all(old[index].role == new[index].role in FIGURES for index in moved):
             return "amended"
-        return None if len(moved) == 2 and moved[1] - moved[0] > 1 else "adopted"
+        if len(moved) != 2 or moved[1] - moved[0] == 1:
+            return "adopted"
+        swapped = {old[index].text for index in moved}
+        is_other_voice = swapped.isdisjoint(_passives(self._old)) != swapped.isdisjoint(_passives(self._new))
+        return "adopted" if is_other_voice else None
 
     def _has_other_figure(self) -> bool:
         """Whether a sum, a number or a time takes the place of another, in a decision on the same subject."""

@@ -180,9 +180,9 @@ class _Judge:
             return None
         chosen = frozenset().union(*(passage.wording.having("option") for passage in choices))
         if chosen.isdisjoint(own):
-            return _quoting(
-                "rejected" if "approves" in choices[0].verbs or len(self._passages) == 1 else None, choices[0]
-            )
+            is_one_series = len({option[-1].isdecimal() for option in chosen | own}) == 1  # "B" may be "2"
+            is_chosen = "approves" in choices[0].verbs or len(self._passages) == 1
+            return _quoting("rejected" if is_one_series and is_chosen else None, choices[0])
         return _quoting("adopted", choices[0]) if choices[0].wording.terms == own else None
 
     def _defers_everything(self, passage: Passage) -> bool:

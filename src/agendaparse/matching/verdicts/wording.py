@@ -43,7 +43,8 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     | (?P<considers> (?: reviews? | examines? | comments?\ (?:up)?on | comments? )
                      (?= (?:,|\ and)
                          \ (?: agree | approve | note | endorse | adopt | consider | comment | recommend ) ) )
-    | (?P<defers> (?: refer(?:red)? | sent )\ (?:the\ \w+\ )? back | held\ over | stand\ over | put\ off
+    | (?P<defers> (?: refer(?:red)? | sent )\ (?:the\ \w+\ )? back | held\ over | put\ off
+        | stands?\ (?: over | deferred | adjourned )
         | continue (?= \ consideration | \ the\ (?: item | matter | report | application ) )
         | continued (?= \ to\ (?:\w+\ ){{1,3}} meeting ) | (?<=no\ decision\ be\ ) (?: taken | made ) )
     | (?P<onward> (?: recommend(?:s|ed|ation)? | refer(?:s|red)? | commend(?:s|ed)? | forward(?:ed)? )
