@@ -63,7 +63,8 @@ class KnownPeople:
         In an archive that 0.22.0 linked, the id may be that of a name with its office, such as "Alderman Bo Elm".
         """
         councillors = self.councillors(row)
-        return councillors.get(self._renamed.get(row["person_id"], row["person_id"]))
+        person_id = row["person_id"]
+        return councillors.get(self._renamed.get(person_id) or person_id)
 
     def seat(self, row: Row) -> dict[str, str | None]:
         """Their `party` and `ward` on its `meeting_date`."""

@@ -76,9 +76,9 @@ def unseen_parts(pdf: Pdf) -> Iterator[tuple[Object, Image.Image]]:
 
 def _pictures_in(pdf: Pdf) -> list[Object]:
     """The pictures of the pages and of their forms that may show a letter, in an order that a copy keeps."""
-    found = []
+    found: list[Object] = []
     visited = set()
-    owners = [page.obj for page in pdf.pages]
+    owners: list[Object] = [page.obj for page in pdf.pages]
     while owners:
         for _, drawn in sorted(child(child(owners.pop(), "/Resources"), "/XObject").items()):
             if drawn.objgen not in visited:
