@@ -88,7 +88,7 @@ class _Judge:
         if _OFFERS_A_CHOICE.search(clause.text) or _OFFERS_A_CHOICE.search(clause.lead_in) or self._follows_or(clause):
             return self._deferral(asked)
         if found := planning_verdict(clause, self._item):
-            return found
+            return None if found.name != "deferred" and self._is_sent_on(asked) else found
         worded = self._other_option(asked) or self._by_wording(asked)
         named = self._named.get(clause)
         if named and named.name and worded and worded.name and named.name != worded.name:
