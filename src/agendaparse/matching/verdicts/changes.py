@@ -201,7 +201,7 @@ class _Difference:
         verbs = frozenset[Role]().union(*(passage.verbs for passage in passages))
         if any(map(asked.is_sent_on_by, passages)) or ("defers" in verbs) != ("defers" in asked.verbs):
             return False
-        if not self._denies_the_same() or self._cites_other_appendix():
+        if not self._denies_the_same() or self._cites_other_appendix() or self._has_other_letter():
             return False
         if any(passage.lead_in.terms - asked.understood for passage in passages):
             return False  # a condition on all the clauses
@@ -221,6 +221,11 @@ class _Difference:
         old, new = self._old.having("appendix"), self._new.having("appendix")
         is_other = len(old) == len(new) == 1 and old != new
         return is_other and not any("minutes" in passage.text.lower() for passage in self._passages)
+
+    def _has_other_letter(self) -> bool:
+        """Whether "Site A" has become "Site B". The terms do not show it, because "a" is a small word."""
+        old, new = _lettered(self._old), _lettered(self._new)
+        return not {thing for thing, _ in old - new}.isdisjoint(thing for thing, _ in new - old)
 
     def _has_new(self, *riders: Role) -> bool:
         return any(self._new.count(rider) > self._old.count(rider) for rider in riders)
@@ -364,6 +369,12 @@ def _chosen(wording: Wording) -> Terms:
             chosen.update(texts)
         before += texts
     return frozenset(chosen)
+
+
+def _lettered(wording: Wording) -> set[tuple[str, str]]:
+    """Each single letter that follows a term, with that term."""
+    pairs = ((before, word.text) for before, word in pairwise(wording.words) if len(word.text) == 1)
+    return {(before.text, letter) for before, letter in pairs if before.role in CONTENT and letter.isalpha()}
 
 
 def _opening(wording: Wording, repeated: Terms) -> Terms:
