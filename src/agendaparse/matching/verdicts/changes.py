@@ -91,7 +91,8 @@ def compare(asked: Asked, passages: Sequence[Passage], elsewhere: Terms) -> Verd
     if done:
         to_do = asked.understood.union(*(part.terms for part in asked.parts_that_act))
         is_partial = all(part.subject <= to_do and part.subject != other.subject for part in done for other in against)
-        return _verdict("amended" if is_partial else None, [*done, *against])
+        # A count of negations does not show which part of "overrule the objections and make the order" is denied.
+        return _verdict("amended" if is_partial and not asked.negations else None, [*done, *against])
     first, name = next(iter(against.items()))
     spoken_of = _NO_TERMS.union(*(passage.wording.terms for passage in passages))
     is_whole = not any(_listed(asked.wording, asked.wording.terms - spoken_of - asked.asides))
