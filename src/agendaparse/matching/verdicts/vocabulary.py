@@ -73,7 +73,8 @@ MONTH_OF_WORD: Final = {word: FULL_MONTHS[number - 1].lower() for word, number i
 @lru_cache(maxsize=65_536)
 def stem(word: str) -> str:
     """Return what the forms of a word in lower case share, with its commonest synonyms: "sold" is like "disposal"."""
-    word = _FIRST_OF_SAME.get(word, word).replace("iz", "is")
+    forms = (word, word.removesuffix("s"), word.removesuffix("es"))
+    word = next((_FIRST_OF_SAME[form] for form in forms if form in _FIRST_OF_SAME), word).replace("iz", "is")
     return str(snowballstemmer.stemmer("english").stemWord(word))  # threads cannot share a stemmer
 
 
