@@ -13,6 +13,8 @@ from agendaparse.grammar.applications.outcomes import (
 )
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.verdicts.records import AskedClause, MinutedItem, Verdict, VerdictName
+from agendaparse.matching.verdicts.vocabulary import FIGURES, LIMITS
+from agendaparse.matching.verdicts.wording import wording_of
 
 _OTHER_CONDITIONS = regex.compile(
     r"""\b (?<! \b (?: no | any ) \ (?:\w+\ ){0,2} )
@@ -46,7 +48,7 @@ def planning_verdict(clause: AskedClause, item: MinutedItem) -> Verdict | None:
     (decided,) = own
     name: VerdictName | None = None
     if decided.outcome == stated.outcome:
-        name = "adopted"
+        name = None if decided.outcome == "granted" and _has_other_terms(clause.text, decided.text) else "adopted"
         if decided.outcome == "granted" and not _OTHER_CONDITIONS.search(clause.text):
             for record in item.decisions if len(item.applications) == 1 else own:
                 for _, sentence in sentences(record.text):
@@ -57,3 +59,10 @@ def planning_verdict(clause: AskedClause, item: MinutedItem) -> Verdict | None:
     elif are_opposite(stated.outcome, cast("ApplicationOutcome", decided.outcome)):
         name = "rejected"
     return Verdict(name, decided.text, decided.source)
+
+
+def _has_other_terms(recommended: str, decided: str) -> bool:
+    """Whether a grant, apart from its conditions, has a new limit or another figure: "until 11pm" for "until 1am"."""
+    old, new = wording_of(recommended), wording_of(decided)
+    lost, gained = old.inside(None) - new.terms, new.inside(None) - old.terms
+    return bool(gained & LIMITS) or any(lost & old.having(role) and gained & new.having(role) for role in FIGURES)
