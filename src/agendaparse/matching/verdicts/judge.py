@@ -19,6 +19,7 @@ from agendaparse.matching.verdicts.records import AskedClause, MinutedItem, Minu
 from agendaparse.matching.verdicts.references import (
     Reference,
     clauses_named,
+    recommendations_moved,
     references_in_decision,
     references_in_narrative,
 )
@@ -123,14 +124,20 @@ class _Judge:
                     yield reference, decision
         for motion in self._item.motions:
             if motion.outcome == "lost" and motion.kind in ("original", "substantive"):
-                found = (
-                    reference for reference in references_in_decision(motion.text) if reference.verdict == "adopted"
-                )
+                found = (reference for reference in self._moved_in(motion) if reference.verdict == "adopted")
                 yield from ((reference._replace(verdict="rejected"), motion) for reference in found)
         for minute in self._item.minutes:
             for reference in references_in_narrative(minute.text, self._item.names):
                 if not any(reference.sentence.rstrip(".")[-40:] in decision.text for decision in self._decisions):
                     yield reference, minute
+
+    def _moved_in(self, motion: MinutedText) -> Iterator[Reference]:
+        """What a motion says on recommendations. "She moved the recommendation" gives a motion without words."""
+        if motion.text:
+            yield from references_in_decision(motion.text)
+        elif all(other.text for other in self._item.motions if other is not motion):
+            for minute in self._item.minutes:
+                yield from recommendations_moved(minute.text)
 
     def _repeats_a_clause(self, reference: Reference) -> bool:
         return any(

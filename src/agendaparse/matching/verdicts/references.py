@@ -125,6 +125,11 @@ _OPENS_AN_ACT = regex.compile(
     (?: {_MEETING} | it\ was | an?\ (?:\w+\ )? vote
       | (?: all\ (?:of\ )? )? (?: the\ (?:[\w'’]+\ )? )? recommendation )"""
 )
+_MOVED_BEFORE = regex.compile(r"(?: moved | proposed | seconded ) \ $", regex.IX)
+_ONLY_MOVERS = regex.compile(
+    r"""(?x) (?: ,? \ (?: and | by | duly | formally | it | the | this | was | were | which | [A-Z][\w.'’-]*
+        | (?P<verb> moved | proposed | seconded ) ) )* \.?"""
+)
 _NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board|Group|Council|Forum|Commission)\b")
 _NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
 
@@ -167,6 +172,18 @@ def references_in_narrative(text: str, names: str) -> Iterator[Reference]:
                 yield from (found for found in _references(sentence) if found.verdict or found.labels)
 
 
+def recommendations_moved(text: str) -> Iterator[Reference]:
+    """Yield the statements of a minute that somebody moved recommendations as they stood."""
+    for line in text.splitlines():
+        for _, sentence in sentences(line):
+            mention = _MENTION.search(sentence)
+            rest = mention and not mention["amended"] and _ONLY_MOVERS.fullmatch(sentence, mention.end())
+            if mention and rest:
+                before = sentence[: mention.start()]
+                if _MOVED_BEFORE.search(before) if before else rest["verb"]:
+                    yield _reference("adopted", sentence, mention)
+
+
 def _is_act_of_meeting(sentence: str, names: str) -> bool:
     """Whether a sentence is about neither a wish, nor another day, nor another body or a few members."""
     if _NOT_TODAY.search(sentence) or not _OPENS_AN_ACT.match(sentence):
@@ -189,10 +206,12 @@ def _references(sentence: str) -> Iterator[Reference]:
             is_understood = is_read or _EXCEPTED.search(before) is not None
             if verdict == "adopted":
                 verdict = "amended" if mention["amended"] else _approval(before, after, sentence[end:], following)
-            positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
-            yield Reference(
-                verdict, sentence, _labels(mention), positions, mention["pointer"] is not None, is_understood
-            )
+            yield _reference(verdict, sentence, mention)._replace(is_understood=is_understood)
+
+
+def _reference(verdict: VerdictName | None, sentence: str, mention: regex.Match[str]) -> Reference:
+    positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
+    return Reference(verdict, sentence, _labels(mention), positions, mention["pointer"] is not None)
 
 
 def _turn(sentence: str, start: int, end: int) -> int:
