@@ -215,6 +215,21 @@ def test_somebody_with_a_job_who_is_never_called_a_councillor_has_no_rate(tmp_pa
 
 
 @pytest.mark.parametrize(
+    ("march", "april", "rows"),
+    [
+        ("Di Fir - Q.D.C. Arboricultural Officer", "Ed Yew", 0),
+        ("Di Fir - Q.D.C. Arboricultural Officer", "Di Fir", 1),
+        ("Di Fir - Treasurer", "Ed Yew", 1),
+        ("Cllr Di Fir - Footpaths Officer", "Ed Yew", 1),
+    ],
+)
+def test_somebody_who_is_always_listed_with_a_job_has_no_rate_where_members_have_no_title(tmp_path, march, april, rows):
+    papers = series(*(f"Ann Ash - Chairman, Bo Elm, Cy Oak, {last}" for last in (march, april)), council=PARISH)
+    archive = with_list(tmp_path, [paper.replace("Councillors ", "") for paper in papers])
+    assert len(counts(archive)) == rows
+
+
+@pytest.mark.parametrize(
     ("present", "status"),
     [
         (f"{THREE} and County Councillor Di Fir", "also_present"),

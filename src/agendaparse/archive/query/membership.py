@@ -157,8 +157,8 @@ class Membership:
             return False
         if council not in self._guests:
             self._guests[council] = self._untitled_guests(council)
-        is_visitor = all(Listing.of(row).is_visitor for row in seats)
-        return (is_visitor or person in self._guests[council]) and person not in self._voters
+        is_outsider = all(Listing.of(row).has_outside_post for row in seats)
+        return (is_outsider or person in self._guests[council]) and person not in self._voters
 
     def _is_absent_guest(self, entries: Sequence[Row]) -> bool:
         """Whether somebody who never sat among the members is named unlike them. It takes two of three signs.
