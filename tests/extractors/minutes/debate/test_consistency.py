@@ -310,3 +310,12 @@ def test_the_title_and_discussion_show_what_an_unprinted_recommendation_is_about
         f"2. {title}\n\n{discussion}\n\n{MOVED.format(motion)}\nRESOLVED {decision}."
     )
     assert [one.outcome for one in agendaparse.parse_text(text).minutes[0].items[1].motions] == [outcome]
+
+
+def test_a_decision_sets_out_a_recommendation_that_was_moved_without_words():
+    text = (
+        "Elmbury Council\nMinutes of the meeting held on 4 June 2030\n\n1. Apologies\n\nNone.\n\n2. Harbour Pontoon\n\n"
+        "Cllr Ash proposed and Cllr Elm seconded the recommendation from Cabinet.\n\n"
+        "RESOLVED that £90,000 be added to the capital programme."
+    )
+    assert [one.outcome for one in agendaparse.parse_text(text).minutes[0].items[1].motions] == ["carried"]

@@ -75,9 +75,10 @@ def _departs_from_advice(motion: Question, body: Sequence[Block], title: str) ->
     above = [block.text for block in takewhile(lambda block: moved_in.isdisjoint(map(id, block.sources)), body)]
     advice = [found["wording"] for text in above for found in _ADVICE.finditer(text)] if is_of_advice else []
     if not advice:  # then only the title and the discussion show its subject
-        is_named = len(terms_in(title)) >= MIN_TITLE_TERMS
-        subject = " ".join([title, *above, motion.text or ""])
-        return is_named and orders_something(motion.decision) and not share_a_subject(subject, motion.decision)
+        if not motion.text or len(terms_in(title)) < MIN_TITLE_TERMS:  # the decision sets out a motion without words
+            return False
+        subject = " ".join([title, *above, motion.text])
+        return orders_something(motion.decision) and not share_a_subject(subject, motion.decision)
     if related := [wording for wording in advice if is_related(wording, motion.decision)]:
         return not any(_is_same(wording, motion.decision) for wording in related)
     return not share_a_subject(" ".join([title, *advice]), motion.decision)
