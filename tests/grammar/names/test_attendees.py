@@ -38,6 +38,7 @@ def test_words_after_several_names_do_not_start_a_post():
         ("Cllrs Ann Ash, Bo Elm, Oak and Di Yew", ["Ann Ash", "Bo Elm", "Oak", "Di Yew"]),
         ("Cllrs Ann Ash, Bo Elm, Hawthorn & Di Yew", ["Ann Ash", "Bo Elm", "Hawthorn", "Di Yew"]),
         ("Cllrs Ann Ash, Bo Elm, Peter and Di Yew", ["Ann Ash", "Bo Elm", "Peter Yew", "Di Yew"]),
+        ("Cllrs Ann Ash, Bo Elm, Rupert and Di Yew", ["Ann Ash", "Bo Elm", "Rupert Yew", "Di Yew"]),
         ("Cllrs Ann Ash, Olu and Di Yew, Bo Elm", ["Ann Ash", "Olu Yew", "Di Yew", "Bo Elm"]),
     ],
 )

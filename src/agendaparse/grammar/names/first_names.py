@@ -24,29 +24,38 @@ _FORMS: Final = tuple(
 )
 _MENS: Final = frozenset(
     """
-    adam adrian alan alastair albert alec alexander andrew andy angus anthony antony arthur barry ben bernard bill bob
-    brian bruce bryan carl charles chas christopher clive colin craig cyril dafydd dan daniel darren dave david denis
-    dennis derek dick don donald doug duncan ed edward eric francis frank fred frederick gareth gary gavin geoff
-    geoffrey george gerald gerard glyn gordon graeme graham greg harry henry hugh huw iain ian jack james jason jeff
-    jeffrey jeremy jim jimmy joe john johnny jon jonathan joseph julian keith ken kenneth kenny kevin larry laurence
-    lawrence len malcolm mark martin matt matthew michael mick mike mohammed muhammad neal ned neil nicholas nick nigel
-    norman oliver paddy patrick paul pete peter phil philip ray raymond richard rick rob robert rod roger ron ronald roy
-    sean shaun simon stephen steve steven stewart stuart ted terence thomas tim timothy tom tommy tony trevor victor
-    william
+    aaron abdul adam adrian aidan alan alasdair alastair albert alec aled alexander alfred alistair alun andrew andy
+    angus anthony antony arthur barnaby barry ben benjamin bernard bill bob brian bruce bryan callum cameron carl cedric
+    charles chas christopher clifford clive colin conor craig cyril dafydd damian dan daniel darren dave david declan
+    denis dennis derek desmond dick dominic don donald doug douglas duncan dylan ed edmund edward edwin emrys eric
+    ernest euan ewan felix fergus finlay francis frank fred frederick gareth gary gavin geoff geoffrey george gerald
+    gerard gethin giles glyn godfrey gordon graeme graham greg gregory guy hamish harold harry henry hugh hugo huw iain
+    ian ieuan imran ivan ivor jack jacob jake james jason jasper jeff jeffrey jeremy jerome jim jimmy joe joel john
+    johnny jon jonathan joseph joshua julian justin keith ken kenneth kenny kevin kieran larry laurence lawrence len leo
+    leonard liam lionel luke magnus malcolm marcus mark martin matt matthew maurice max michael mick mike mohammed
+    muhammad nathan neal ned neil nicholas nick nigel norman oliver paddy patrick paul pete peter phil philip piers
+    quentin ralph ray raymond reginald rhodri rhys richard rick rob robert rod rodney roger ron ronald rory roy rupert
+    ryan samuel sean sebastian shaun simon stephen steve steven stewart stuart tariq ted terence thomas tim timothy toby
+    tom tommy tony trevor tristan victor vincent walter wayne wilfred william
     """.split()
 )
 _WOMENS: Final = frozenset(
     """
-    alice alison amanda amy angela angie ann anna anne audrey babs barbara becky beryl beth betty brenda bridget carole
-    caroline carolyn catherine cathy charlotte cheryl chrissie christine claire clare dawn debbie deborah debra denise
-    diana diane donna doreen dorothy dot eileen elaine eleanor elizabeth ellie emily emma fiona frances gail gill
-    gillian gwen hannah hazel heather helen irene jacqueline jacqui jane janet janice jennie jennifer jenny jill joan
-    joanna joanne josephine joy joyce judith judy julia julie june karen kate katharine katherine kathleen kathryn kathy
-    katie laura libby linda lisa liz lizzie lorna lorraine louise lucy lynda lynne maggie mandy margaret maria marie
-    marilyn marion mary maureen meg melanie michelle nancy nikki norma pam pamela patricia paula pauline peggy penelope
-    penny philippa pippa rachel rebecca rhian rita rose rosemary rosie ruth sally samantha sandra sara sarah sharon
-    sheila shirley sian sophie stella sue susan susie suzanne sylvia teresa tina tricia trish valerie vanessa veronica
-    vicki vicky victoria wendy yvonne zoe
+    abigail aisha alexandra alice alison amanda amy angela angie ann anna annabel anne annette annie audrey babs barbara
+    becky belinda beryl beth bethan betty brenda bridget bronwen camilla carole caroline carolyn carys catherine cathy
+    cecilia celia cerys charlotte cheryl chrissie christina christine claire clare colette cynthia daphne dawn debbie
+    deborah debra deirdre denise diana diane donna doreen dorothy dot eileen eirlys elaine eleanor elin elizabeth ellen
+    ellie elspeth emily emma esther eve fatima fay felicity fiona frances freya gail gemma georgina geraldine gill
+    gillian gina glenda glenys gloria grace gwen hannah harriet hazel heather helen holly imogen irene iris isabel
+    isobel jacqueline jacqui jane janet janice jayne jennie jennifer jenny jessica jill joan joanna joanne josephine joy
+    joyce judith judy julia julie june karen kate katharine katherine kathleen kathryn kathy katie kirsty laura libby
+    lilian linda lisa liz lizzie lorna lorraine louise lucy lydia lynda lynne madeleine maggie mandy margaret maria
+    marie marilyn marion marjorie martha mary maureen meg megan melanie melissa michelle miranda miriam moira molly
+    monica morag muriel nadia nancy naomi natalie natasha nikki nina norma olivia pam pamela patricia paula pauline
+    peggy penelope penny philippa pippa priya rachel rebecca rhian rita rosalind rose rosemary rosie rowena ruth sally
+    samantha sandra sara sarah sharon sheila shirley sian sonia sophie stella stephanie sue susan susie suzanne sylvia
+    tanya teresa tessa theresa tina tricia trish ursula valerie vanessa verity veronica vicki vicky victoria virginia
+    wendy yvonne zoe
     """.split()
 )
 _ANYBODYS: Final = frozenset(
