@@ -353,3 +353,15 @@ def test_deeply_nested_labels_are_parsed_without_error(label: str) -> None:
 def test_the_mayor_is_a_councillor_too() -> None:
     (person,) = parse_people("The Lord Mayor Councillor Ann Ash")
     assert (person.office, person.name, person.position) == ("Councillor", "Ann Ash", "Lord Mayor")
+
+
+@pytest.mark.parametrize(
+    ("text", "offices"),
+    [
+        ("County Councillor, Mr T Oak, Mrs B Elm", ["County Councillor", None]),
+        ("Mr K Ash, County Councillor, Mr T Oak", ["County Councillor", None]),
+        ("County Councillor\nMr T Oak", [None]),
+    ],
+)
+def test_an_office_before_a_comma_belongs_to_the_one_name_after_it(text, offices) -> None:
+    assert [person.office for person in parse_people(text)] == offices

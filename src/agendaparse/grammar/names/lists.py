@@ -506,6 +506,9 @@ class _ListParser:
             office.civil = is_civil
             if segment.plural is None and not office.is_called(person.office):
                 office.title = None
+        elif is_civil and office.title and not (office.plural or office.spread) and segment.separator == ",":
+            person = replace(person, office=office.title)  # "County Councillor, Mr Ash"
+            office.title = None
         elif office.title is None or not self._office_reaches(person, segment, is_civil=is_civil):
             office.title = None
         elif segment.position is None and (post is None or _is_members_post(post)):
