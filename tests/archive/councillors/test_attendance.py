@@ -251,3 +251,22 @@ def test_a_county_councillor_who_votes_at_a_parish_holds_both_seats(tmp_path):
 def test_a_member_who_returns_after_years_did_not_miss_the_meetings_between(tmp_path):
     papers = [held("March", present, year=year) for year, present in enumerate((FOUR, THREE, FOUR), 2030)]
     assert counts(with_list(tmp_path, papers)) == [(1, 1, 0, 0)] * 2
+
+
+@pytest.mark.parametrize(
+    ("council", "notes", "business", "rows"),
+    [
+        (PARISH, (" (HDC)", " (HDC)", ""), [], 0),
+        (PARISH, (" (HDC)", "", ""), [], 1),
+        (PARISH, (" (HDC)", " (HDC)", ""), [vote("Ash and Fir", "Elm")], 1),
+        ("Quillby Community Council", (" (QCC)", " (QCC)", " (QCC)"), [], 1),
+        (ELMBURY, (" (HDC)", " (HDC)", " (HDC)"), [], 1),
+    ],
+)
+def test_somebody_whom_a_parish_lists_with_another_councils_initials_has_no_rate(
+    tmp_path, council, notes, business, rows
+):
+    lists = zip(MONTHS, (f"Di Fir{note}, {THREE}" for note in notes), strict=False)
+    papers = [held(month, present, *business, council=council) for month, present in lists]
+    archive = with_list(tmp_path, [paper.replace("Present: Councillors ", "Present: ") for paper in papers])
+    assert len(counts(archive)) == rows

@@ -12,6 +12,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.parish_posts import council_initials
 from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.grammar.names.keys import surname_of
 from agendaparse.grammar.names.parse import parse_person
@@ -66,6 +67,8 @@ class Membership:
             return True
         if self._holds_both_seats(in_year, at_body):
             return True
+        if at_body[0]["person_id"] in self._delegates:
+            return False
         seats, visits = self._seats_and_visits(at_body)
         if self._is_guest(seats) if seats else (not listed and self._is_absent_guest(anywhere)):
             return False
@@ -208,6 +211,15 @@ class Membership:
         return guests
 
     @cached_property
+    def _delegates(self) -> set[str]:
+        """The ids of those whom a parish mostly lists with another council's initials, and who never act as members."""
+        mentions = self._tables["people"].filter(is_in("record_table", ["attendance"]))
+        rows = mentions.rows("person_id", "council", "raw")
+        by_person = grouped((row for row in rows if is_local_council(row["council"] or "")), "person_id")
+        marked = {person for person, own in by_person.items() if 2 * sum(map(_names_other_council, own)) > len(own)}
+        return marked - self._voters
+
+    @cached_property
     def _votes(self) -> set[tuple[str, dt.date | None]]:
         """The id of each person who moves, seconds or votes, with the day."""
         mentions = self._tables["people"].filter(is_in("record_table", ("motions", "votes")))
@@ -240,6 +252,13 @@ def _is_personal_title(honorific: str) -> bool:
     """Whether an honorific is neither one that everybody has nor a rank in the police."""
     word = honorific.split()[0].lower().replace(".", "")
     return word not in CIVIL_HONORIFICS and word not in POLICE
+
+
+def _names_other_council(mention: Row) -> bool:
+    """Whether a name is printed with the initials of a council other than the one that met."""
+    person = parse_person(mention["raw"] or "")
+    own = "".join(word[0] for word in mention["council"].split())
+    return person is not None and any(initials != own for initials in council_initials(person))
 
 
 def _has_job(mention: Row) -> bool:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
-from agendaparse.grammar.names.person import POSTS, is_clerk, post_kind
+from agendaparse.grammar.names.person import POSTS, PersonText, is_clerk, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import (
     NON_PARISH_WORK,
@@ -23,7 +25,7 @@ _OWN_WORK = frozenset(  # "Amenities Officer", "Head of Facilities"
     village youth""".split()
 )
 _OTHER_EMPLOYERS = ORGANISATIONS.union(("borough", "church", "county", "district")) - {"council"}
-PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
+_PRINCIPAL_INITIALS = regex.compile(r"\b\p{Lu}{1,2}[BCD]C\b")  # of a borough, city, county or district council
 PRINCIPAL_COUNCILLOR = regex.compile(
     rf"""(?ix) \b
     (?: (?:{regex.any_of(PRINCIPAL_COUNCILS)}|unitary|ward) \s  # "County Councillor"
@@ -45,7 +47,7 @@ def is_visitors_post(post: str, council: str) -> bool:
         return False
     title, *further_parts = _BEFORE_EMPLOYER.split(post)
     words = set(lower_case_words(post))
-    if words & (NON_PARISH_WORK | _OTHER_EMPLOYERS) or PRINCIPAL_INITIALS.search(post):
+    if words & (NON_PARISH_WORK | _OTHER_EMPLOYERS) or _PRINCIPAL_INITIALS.search(post):
         return True
     if any(map(_names_employer, further_parts)):
         return True
@@ -53,6 +55,13 @@ def is_visitors_post(post: str, council: str) -> bool:
     if "town" in council_words or title.lower().endswith("assistant"):  # but not "Assistant Sales Manager"
         return False
     return words.isdisjoint(PARISH_POSTS | _OWN_WORK | council_words)
+
+
+def council_initials(person: PersonText) -> list[str]:
+    """Return the initials of councils that follow a name, and cannot be the person's own: "Cllr Ash (HDC)"."""
+    own = Counter(word[0] for word in person.name.split())
+    notes = filter(_PRINCIPAL_INITIALS.fullmatch, person.notes)
+    return [note for note in notes if not Counter(note[0] + note[-1]) <= own]
 
 
 def _names_employer(part: str) -> bool:
