@@ -123,7 +123,7 @@ _DECIDING = regex.compile(  # what a meeting does or considers, which takes its 
               | paper | vote | determination | permission | comment | response | action | review | adoption | election
               | appointment | co-?option | nomination | choice | sale | purchase | lease | grant | donation | quot\w+
               | tender | contract | budget | precept | accounts | policy | project | scheme
-              | decid\w+ | consider\w* | discuss\w* ) s? \b""",
+              | decid\w+ | consider\w* | discuss\w* | arranging ) s? \b""",
     regex.IX,
 )
 _PAYMENT = regex.compile(r"(?i)\b(?:(?:re)?pay(?:ing|ments?)?|instalments?|settlement|invoices?|bills?|cheques?)\b")
@@ -194,7 +194,12 @@ def without_terms(deferral: str) -> str:
 
 
 def defers_business(deferral: str) -> bool:
-    """Whether a text puts off something for a meeting to decide: "the sale", or anything "to the next meeting"."""
+    """Whether a text puts off something for a meeting to decide: "the sale", or anything "to the next meeting".
+
+    A deferral that follows another step always counts here, because `deferred_after_decision` judges the two together.
+    """
+    if _DECIDES_FIRST.search(deferral):
+        return True
     noun = _noun_deferred(deferral)
     will_return = _TO_A_MEETING.search(deferral) or _FOR_INFORMATION.search(deferral)
     return not noun.strip() or bool(_DECIDING.search(noun) or will_return)
