@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.extractors.minutes import label as minutes
 from agendaparse.extractors.reports import label as reports
-from agendaparse.pipeline import label, paper_items
+from agendaparse.pipeline import label_front, paper_items
 from agendaparse.pipeline.classify import evidence
 
 MINUTES = """# Minutes of the Harbour Committee held on 4 June 2030
@@ -43,7 +43,7 @@ def test_a_failure_to_match_a_paper_to_its_item_is_reported(monkeypatch):
     assert len(pack.minutes[0].items) == 2
 
 
-@pytest.mark.parametrize(("module", "name"), [(label, "label_front_sheet"), (reports, "label_report")])
+@pytest.mark.parametrize(("module", "name"), [(label_front, "label_front_sheet"), (reports, "label_report")])
 def test_a_paper_is_labelled_once_for_the_matcher_and_the_records(module, name):
     text = (
         "Pier Committee, 4 June 2030 at 7pm\nMembers: Cllr Ash (Chair), Cllr Elm\n\n"
