@@ -6,6 +6,7 @@ import json
 import os
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import nullcontext
 from functools import cache
 from hashlib import sha256
 from importlib.resources import files
@@ -39,6 +40,7 @@ from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, papers_in, read
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.arguments import check_option_names, checks_types, describe_unknown
+from agendaparse.runtime.collector import collector_paused
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.paths import expand_home
@@ -99,7 +101,7 @@ def review(
     check_option_names(review, model_options)
     parts: list[ReviewData] = []
     block_numbers = count(1)
-    with using_profile(profile), reader_of(model_options) as reader:
+    with using_profile(profile), reader_of(model_options) as reader, nullcontext() if reader else collector_paused():
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         if not given:
             raise UsageError("There is no file to review.", remedy="Give at least one.")
