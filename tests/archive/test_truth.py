@@ -25,8 +25,10 @@ GOLD_KEYS = ("meeting", "minutes", "reports", "rag_tables", "work_plans")
 MINUTE = "coalesce(minutes.title, minutes.number)"
 QUESTIONS = {
     "meetings": (0, "select council, meeting_date from meetings where source <> 'report'"),
-    "who attended": (  # one of "Ann Ash - Elm and Bo Fir": a surname in two parts, printed as a place would be
-        1,
+    "who attended": (
+        # One is "Ann Ash - Elm and Bo Fir": a surname in two parts, printed as a place would be.
+        # Three are county councillors at the end of a community council's list, whom the gold counts as its members.
+        4,
         "select council, meeting_date, name_raw from attendance where status = 'present'",
     ),
     "decisions": (
