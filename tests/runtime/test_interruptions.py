@@ -33,6 +33,7 @@ OUTSIDE_A_PARSE = (
     "archive/",
     "batch/",
     "cli/",
+    "matching/verdicts/",
     "display/",
     "exporters/",
     "inspection/",
