@@ -1,4 +1,4 @@
-# `make demo` parses a pack and `make test` checks the installation. Both need only Python 3.11 or later.
+# `make demo` parses a pack and `make test` checks the installation. Both need only Python 3.14 or later.
 # `make help` lists the targets, from the comments that start with ##.
 PYTHON ?= python3
 VENV ?= .venv
@@ -123,8 +123,8 @@ lowest: ## the core tests with the oldest allowed dependencies
 	$(PYTHON) -m venv --clear build/lowest
 	build/lowest/bin/pip install --quiet uv
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
-		--editable '.[all,fixtures,http,polars]' 'hypothesis>=6.131' 'jsonschema>=4.20' 'mypy>=2.5' 'pytest>=8'
-	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
+		--editable '.[all,fixtures,http,polars]' 'hypothesis>=6.179' 'jsonschema>=4.26' 'mypy>=2.5' 'pytest>=9.2' 'pytest-xdist>=3.9'
+	build/lowest/bin/python -m pytest -q -n auto --maxprocesses 4 tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/runtime tests/readers/test_read.py tests/api/test_api.py tests/api/test_errors.py tests/cli tests/display/test_pyplot.py
 
 ##@ Build and record
@@ -153,12 +153,12 @@ floors: $(VENV)/installed-check ## raise the floors of the accuracy gate to the 
 train: $(VENV)/installed-dev ## fit the weights for kinds of paper and item headings
 	$(BIN)/python -m tools.training $(ARGS)
 
-# Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
+# Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.14 and later.
 constraints: ## pin the newest versions of the development tools
 	$(PYTHON) -m venv --clear build/uv
 	build/uv/bin/pip install --quiet uv
 	printf 'hatchling\neditables\nuv\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
-		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
+		--universal --python-version 3.14 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)

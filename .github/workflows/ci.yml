@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian, because Ubuntu has Chromium only as a snap.
     container:
-      image: python:3.11-bookworm
+      image: python:3.14-bookworm
       options: --init --shm-size 2g
     timeout-minutes: 90
     steps:

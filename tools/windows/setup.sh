@@ -11,12 +11,12 @@ target=$(cd "$1" && pwd)
 site=$target/windows/Lib/site-packages
 
 if [ ! -e "$target/windows/python.exe" ]; then
-    micromamba create -y -q --platform win-64 -p "$target/windows" -c conda-forge python=3.12
+    micromamba create -y -q --platform win-64 -p "$target/windows" -c conda-forge python=3.14
     rm -rf "$target/windows/lib"  # made in the layout of Linux, and would hide Lib
 fi
 # uv, unlike pip, evaluates environment markers for the target platform.
 [ -e "$target/uv/bin/uv" ] || python3 -m pip install -q --target "$target/uv" uv
-"$target/uv/bin/uv" pip install -q --python python3 --python-platform windows --python-version 3.12 --only-binary :all: \
+"$target/uv/bin/uv" pip install -q --python python3 --python-platform windows --python-version 3.14 --only-binary :all: \
     --target "$site" -r pyproject.toml --extra all --extra fixtures -c constraints.txt pip hatchling pytest hypothesis jsonschema reportlab
 
 cat > "$target/python" <<'END'
