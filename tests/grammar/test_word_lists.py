@@ -252,7 +252,7 @@ MAY_SPELL_OUT = {
     "models/people.py", "pipeline/single_part.py",  # examples for the user
     "grammar/break_rules.py",  # examples of rules, which match nothing
     "grammar/line_starts.py", "grammar/meetings/bodies.py",  # the noun in a heading, which "Cllr" is not
-    "archive/councillors/reading.py",  # the headers of a column
+    "archive/councillors/headers.py",  # the headers of a column
 }  # fmt: skip
 
 

@@ -18,6 +18,8 @@ from agendaparse.grammar.actions.participants import Participants
 from agendaparse.grammar.actions.task_forms import Form, FormKind, forms_in
 from agendaparse.grammar.actions.task_subjects import Origin, Owner, is_plea, owner_of
 from agendaparse.grammar.actions.task_verbs import MAX_TASK_CHARS, is_accepted, is_request_over, is_task_after
+from agendaparse.grammar.debates.outcome_words import DEFEATED
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import sentences
 
 _NEXT_POINT = regex.compile(
@@ -42,17 +44,17 @@ _DONE = regex.compile(
 )
 _DECLINED = regex.compile(r"\bbut (?:this|(?:the|this|his|her) offer) was (?:declined|refused)")
 _TURNED_DOWN = regex.compile(  # the sentence after a task
-    r"""(?: however,?\s | but\s | after\s(?:\w+\s){0,2}(?:discussion|debate|vote),?\s )?
+    rf"""(?: however,?\s | but\s | after\s(?:\w+\s){{0,2}}(?:discussion|debate|vote),?\s )?
     (?: (?: (?: this | that | it | th(?:e|is) \s (?:request|suggestion|proposal|idea|offer) ) \s was \s )?
         (?: not \s (?:agreed(?:\sto)?|accepted|approved|supported) | declined | refused | rejected | turned\sdown
-          | defeated | withdrawn | (?:felt|considered|thought)\s(?:to\sbe\s)?unnecessary )
-      | (?: members | councillors | (?:the\s)? (?:council|committee|meeting|chair\w*|clerk) | it\swas | s?he ) \s
+          | {DEFEATED} | withdrawn | (?:felt|considered|thought)\s(?:to\sbe\s)?unnecessary )
+      | (?: members | {CLLRS} | (?:the\s)? (?:council|committee|meeting|chair\w*|clerk) | it\swas | s?he ) \s
         (?: did\snot\s(?:agree|support) | disagreed | declined | refused | rejected
           | (?:felt|considered|thought) \s (?:that\s)? (?:this|it) \s (?:was\s)? (?:unnecessary|not\snecessary)
           | (?:agreed|decided|resolved|voted) \s
             (?: against | not\sto (?:\s(?:proceed|do\sso|do|go\sahead|\w+\sone))? ) )
         (?: \s (?:to\s|with\s)? (?: this | it | the\s(?:request|suggestion|proposal|idea) ) )? )
-    (?: \s by \s (?:the\s)? (?:members|councillors|council|committee|meeting) )?
+    (?: \s by \s (?:the\s)? (?:members|{CLLRS}|council|committee|meeting) )?
     (?= \s? (?: [.,;] | $ ) | \s (?: as | because | due\sto | on\s(?:the\s)?grounds ) \b )""",
     regex.IX,
 )

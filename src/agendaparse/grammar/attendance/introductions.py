@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.members import members_in
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS
 from agendaparse.grammar.sentences import first_sentence
 
 MAX_INTRODUCTION_CHARS = 400  # of a paragraph, among which the names must start
@@ -29,7 +29,7 @@ _OF_SEATS = regex.compile(  # what the rest of the sentence says of members
 _OF_MEMBERS = regex.compile(r"(?i)\b(?:members(?:hip)?|comprises|consists)\b")
 _OF_SUBSTITUTES = regex.compile(r"(?i)\b(?:substitutes?|reserves?|deputies)\b")
 _OF_OTHERS = regex.compile(  # people who are named for something else than their seat
-    r"""\b (?: apolog\w+ | absent | unable | wards? | divisions? | (?:local|county) \s (?:members|councillors|$)
+    rf"""\b (?: apolog\w+ | absent | unable | wards? | divisions? | (?:local|county) \s (?:members|{CLLRS}|$)
              | of\sthe\s(?:public|press) | officers | not | memory | information | presentation | prayers | questions?
              | observers? | also | contact | surgery | thanks? | congratulat\w+ | resign\w+ | (?:appoint|elect) \s $
              | (?:requisitioned|requested|called(?:\sin)?|proposed|moved|seconded|submitted|signed) \s by

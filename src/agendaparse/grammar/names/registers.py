@@ -98,7 +98,7 @@ def _without_titles(text: str) -> str:
     A cell is known to hold a name, so a last word that minutes would doubt, as in "Ann Mary Warden", is kept.
     """
     text = _UP_TO_OFFICE.sub("", text)
-    person = parse_person(f"Cllr {text}")
+    person = parse_person(f"Councillor {text}")
     if person and (person.role or " " in (person.position or "")) and " " in person.name:
         return person.name
     return " ".join(word for at, word in enumerate(text.split()) if not (at and is_post_nominal(word)))

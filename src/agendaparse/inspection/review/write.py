@@ -23,7 +23,7 @@ from agendaparse.display.pack_views import coloured_blocks, describe_model, desc
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.document.reprint import as_printed
 from agendaparse.errors import UsageError
-from agendaparse.grammar.names.words import OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
+from agendaparse.grammar.names.words import MEMBER_TITLES, OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
 from agendaparse.inspection.blocks.tracing import blocks_by_path, number_blocks
 from agendaparse.inspection.review.citations import citations_of
 from agendaparse.inspection.review.page_images import page_images
@@ -51,7 +51,7 @@ SCRIPTS = (
     "find.js", "keys.js", "review.js",
 )  # fmt: skip
 
-_KINDS_OF_COUNCILLOR = (f"{kind} {title}" for kind in OFFICE_KINDS for title in ("councillor", "cllr"))
+_KINDS_OF_COUNCILLOR = (f"{kind} {title}" for kind in OFFICE_KINDS for title in map(str.lower, MEMBER_TITLES))
 _OFFICES = sorted({office.rstrip(".") for office in (*OFFICES, *SHORT_MEMBER_TITLES, *_KINDS_OF_COUNCILLOR)})
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 

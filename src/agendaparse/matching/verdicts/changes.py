@@ -8,6 +8,7 @@ from itertools import chain, groupby, pairwise, product, takewhile
 
 from rapidfuzz.distance import OSA
 
+from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts import vocabulary as words
 from agendaparse.matching.verdicts.passages import Passage, statements_in, takes_action, verbs_under
@@ -365,7 +366,7 @@ def _chosen(wording: Wording) -> Terms:
             before = [*before, *texts]
             continue
         is_of_post = before[-1] in ("of", "for", "and") and not chosen.isdisjoint(before[-3:-1])
-        is_object = before[-1] in ("to", "councillor", "cllr", *words.CHOOSING_VERBS)
+        is_object = before[-1] in ("to", *MEMBER_TITLE_WORDS, *words.CHOOSING_VERBS)
         if is_of_post or is_object or before[-2:] == ["member", "for"] or not words.POSTS.isdisjoint(texts):
             chosen.update(texts)
         before += texts

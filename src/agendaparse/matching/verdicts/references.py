@@ -8,6 +8,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DAY_WORDS
 from agendaparse.grammar.debates.outcome_words import CARRIED, LOST
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.records import AskedClause, VerdictName
@@ -20,8 +21,8 @@ _LABEL = r"""(?: \( (?: \d{1,2} | [a-z] | [ivx]{2,4} ) \)
                    | six ) \b (?!['’]) \)? )"""
 _LABELS = rf"""(?P<label>{_LABEL})
     (?: (?P<joint> ,\ and\ | ,\ ? | \ and\ | \ &\ | \ to\ | \ ?[-–]\ ? ) (?P<label>{_LABEL}) ){{0,20}}"""
-_MEETING = r"""(?: (?:the\ )? (?: members | (?-i: (?: [A-Z][\w-]{1,20}\ ){0,5} )
-    (?: cabinet | council | (?:sub-)?committee | board | panel | executive ) ) \b (?!\ member\b) )"""
+_MEETING = rf"""(?: (?:the\ )? (?: members | (?-i: (?: [A-Z][\w-]{{1,20}}\ ){{0,5}} )
+    {BODY_NOUN} ) \b (?!\ member\b) )"""
 _ORDINAL = r"(?P<ordinal> first | second | third | fourth | fifth | sixth | last | final )"
 _IN_THE_REPORT = rf"""
     (?: ,? \ (?: as\ )? (?: (?: set\ out | contained | detailed | outlined | listed | printed | stated | shown ) \  )?
@@ -47,10 +48,10 @@ _TURN = regex.compile(  # between two mentions
     | (?P<weak> ,?\ and\ | ,\ )"""
 )
 _EXCEPTED = regex.compile(r"(?i)\b(?:except(?: for)?|exception of|save(?: for)?|other than|apart from|excluding) $")
-_OPENING = r"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{1,4} \)\ | \b (?: and | but | that | resolved | agreed | decided | vote
-                     | cabinet | council | committee | board | panel | members | executive | taken | hands | did
+_OPENING = rf"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{{1,4}} \)\ | \b (?: and | but | that | resolved | agreed | decided | vote
+                     | {BODY_NOUN} | members | taken | hands | did
                      | otherwise | unanimously | accordingly | formally | duly | therefore | then ) \  )"""
-_INFINITIVE = r"(?: (?<! (?: members | cabinet | council | committee | board | panel | executive )\ ) to\ )?"
+_INFINITIVE = rf"(?: (?<! (?: members | {BODY_NOUN} )\ ) to\ )?"
 _APPROVE = r"(?: approv(?:e|es|ed) | agree[sd]?(?:\ (?:to|with))? | (?:accept|adopt|support)(?:s|ed)? | endorse[sd]? )"
 _VERB_BEFORE = regex.compile(
     rf"""{_OPENING} {_INFINITIVE}

@@ -8,6 +8,7 @@ from typing import Final, Literal
 import snowballstemmer
 
 from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, MONTHS
+from agendaparse.grammar.names.words import MEMBER_TITLES
 from agendaparse.grammar.values import ONES, TENS
 
 Role = Literal[
@@ -30,11 +31,11 @@ _SMALL_WORDS = """
     included above below within report reports paper content contents draft proposed proposal proposals following
     said effect go ahead proceed proceeds proceeded progressed pursued cabinet council committee sub board panel
     member members full resolve resolves resolved decide decides decided decision recommended recommendation
-    recommendations ask asks asked request requests requested instruct instructs instructed invited councillor cllr
+    recommendations ask asks asked request requests requested instruct instructs instructed invited
     sum amount namely therein thereof herein forthwith
 """
 _ROLES: Final[dict[Role, str]] = {
-    "small": _SMALL_WORDS,
+    "small": " ".join((_SMALL_WORDS, *map(str.lower, MEMBER_TITLES))),
     "approves": """approve approves approved approving approval agree agrees agreed agreement adopt adopts adopted
         adoption endorse endorses endorsed endorsement accept accepts accepted support supports supported granted
         confirm confirms confirmed ratify ratifies ratified uphold upholds upheld""",
