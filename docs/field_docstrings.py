@@ -1,7 +1,5 @@
 """A Griffe extension that shows the description of each pydantic field as its docstring."""
 
-from __future__ import annotations
-
 import ast
 
 import griffe

@@ -1,7 +1,5 @@
 """Writes docs/diagnostics.md from the catalogue of diagnostics and exit codes: `python docs/make_diagnostics.py`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from agendaparse.diagnostics import SUBJECTS

@@ -9,8 +9,6 @@ A generated part starts with one of these comments, and ends with `<!-- end -->`
     <!-- generated: frames -->                  the columns of each brief frame
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 import textwrap

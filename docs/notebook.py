@@ -1,7 +1,5 @@
 """Run the notebook and store its outputs in it: `python -m docs.notebook`."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from base64 import b64decode, b64encode

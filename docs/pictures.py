@@ -1,7 +1,5 @@
 """Draw the pictures of the docs from fixtures: `python -m docs.pictures`. The screenshots need Chromium."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

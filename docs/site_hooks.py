@@ -3,8 +3,6 @@
 These pages are generated so that every Markdown file in the repository reads well without MkDocs.
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What all tests share: the folders of papers, the choice of tests, seeds and the budget of OCR pages."""
 
-from __future__ import annotations
-
 import gc
 import os
 import tempfile

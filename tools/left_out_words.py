@@ -7,8 +7,6 @@ reader's own test. A word that Tesseract finds is listed, unless the result has 
 page prints its text twice. The exit code is 1 if any is listed. Both programs must be installed.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import subprocess

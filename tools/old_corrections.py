@@ -6,8 +6,6 @@ Each record that has changed since the release is deleted, and has its text, per
 code is 1 if a correction fails without a warning. The old results are kept in build/old-results.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 The folder is created for each run and removed after it, so a result never outlives the code that made it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import pickle
@@ -13,9 +11,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TypeVar
 
-T = TypeVar("T")
 FOLDER_VARIABLE = "AGENDAPARSE_TEST_RUN"
 
 
@@ -24,7 +20,7 @@ def folder() -> Path | None:
     return Path(os.environ[FOLDER_VARIABLE]) if FOLDER_VARIABLE in os.environ else None
 
 
-def shared(key: object, compute: Callable[[], T]) -> T:
+def shared[T](key: object, compute: Callable[[], T]) -> T:
     """Return what any process of this run computed for a key, or compute and store it."""
     if (root := folder()) is None:
         return compute()

@@ -1,7 +1,5 @@
 """Make a paper from a few lines, to try one extractor on it. The extractors' docstrings use this."""
 
-from __future__ import annotations
-
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.split import split_pack
 from agendaparse.readers import read

@@ -3,8 +3,6 @@
 This module validates a profile. `grammar.vocabulary` makes its words known to the parser.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import tomllib

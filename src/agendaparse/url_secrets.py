@@ -1,7 +1,5 @@
 """Take the logins, keys and signatures out of URLs, and keep the parameters that name a paper."""
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 from typing import Final

@@ -1,7 +1,5 @@
 """`parse`, from a file to a pack."""
 
-from __future__ import annotations
-
 import gc
 import hashlib
 import io

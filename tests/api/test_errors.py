@@ -1,7 +1,5 @@
 """The exceptions say what happened and what to do, and importing the package stays cheap."""
 
-from __future__ import annotations
-
 import pickle
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Citations are true: the text under each `where` box is the record's text, and no word of a page is lost."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections import Counter
 from collections.abc import Iterator

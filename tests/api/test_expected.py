@@ -1,7 +1,5 @@
 """Each fixture gives every fact in its expected JSON, and no extra members in its lists."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The small archive, made once for all tests that only read it."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """A small archive of two invented councils, written by the archive's own writer in three chunks."""
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 from pathlib import Path

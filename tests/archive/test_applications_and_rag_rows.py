@@ -1,7 +1,5 @@
 """The archive's `applications`, `rag_rows` and `rag_periods` tables."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 

@@ -1,7 +1,5 @@
 """Exports are complete, open in Datasette and spreadsheets, escape formulas and write only to their target."""
 
-from __future__ import annotations
-
 import asyncio
 import csv
 import datetime as dt

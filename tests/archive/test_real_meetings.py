@@ -3,8 +3,6 @@
 The expected answers were read by a model from the printed pages. Members are given by a hash of their name.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Queries on an archive of real papers, compared with answers computed from the gold facts."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ A row is the council, the meeting date and the queried values. A fact in two pap
 a meeting that the gold does not cover are not scored.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator

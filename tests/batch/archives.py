@@ -1,7 +1,5 @@
 """Helpers for reading and comparing archives."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

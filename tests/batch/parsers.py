@@ -1,7 +1,5 @@
 """Stand-ins for `agendaparse.parse`: a quick one, one that misbehaves on demand, and one that waits."""
 
-from __future__ import annotations
-
 import os
 import re
 import time

@@ -1,7 +1,5 @@
 """A real Dask cluster of several worker processes: one is killed in the middle, the archive is the same."""
 
-from __future__ import annotations
-
 import os
 import signal
 from concurrent.futures import ThreadPoolExecutor

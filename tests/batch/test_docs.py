@@ -1,7 +1,5 @@
 """The examples in the pages about archives give the output that they show."""
 
-from __future__ import annotations
-
 import csv
 import doctest
 import re

@@ -1,7 +1,5 @@
 """The last line and exit code of `batch`, and its errors when the archive cannot be written."""
 
-from __future__ import annotations
-
 import errno
 import os
 from pathlib import Path

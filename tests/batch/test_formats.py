@@ -1,7 +1,5 @@
 """A realistic folder, with papers in every format and unrelated files. Each file is accounted for."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pikepdf

@@ -3,8 +3,6 @@
 `AGENDAPARSE_KILLS=10 pytest tests/batch/test_kill.py` kills ten times; the default is twice.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

@@ -1,7 +1,5 @@
 """The parent process: planning, progress reports and memory use."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 import sys

@@ -4,8 +4,6 @@ A new head node asks them unless it finds a cluster's configuration in the home 
 it also runs in a network namespace that has only the loopback interface. Without namespaces, the tests are skipped.
 """
 
-from __future__ import annotations
-
 import shutil
 import signal
 import subprocess

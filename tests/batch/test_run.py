@@ -1,7 +1,5 @@
 """Runs with a stand-in parser: which files are parsed again, and what happens to files that misbehave."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

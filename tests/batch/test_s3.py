@@ -1,7 +1,5 @@
 """An archive in a bucket, on a local mock of S3."""
 
-from __future__ import annotations
-
 import logging
 import os
 from collections.abc import Iterator

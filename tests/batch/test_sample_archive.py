@@ -1,7 +1,5 @@
 """The archive of the `samples` fixture has every readable file, and a reason for each of the others."""
 
-from __future__ import annotations
-
 import io
 import json
 import shutil

@@ -1,7 +1,5 @@
 """The supervisor kills calls that exceed their budget, and reports why."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import time

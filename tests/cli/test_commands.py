@@ -1,7 +1,5 @@
 """The output, messages and exit codes of the commands."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

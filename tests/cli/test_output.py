@@ -1,7 +1,5 @@
 """Where the commands write: each input gets its own file, no input is overwritten, control characters are escaped."""
 
-from __future__ import annotations
-
 import csv
 import hashlib
 import io

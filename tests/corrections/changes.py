@@ -1,7 +1,5 @@
 """A paper to correct, and builders of changes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from agendaparse.corrections import Change

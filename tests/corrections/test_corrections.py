@@ -1,7 +1,5 @@
 """Saved corrections apply to their own paper, follow records that moved, and are reported when they do not fit."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Headless browsers: Debian's `chromium` with `chromium-driver`, and its `firefox-esr` with a `geckodriver`."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """RAG tables for the display and plot tests."""
 
-from __future__ import annotations
-
 import datetime
 
 from agendaparse.models import RagRow, RagTable

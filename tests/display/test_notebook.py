@@ -1,7 +1,5 @@
 """The notebook views."""
 
-from __future__ import annotations
-
 import pickle
 
 import pytest

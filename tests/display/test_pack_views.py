@@ -1,7 +1,5 @@
 """The tables that display the parts of a pack, and their terminal output."""
 
-from __future__ import annotations
-
 import datetime
 import io
 

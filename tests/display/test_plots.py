@@ -3,8 +3,6 @@
 `python -m tests.display.test_plots` redraws the reference images; check them before you commit them.
 """
 
-from __future__ import annotations
-
 import datetime
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Every result of a public call has a display, and every list of them a data frame."""
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import pickle

@@ -1,7 +1,5 @@
 """Generated pages are current, and the files that a page names exist."""
 
-from __future__ import annotations
-
 import importlib.util
 import pydoc
 import runpy

@@ -1,7 +1,5 @@
 """The Python examples of the README and the docs run, and pass `mypy --strict`."""
 
-from __future__ import annotations
-
 import doctest
 import re
 import shlex

@@ -1,7 +1,5 @@
 """docs/notebook.ipynb runs, and its stored outputs have the same types as a new run."""
 
-from __future__ import annotations
-
 import runpy
 from pathlib import Path
 

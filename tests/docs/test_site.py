@@ -1,7 +1,5 @@
 """The site's reference, and the built site in a browser."""
 
-from __future__ import annotations
-
 import runpy
 import subprocess
 import sys

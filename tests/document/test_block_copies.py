@@ -1,7 +1,5 @@
 """Labelling works on copies of blocks. The originals are left unchanged."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, Box, Cell, Position, Role, RoleName, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.source_roles import SourceRoles

@@ -1,7 +1,5 @@
 """Lines, blocks, cells and tables; the structure tree."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Box, Cell, Line, Page, PageLayout, Segment, Table, Tag

@@ -1,7 +1,5 @@
 """Cells skip the columns that cells above them span into."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Spans

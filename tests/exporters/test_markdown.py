@@ -1,7 +1,5 @@
 """Markdown of reports, sections and other records."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from html import escape

@@ -10,8 +10,6 @@ the next page.
 The parts `--- agenda`, `--- meeting` and `--- membership` have the expected results, one record or value to a line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path

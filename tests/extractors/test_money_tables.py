@@ -1,7 +1,5 @@
 """The amounts of a table are right or absent, wherever the table stands."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """Every section keeps its text."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

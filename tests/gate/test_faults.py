@@ -1,7 +1,5 @@
 """The small documents that each show one fault: all their gold facts and expected texts are right."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """No suite loses more than a few facts of a kind, and no paper more than a small part of its facts."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

@@ -1,7 +1,5 @@
 """A Word file gives the same facts as its PDF, also as .doc, .rtf and .odt."""
 
-from __future__ import annotations
-
 import subprocess
 from dataclasses import replace
 from pathlib import Path

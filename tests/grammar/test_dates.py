@@ -1,7 +1,5 @@
 """Dates and times as councils print them."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """The publisher's name in a heading."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.meetings.publishers import council_in_letterhead, organisation_in_heading

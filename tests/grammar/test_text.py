@@ -1,7 +1,5 @@
 """Normalising text and joining lines."""
 
-from __future__ import annotations
-
 import unicodedata
 
 import pytest

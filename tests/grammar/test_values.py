@@ -1,7 +1,5 @@
 """Conversions return None for text on which Python's own would raise."""
 
-from __future__ import annotations
-
 import ast
 import datetime
 

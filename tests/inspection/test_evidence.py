@@ -1,7 +1,5 @@
 """The strip of a page that shows where a value was read."""
 
-from __future__ import annotations
-
 import io
 from pathlib import Path
 

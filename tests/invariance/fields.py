@@ -1,7 +1,5 @@
 """Remove the fields that a comparison of two results ignores."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

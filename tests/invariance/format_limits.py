@@ -12,8 +12,6 @@
 - Plain text has no colours, drawings, strike-through, links, alternative text, bookmarks, metadata or font sizes.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What is compared between two formats of a paper."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from fixtures.render.manifest import load

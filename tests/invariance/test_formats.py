@@ -3,8 +3,6 @@
 `format_limits` lists what each format cannot represent. Plain text must share most facts; the others must be equal.
 """
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """A fixture converted by Poppler's `pdftohtml` gives the same facts and citations as its PDF."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import tempfile

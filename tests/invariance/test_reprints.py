@@ -4,8 +4,6 @@ Poppler draws the pages through cairo, which writes text, rules and fonts in its
 and links, so these are removed from the original too.
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

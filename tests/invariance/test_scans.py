@@ -3,8 +3,6 @@
 Each floor is the current score, rounded down to two decimals. `python -m tests.invariance.test_scans` prints them all.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 This needs no gold facts. Where the two differ, one of them is wrong, and the page shows which.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 from pathlib import Path

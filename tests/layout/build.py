@@ -1,7 +1,5 @@
 """Build runs, pages and documents for tests of layout. Every character is half an em wide."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 

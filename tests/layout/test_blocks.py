@@ -1,7 +1,5 @@
 """Grouping lines into blocks, and their reading order."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Run

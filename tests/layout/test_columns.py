@@ -1,7 +1,5 @@
 """Prose in columns, and other side-by-side text that must not be read as columns."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """Lines drawn through and under words."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Box, Page, Run, Shape

@@ -1,7 +1,5 @@
 """Detecting headings by style, and centred blocks."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Link, Run

@@ -1,7 +1,5 @@
 """Labels at the start of a text."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.labels import is_label, split_label

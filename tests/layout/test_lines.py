@@ -1,7 +1,5 @@
 """Grouping runs into lines and segments."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Run

@@ -1,7 +1,5 @@
 """Distinguishing manual line breaks from wrapped lines."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.lines import lines_of

@@ -1,7 +1,5 @@
 """Where paragraphs end in plain text."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block

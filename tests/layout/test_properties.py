@@ -1,7 +1,5 @@
 """Properties of layout for any page: it never raises, and no character is lost or duplicated."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Two pages on one sheet, and tables side by side."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Page, Run, Shape, Table

@@ -1,7 +1,5 @@
 """The tabs and heads that a board portal adds to a pack."""
 
-from __future__ import annotations
-
 from tests.extractors.front_sheets import printed
 
 

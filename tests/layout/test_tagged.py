@@ -1,7 +1,5 @@
 """Building blocks from a PDF's structure tree."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Link, Run, Table, Tag

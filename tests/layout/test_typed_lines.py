@@ -1,7 +1,5 @@
 """The longest line of a page is not a wrapped line, unless something shows that the margin is there."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.stages import lay_out

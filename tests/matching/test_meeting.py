@@ -1,7 +1,5 @@
 """The minutes and the separate files of a meeting are matched to its items, or to none."""
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 

@@ -1,7 +1,5 @@
 """A server with OpenAI's chat protocol on loopback."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

@@ -6,8 +6,6 @@ The model is far too small to read a paper. It was chosen because it runs on any
 wrong printed words, so the facts that it makes worse are reported and are no failure.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

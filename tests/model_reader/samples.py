@@ -1,7 +1,5 @@
 """Short papers, and answers that point at them."""
 
-from __future__ import annotations
-
 import json
 import re
 

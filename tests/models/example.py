@@ -1,7 +1,5 @@
 """One pack of an invented council in which every field of every model is filled."""
 
-from __future__ import annotations
-
 import datetime as dt
 from typing import get_args
 

@@ -1,7 +1,5 @@
 """The catalogue is complete, and only its codes can be used."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

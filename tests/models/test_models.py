@@ -1,7 +1,5 @@
 """The models validate their fields, are immutable, and survive JSON and pickle."""
 
-from __future__ import annotations
-
 import copy
 import datetime as dt
 import inspect

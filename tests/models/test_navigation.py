@@ -1,7 +1,5 @@
 """From an agenda item to its papers, and from a report to its appendices."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

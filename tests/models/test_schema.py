@@ -1,7 +1,5 @@
 """The published schema is current and describes what the library writes."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Short papers, and a check of what a profile changes in them."""
 
-from __future__ import annotations
-
 import agendaparse
 
 TITLE = "# Hazelmoor District Council\n\n## Minutes of the Cabinet held on 4 March 2031\n\n"

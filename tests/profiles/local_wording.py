@@ -1,7 +1,5 @@
 """Minutes whose wording needs a profile."""
 
-from __future__ import annotations
-
 MINUTES = b"""# Hazelmoor District Council
 
 ## Minutes of the Cabinet held on 4 March 2031

@@ -1,7 +1,5 @@
 """`--profile` on the commands, and profiles in `batch`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The commands and profiles in the docs work as they are shown."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """Each key of a profile changes the parse of a paper that needs it."""
 
-from __future__ import annotations
-
 from typing import get_args
 
 import pytest

@@ -1,7 +1,5 @@
 """One profile's words never reach another parse, through a cache or from another thread."""
 
-from __future__ import annotations
-
 import functools
 import subprocess
 import sys

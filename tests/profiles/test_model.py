@@ -1,7 +1,5 @@
 """Loading and validating profiles."""
 
-from __future__ import annotations
-
 import pickle
 from hashlib import sha256
 from typing import get_args

@@ -1,7 +1,5 @@
 """Data flows one way: no import cycles, no stage imports a later one, and no stage changes its input."""
 
-from __future__ import annotations
-
 import ast
 import re
 from dataclasses import fields

@@ -1,7 +1,5 @@
 """A process imports only what its command and its paper need."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """What a type checker and an editor see of the package."""
 
-from __future__ import annotations
-
 import inspect
 
 import pytest

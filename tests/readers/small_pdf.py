@@ -1,7 +1,5 @@
 """Write a small PDF."""
 
-from __future__ import annotations
-
 import io
 
 from pikepdf import Dictionary, Name, Pdf

@@ -1,7 +1,5 @@
 """Words that are blacked out reach no result, in any format. Light text on a dark fill stays."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pytest

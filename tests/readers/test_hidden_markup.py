@@ -1,7 +1,5 @@
 """Words that the markup of a Word file or a web page hides reach no result. Those that can be seen stay."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

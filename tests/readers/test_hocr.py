@@ -1,7 +1,5 @@
 """hOCR and ALTO files: words, positions, confidence and page size."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

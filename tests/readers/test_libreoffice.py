@@ -1,7 +1,5 @@
 """Reading .doc, .rtf and .odt files through LibreOffice."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer

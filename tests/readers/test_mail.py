@@ -1,7 +1,5 @@
 """A saved e-mail is a pack of its attachments."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 

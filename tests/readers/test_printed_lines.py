@@ -1,7 +1,5 @@
 """Markdown and plain text in which every printed line is a paragraph."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.stages import lay_out

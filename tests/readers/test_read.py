@@ -1,7 +1,5 @@
 """`read`: the input it accepts and rejects, and the metadata it returns."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import random

@@ -1,7 +1,5 @@
 """Text as people save it: without markup, trailing tabs or empty lines, and wrapped anywhere."""
 
-from __future__ import annotations
-
 import textwrap
 
 import pytest

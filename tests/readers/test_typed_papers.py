@@ -1,7 +1,5 @@
 """Tables and labels in papers that were typed as plain text or Markdown."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

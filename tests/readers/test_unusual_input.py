@@ -1,7 +1,5 @@
 """Unusual characters, encodings and sizes in real files lose at most a word, never the file."""
 
-from __future__ import annotations
-
 import datetime
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Damage a good pack in seeded, random ways, as bad binding, scanning and copying do."""
 
-from __future__ import annotations
-
 import io
 from random import Random
 

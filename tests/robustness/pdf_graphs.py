@@ -3,8 +3,6 @@
 Objects are written as text, and are known by references such as "4 0 R".
 """
 
-from __future__ import annotations
-
 import re
 import signal
 from collections import defaultdict

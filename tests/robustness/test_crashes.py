@@ -3,8 +3,6 @@
 For a longer run: `python -m tests.robustness.test_crashes interrupts 200`, or the same with `threads 500`.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import signal

@@ -1,7 +1,5 @@
 """Each of 300 damaged packs is either refused with a remedy or parsed with diagnostics."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Oversized input is refused, or read, within a cap on memory and CPU time. Each case runs in a process of its own."""
 
-from __future__ import annotations
-
 import multiprocessing
 import re
 import sys

@@ -1,7 +1,5 @@
 """No module-level pattern backtracks badly on hostile text, with any of the methods that the code calls on it."""
 
-from __future__ import annotations
-
 import ast
 import importlib
 import pkgutil

@@ -1,7 +1,5 @@
 """Unusual characters scattered over any fixture never lose a record or the file."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import Random
 

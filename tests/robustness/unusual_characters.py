@@ -1,7 +1,5 @@
 """Insert unusual characters, of the kinds that people paste and programs write, into a document."""
 
-from __future__ import annotations
-
 from random import Random
 
 from agendaparse.document import Document

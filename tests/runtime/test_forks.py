@@ -5,9 +5,7 @@ import multiprocessing
 import subprocess
 import sys
 import threading
-import traceback
 from concurrent.futures import ThreadPoolExecutor
-from functools import cached_property
 from importlib import import_module
 
 import pytest
@@ -76,24 +74,6 @@ def test_a_fork_waits_longer_for_an_import(monkeypatch, tmp_path):
     threading.Thread(target=forks.delaying_forks()(import_module), args=["slow_rules"], daemon=True).start()
     wait_for(lambda: "slow_rules" in sys.modules)
     assert is_true_in_child(lambda: import_module("slow_rules").IS_READY)
-
-
-def test_no_checkpoint_is_under_the_lock_of_a_cached_property(monkeypatch):
-    """Such a property needs the decorator in `runtime/properties.py`."""
-    locks = {}
-
-    def record_locks():
-        for frame, _ in traceback.walk_stack(None):
-            if frame.f_code is cached_property.__get__.__code__:
-                descriptor = frame.f_locals["self"]
-                locks[descriptor.attrname] = getattr(descriptor, "lock", None)
-
-    monkeypatch.setattr("agendaparse.runtime.deadline.allow_fork", record_locks)
-    agendaparse.parse(
-        [PDF, b"Harbour Board\n\n1. Pier\n\nThe pier was let.\n\n2. Slipway\n\nIt was agreed to repair it."]
-    )
-    assert locks
-    assert [name for name, lock in locks.items() if hasattr(lock, "acquire")] == []
 
 
 FORK_DURING_FIRST_PARSE = """

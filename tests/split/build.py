@@ -1,7 +1,5 @@
 """Build pages after layout, for tests of the split."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple

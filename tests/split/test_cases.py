@@ -1,7 +1,5 @@
 """Applications reported one after the other in one schedule."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.split.cases import cases_in

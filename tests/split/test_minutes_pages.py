@@ -1,7 +1,5 @@
 """A document that calls itself minutes is one set of minutes, up to the close of the meeting."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.split.pages import kinds

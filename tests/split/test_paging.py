@@ -1,7 +1,5 @@
 """The mapping from printed pages to PDF pages."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.split.paging import read_paging, without_own_numbers

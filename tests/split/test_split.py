@@ -1,7 +1,5 @@
 """The split: papers, the sources of their starts, and disagreements between those."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

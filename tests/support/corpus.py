@@ -1,7 +1,5 @@
 """Every PDF the tests may read: the fixtures, and the shared packs if they are present."""
 
-from __future__ import annotations
-
 from functools import cache
 from importlib.util import find_spec
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The expected results of the fixtures."""
 
-from __future__ import annotations
-
 import json
 
 from fixtures.render.manifest import Pack

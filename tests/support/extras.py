@@ -7,8 +7,6 @@ A failed import is recognised by itself. If the product handles it, as a command
 `python -m tests.support.extras` fails if any extra is missing, so that CI cannot skip tests unnoticed.
 """
 
-from __future__ import annotations
-
 import sys
 from importlib.util import find_spec
 

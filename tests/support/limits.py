@@ -1,7 +1,5 @@
 """Write a known limit of the parser as a row of a table of cases."""
 
-from __future__ import annotations
-
 import pytest
 
 

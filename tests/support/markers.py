@@ -24,8 +24,6 @@ The other markers come from a test's fixtures and parameters. A test that finds 
 `@pytest.mark.real_papers`, which also skips it where they are absent.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from pathlib import Path

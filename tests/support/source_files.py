@@ -1,7 +1,5 @@
 """The syntax trees of the library's source files, for tests of its structure."""
 
-from __future__ import annotations
-
 import ast
 import gc
 from collections import defaultdict

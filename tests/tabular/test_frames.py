@@ -1,7 +1,5 @@
 """The RAG tables of a pack as one data frame."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Rows: every fact of a pack in its table, under a stable id, with its page."""
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 

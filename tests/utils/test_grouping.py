@@ -1,7 +1,5 @@
 """Grouping and joining things."""
 
-from __future__ import annotations
-
 from operator import add
 
 import pytest

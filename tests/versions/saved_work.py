@@ -76,7 +76,12 @@ def packs():
 
     note = [f"# {NOTE_TITLE}", "The warden walked past the huts in May.", f"Members could {NOTE_ADVICE}"]
     for name, styles in STYLES.items():
-        papers = [joining.front("Minutes", *RECOMMENDATIONS), MINUTES, *map(report, RECOMMENDATIONS, styles), note]
+        papers = [
+            joining.front("Minutes", *RECOMMENDATIONS),
+            MINUTES,
+            *map(report, RECOMMENDATIONS, styles, strict=False),
+            note,
+        ]
         for join in joining.FORMATS:
             yield f"{name}-{join.__name__}", join(*papers)
 
@@ -130,7 +135,6 @@ def save_release(folder, source, browser):
 
 def unpack(archive, folder):
     with tarfile.open(archive) as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # the first releases of Python 3.11 have none
         packed.extractall(folder)
     return folder
 

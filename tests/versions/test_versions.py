@@ -3,8 +3,6 @@
 Version 0.1.0 wrote `pack-1.0.json` and `format-1.tar.xz` from invented records. They are never regenerated.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any
@@ -36,7 +34,7 @@ def contains(now: Any, before: Any) -> bool:
     if isinstance(before, dict) and isinstance(now, dict):
         return all(name in now and contains(now[name], value) for name, value in before.items())
     if isinstance(before, list) and isinstance(now, list):
-        return len(now) == len(before) and all(map(contains, now, before))
+        return len(now) == len(before) and all(map(contains, now, before, strict=False))
     return bool(now == before)
 
 

@@ -6,8 +6,6 @@ are the same. Only the parts and fields that the gold holds are counted. A mover
 in full. Where the gold has `"_sub_items": "optional"`, a sub-item that it does not list is neither right nor wrong.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

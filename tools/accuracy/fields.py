@@ -8,8 +8,6 @@ invented item costs as much as a missed one. Text earns its similarity after fol
 This score covers fields that `facts` does not count (venues, tables, paragraphs), so the gate keeps floors for both.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

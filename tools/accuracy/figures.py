@@ -1,7 +1,5 @@
 """Precision, recall and F1 for each kind of fact, and their means over a set of papers."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from statistics import fmean

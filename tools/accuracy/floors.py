@@ -4,8 +4,6 @@ A suite has a floor for each kind of fact, and a paper has one for its total. Po
 a change that gains many facts and loses one passes. Floors are only raised, so small losses cannot add up unnoticed.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """The papers of the accuracy gate, each with its gold facts or with only its kind and date."""
 
-from __future__ import annotations
-
 import csv
 import json
 import tarfile
@@ -119,7 +117,6 @@ def unpacked(number: int) -> Path:
     UNPACKED_ROUNDS.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=UNPACKED_ROUNDS) as scratch:
         with tarfile.open(REAL_PAPERS / "unseen" / f"round-{number}.tar.xz") as archive:
-            archive.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
             archive.extractall(scratch)
         try:
             Path(scratch, folder.name).rename(folder)

@@ -6,8 +6,6 @@ WORDs choose papers by name or suite ("styles/minutes"). A run is saved in build
 compared with it, or with the file given by --against. Without the real papers, it also scores fixtures/packs.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -6,8 +6,6 @@
 without its tags, bookmarks, bold, borders and fills, which gives more bad results.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter

@@ -1,7 +1,5 @@
 """Parse a paper and compare the result with its gold facts."""
 
-from __future__ import annotations
-
 import json
 import sys
 from dataclasses import dataclass

@@ -19,8 +19,6 @@ Other readers name no columns, so their score is "in column", which is right plu
 `spreadsheet-sources.tsv` lists the papers behind docs/contributing/accuracy-studies.md.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import unicodedata

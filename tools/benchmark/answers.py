@@ -6,8 +6,6 @@ Each version gets its own archive of the papers. The two then run at the same ti
 it, so that other load affects both alike. The exit status is 1 if a ratio is over its limit.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 Every file is copied several times, each copy with a different trailing comment, so that none is a duplicate.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import resource

@@ -10,8 +10,6 @@ Each run is a new process that has not seen the files. It reads each one with PD
 on the machine affects both alike. The figures are medians of the ratios within a run.
 """
 
-from __future__ import annotations
-
 import argparse
 import importlib.metadata
 import importlib.util

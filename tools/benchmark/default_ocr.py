@@ -3,8 +3,6 @@
 It measures elapsed time, because Tesseract runs in other processes. Use an idle machine.
 """
 
-from __future__ import annotations
-
 import tempfile
 import time
 from pathlib import Path

@@ -4,8 +4,6 @@ Without an argument, it builds the 643-page pack of appendices, which needs the 
 time, including Tesseract's, which Windows does not report.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess
@@ -13,18 +11,15 @@ import sys
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
-from typing import TypeVar
 
 import agendaparse
 from tools.benchmark.workloads import WARM_UP
 from tools.folders import REAL_PAPERS
 
-T = TypeVar("T")
-
 MAX_AGENDA_SHARE = 0.02
 
 
-def timed(call: Callable[[], T]) -> tuple[T, float]:
+def timed[T](call: Callable[[], T]) -> tuple[T, float]:
     agendaparse.clear_caches()
     start = sum(os.times()[:4])
     result = call()

@@ -10,8 +10,6 @@ With --unnamed, no paper names the council. The same papers are also linked as i
 code is 1 too if the default takes more than 1.5 times as long, or finds other numbers of people or matters.
 """
 
-from __future__ import annotations
-
 import argparse
 import datetime as dt
 import hashlib

@@ -3,8 +3,6 @@
 It exits with status 1 if ten times as many rows take more than twelve times as long.
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Callable

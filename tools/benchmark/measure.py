@@ -3,8 +3,6 @@
 It imports nothing from the tests and works with any version of the package that is on `PYTHONPATH`.
 """
 
-from __future__ import annotations
-
 import importlib.util
 import inspect
 import json

@@ -3,8 +3,6 @@
 It works with version 0.10 or later on `PYTHONPATH`. Each case prepares its input and returns the work to be timed.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import runpy

@@ -6,8 +6,6 @@ The collections of the labelled queries are parsed once, and their results repea
 seconds. To measure another version on the same archives, run this module with its Python and the same `--keep`.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import re

@@ -1,7 +1,5 @@
 """A common interface to our table finder, pdfplumber's and camelot's."""
 
-from __future__ import annotations
-
 import logging
 import time
 import warnings

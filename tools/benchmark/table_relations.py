@@ -4,8 +4,6 @@ Each non-empty cell is paired with the next non-empty cell to its right and belo
 line keeps its correct relations, and a merged column loses only its own.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections import Counter
 from collections.abc import Iterable

@@ -9,8 +9,6 @@ is right on a page if it finds those tables and no others; empty outer rows and 
 the finders that are right on each page.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -6,8 +6,6 @@ It reads the fixtures and every born-digital PDF of the accuracy gate, or those 
 The exit code is 1 if a paper has under 98 % of its words or has a passage twice.
 """
 
-from __future__ import annotations
-
 import argparse
 import html
 import re

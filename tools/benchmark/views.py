@@ -8,8 +8,6 @@ has hundreds of them. The times are CPU seconds, on an archive that has just bee
 meeting with ten times the items takes over fifteen times as long to display.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

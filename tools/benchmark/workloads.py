@@ -1,7 +1,5 @@
 """The files that the benchmark reads: real papers if they are present, and otherwise the fixtures."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
 from itertools import cycle

@@ -1,7 +1,5 @@
 """Put a result into an archive without parsing a file."""
 
-from __future__ import annotations
-
 from agendaparse import models as m
 from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import Store, json_name

@@ -1,7 +1,5 @@
 """Blocks and tables without geometry, from lines of text."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.numbers.labels import parse_label
 

@@ -1,7 +1,5 @@
 """One-page PDFs written from a content stream."""
 
-from __future__ import annotations
-
 import io
 import zlib
 

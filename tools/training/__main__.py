@@ -3,8 +3,6 @@
 Each set of weights is scored with whole bodies left out of its training. Only `--write` replaces the stored weights.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 from collections.abc import Sequence

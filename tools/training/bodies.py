@@ -1,7 +1,5 @@
 """The body that published each paper. All papers of one body are left out together, whichever suite they are in."""
 
-from __future__ import annotations
-
 from tools.accuracy.papers import EXACT_SUITES, INVENTED_SUITES, Paper
 
 FOLDS = 5  # groups of bodies, each of which is left out once

@@ -4,8 +4,6 @@
 it. To keep the stored weights because a refit is no better, run `python -m tools.training.drift kinds` (or `headings`).
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections import defaultdict

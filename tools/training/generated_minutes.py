@@ -4,8 +4,6 @@ Real papers are mostly long and regular. These add short meetings, forgotten emp
 look like its heading, in every combination of styles.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator
 from random import Random

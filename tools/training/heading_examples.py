@@ -1,7 +1,5 @@
 """Minutes whose headings are known, as examples for the scorer: from gold facts, and from `minutes.txt`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

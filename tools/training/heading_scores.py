@@ -1,7 +1,5 @@
 """Fit the weights for headings on the papers of the gate, and score the minute items that they find."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from pathlib import Path

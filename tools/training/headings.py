@@ -1,7 +1,5 @@
 """Fit the weights that score the headings of minutes."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Fit the weights for the kinds of papers, and judge them by the papers that they lose."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Papers of known kind, cut from every available real file and fixture. None of their text is stored."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import pickle

@@ -1,7 +1,5 @@
 """Deterministic multinomial logistic regression."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

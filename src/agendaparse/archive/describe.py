@@ -1,7 +1,5 @@
 """Generate the reference page for the archive's tables."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Container, Iterable
 from typing import Final

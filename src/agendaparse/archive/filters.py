@@ -1,7 +1,5 @@
 """Filters on the rows of the archive's tables."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import pyarrow as pa

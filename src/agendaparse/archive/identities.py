@@ -1,7 +1,5 @@
 """The people of an archive: which mentions are resolved together, what the user says of them, and their ids."""
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 from collections import Counter

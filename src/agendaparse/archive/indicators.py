@@ -1,7 +1,5 @@
 """Give the rows of RAG tables their `indicator_id`, which is the `id` of the first row of their history."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any, Final

@@ -4,8 +4,6 @@ Parts without a manifest are normally the leftovers of a killed run. They were c
 record, or if the last run linked it, which is the only evidence in an archive from before 0.18.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 

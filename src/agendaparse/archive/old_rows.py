@@ -3,8 +3,6 @@
 Tables are not rebuilt on opening, because that would change ids and take minutes for a large archive.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 

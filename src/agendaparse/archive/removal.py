@@ -1,7 +1,5 @@
 """Delete the rows of some papers from an archive's tables, and all that other rows took from them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from agendaparse.archive.filters import is_in

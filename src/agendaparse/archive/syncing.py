@@ -1,7 +1,5 @@
 """Read and repair an archive that two machines wrote to before its folder was synced."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

@@ -5,8 +5,6 @@ Series. That takes a third of a child's startup time and memory. If the import f
 data frame is asked for, so it is made to fail once.
 """
 
-from __future__ import annotations
-
 import sys
 
 import pyarrow as pa

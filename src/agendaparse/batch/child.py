@@ -4,8 +4,6 @@ It reads pickled calls from standard input and writes the results to standard ou
 its command line are imported before the first call.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import faulthandler
@@ -86,7 +84,7 @@ def main() -> None:
     while True:
         try:
             function, args, seconds = pickle.load(calls)
-        except (EOFError, pickle.UnpicklingError):  # the parent ended before or during a message
+        except EOFError, pickle.UnpicklingError:  # the parent ended before or during a message
             return
         _exit_after(seconds)
         SEND_HEARTBEAT.set(partial(_send_heartbeat, results, time.monotonic()))

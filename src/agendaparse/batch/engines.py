@@ -1,7 +1,5 @@
 """Engines: this machine, Dask or Ray. Each runs functions and returns futures, and the work is the same on all."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -1,7 +1,5 @@
 """The message by which a call in the child process tells its supervisor that OCR is making progress."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Which content an archive has from each location, and which papers are no longer where they were found."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Find the stored results that are missing or damaged, so that a run parses their papers again or names them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 
 from agendaparse.archive.linking.files import rows_in
@@ -71,7 +69,7 @@ def is_intact(store: Store, name: str) -> bool:
     """Verify a result. An intact one from an earlier release gets its checksum."""
     try:
         store.verify_pack(name, add_checksum=True)
-    except (DamagedArchiveError, StaleArchiveError):
+    except DamagedArchiveError, StaleArchiveError:
         return False
     return True
 

@@ -4,15 +4,13 @@ Workers never call the model. One that lacks an answer gives up and returns its 
 the answers and submits the file again. So waiting costs no worker and no parse time, and the key stays in one process.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
 from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
@@ -24,7 +22,6 @@ from agendaparse.model_reader.store import AnswerStore, Files, LocalFiles
 
 WAITING_PER_REQUEST = 4  # files that may wait for answers, for each concurrent request
 
-T = TypeVar("T")
 Settled = Mapping[str, Unanswered | None]
 """For each key that this run has asked, why it has no answer; None if it has one."""
 
@@ -97,7 +94,7 @@ class ModelSetup:
         return {request.key: reason for request in requests if (reason := self.settled[request.key])}
 
 
-class WaitingFiles(Generic[T]):
+class WaitingFiles[T]:
     """The jobs that wait for answers, each with a value that the run keeps for it."""
 
     def __init__(self, asker: Asker, store: Store) -> None:

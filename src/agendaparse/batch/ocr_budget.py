@@ -1,7 +1,5 @@
 """How OCR uses the limits of a file: it may extend the time limit, and it stops before the process would be killed."""
 
-from __future__ import annotations
-
 import time
 
 from agendaparse.batch.heartbeat import SEND_HEARTBEAT, Heartbeat

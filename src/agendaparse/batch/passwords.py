@@ -1,7 +1,5 @@
 """Take the logins and keys out of the URLs that releases before 0.22 stored."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Plan a run: compare the input files with the archive, and yield a job for each one that needs parsing."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping

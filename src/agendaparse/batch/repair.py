@@ -4,8 +4,6 @@ Their papers are first written to new chunks, and an empty chunk then replaces t
 killed continues with the papers that no intact chunk has yet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -174,7 +172,7 @@ class Repair:
         for pack in sorted(packs - settled):
             try:
                 result = self._store.read_pack(json_name(pack, versions[pack]))
-            except (KeyError, DamagedArchiveError):
+            except KeyError, DamagedArchiveError:
                 lacks_results = True
                 continue
             name = result.source.name or pack

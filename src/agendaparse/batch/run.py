@@ -455,7 +455,7 @@ class BatchRun:
     def _outcome(self, future: Future[Outcome | Waiting], job: Job, attempt: int = 1) -> Outcome | Waiting | None:
         try:
             return future.result()
-        except (Killed, CancelledError):
+        except Killed, CancelledError:
             return None
         except SourceError:  # the archive cannot be written
             self._stop.set()

@@ -1,7 +1,5 @@
 """What the papers of an archive are: their meeting and title, their versions, and who else prints their text."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection
 from contextlib import suppress

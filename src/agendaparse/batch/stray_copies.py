@@ -4,8 +4,6 @@ A copy keeps the name of its original inside its own: "search-10-1 (conflicted c
 "CHUNK.sync-conflict-20310501-101500-ABCDEFG.parquet". Or it is in a copy of the folder, such as "tables 2".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Run calls in a child process, and kill the process if a call exceeds its time or memory limit."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pickle
@@ -13,7 +11,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 import psutil
 
@@ -21,8 +19,6 @@ from agendaparse.batch.child import READY, send
 from agendaparse.batch.heartbeat import Heartbeat
 from agendaparse.batch.jobs import FileLimits
 from agendaparse.utils.logs import is_debugging
-
-T = TypeVar("T")
 
 _POLL_SECONDS = 0.05  # between checks of time and memory
 _RESCAN_SECONDS = 1.0  # between searches for the child's subprocesses
@@ -75,7 +71,7 @@ class Supervisor:
         self._interrupted = False
         self._interruptible = True
 
-    def call(self, function: Callable[..., T], *args: object, budget: FileLimits, interruptible: bool = True) -> T:
+    def call[T](self, function: Callable[..., T], *args: object, budget: FileLimits, interruptible: bool = True) -> T:
         """Call a module-level function in the child, and return its result. The function and arguments are pickled.
 
         `kill` has no effect on a call that is not `interruptible`.

@@ -4,8 +4,6 @@ These files are named after the hash of the paper. Those for an e-mail are named
 whose hashes come from markers in the archive, from the stored result or from the source file.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -135,7 +133,7 @@ def _parts_of_source(file: ArchivedFile) -> list[str]:
         if source.sha256 != file.pack or not is_mail(source):
             return []
         mail = open_mail(source)
-    except (AgendaParseError, OSError):
+    except AgendaParseError, OSError:
         return []
     return [part.sha256 for part in (*mail.texts, *mail.attachments)]
 
@@ -151,7 +149,7 @@ def read_results(store: Store, contents: Collection[str]) -> Iterator[tuple[str,
     for path in _results_of(store, contents):
         try:
             result = store.read_pack(path)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             continue
         yield path.rpartition("/")[2][:HASH_CHARS], result
 

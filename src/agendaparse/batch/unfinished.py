@@ -1,7 +1,5 @@
 """The files of an archive that failed, or were read only in part."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 from typing import Any
 

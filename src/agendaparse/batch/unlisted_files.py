@@ -1,7 +1,5 @@
 """The files that no current manifest lists: those of replaced chunks, and results that are left without rows."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 

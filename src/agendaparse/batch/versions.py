@@ -1,7 +1,5 @@
 """Compare the versions of the parser that an archive records for its files."""
 
-from __future__ import annotations
-
 import re
 
 _NUMBERS = re.compile(r"\d+")

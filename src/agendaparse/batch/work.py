@@ -1,7 +1,5 @@
 """The functions that workers run, on every engine: hash, parse, commit and link."""
 
-from __future__ import annotations
-
 import logging
 import sys
 import time
@@ -9,7 +7,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from pkgutil import resolve_name
-from typing import TypeVar
 
 from agendaparse.archive.identities import aliases_of
 from agendaparse.archive.inputs.source_url import with_url
@@ -33,7 +30,6 @@ from agendaparse.tabular.collect import Row
 
 logger = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 _REMEDIES = {
     "timeout": "Run again with --retry-failed and a longer --timeout.",
@@ -177,7 +173,7 @@ def read_staged(store: Store) -> dict[str, Outcome]:
     for name in store.names("staging"):
         try:
             outcome = Outcome.from_json(store.read(name))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             store.remove(name)
         else:
             outcomes[outcome.job.id] = outcome
@@ -198,7 +194,7 @@ def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Ou
     return Outcome(job, "failed", reason=found.reason, message=found.message, remedy=remedy)
 
 
-def write(setup: Setup, function: Callable[..., T], *args: object) -> T:
+def write[T](setup: Setup, function: Callable[..., T], *args: object) -> T:
     """Call `function(store, *args, run)` in the child. Ctrl-C lets it finish, so that finished files are kept."""
     return _supervisor(setup).call(function, setup.store, *args, setup.run, budget=_UNBOUNDED, interruptible=False)
 
@@ -213,7 +209,7 @@ def _fuller_result(store: Store, name: str, pack: AgendaPack) -> AgendaPack | No
         return None
     try:
         stored = store.read_pack(name)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return stored if _unread_images(stored) < _unread_images(pack) else None
 

@@ -1,7 +1,5 @@
 """Print query results: as a table if it fits the terminal, else one record after another."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from rich.console import Console

@@ -1,7 +1,5 @@
 """The `schema` and `explain` commands."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 import typer

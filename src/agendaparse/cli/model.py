@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, Annotated, TypeVar
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -18,10 +18,8 @@ if TYPE_CHECKING:
     from agendaparse.model_reader.asking import Usage
     from agendaparse.model_reader.reader import ModelReader
 
-Command = TypeVar("Command", bound=Callable[..., None])
 
-
-def with_model_options(command: Command) -> Command:
+def with_model_options[Command: Callable[..., None]](command: Command) -> Command:
     """Give a command the model's options, which it receives as `**model_options`."""
     signature = inspect.signature(command, eval_str=True)
     own = [parameter for parameter in signature.parameters.values() if parameter.kind is not parameter.VAR_KEYWORD]

@@ -1,7 +1,5 @@
 """Output handling shared by the commands: the destination, the format and the exit code."""
 
-from __future__ import annotations
-
 import os
 import sys
 import warnings
@@ -11,7 +9,7 @@ from decimal import Decimal
 from io import TextIOBase
 from itertools import chain, count
 from pathlib import Path
-from typing import IO, Annotated, Any, Literal, TypeVar, cast
+from typing import IO, Annotated, Any, Literal, cast
 
 import typer
 
@@ -19,8 +17,6 @@ from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError, AgendaParseWarning, SourceError, UsageError
 from agendaparse.exporters.output_files.paths import check_output
 from agendaparse.exporters.output_files.writing import writing_output
-
-F = TypeVar("F", bound=str)
 
 TableFormat = Literal["table", "csv", "json", "jsonl"]
 TableFormatOption = Annotated[
@@ -245,7 +241,7 @@ def write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[
     stream.write("[]\n" if start == "[" else "\n]\n")
 
 
-def choose_output(
+def choose_output[F: str](
     output: str | None, format: F | None, default: F, *, bom: bool, sources: Sequence[str | Path | None] = ()
 ) -> tuple[Output, F]:
     """The destination of rows, and their format: the requested one, else that of the extension, else the default."""

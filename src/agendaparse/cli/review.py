@@ -1,7 +1,5 @@
 """The `review` command, which writes the review page, and `score`, which compares a result with corrections."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import replace
 from pathlib import Path

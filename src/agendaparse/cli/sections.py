@@ -1,7 +1,5 @@
 """The output of `agendaparse sections`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from io import StringIO
 from typing import Final

@@ -1,7 +1,5 @@
 """What differs between cmd.exe, PowerShell and a POSIX shell: quoting, and the expansion of paths."""
 
-from __future__ import annotations
-
 import glob
 import os
 import re

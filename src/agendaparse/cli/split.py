@@ -1,7 +1,5 @@
 """`agendaparse sections --split`, which saves each paper of a pack as a PDF."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

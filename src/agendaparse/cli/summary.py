@@ -1,7 +1,5 @@
 """The terminal summary of a pack."""
 
-from __future__ import annotations
-
 from rich.console import Console, Group
 from rich.padding import Padding
 from rich.panel import Panel

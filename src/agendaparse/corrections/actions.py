@@ -1,7 +1,5 @@
 """Keep each task of a corrected minute once. A correction may add what the parser now finds in a sentence."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.corrections.find import Found, Json, Steps, is_nearby

@@ -4,8 +4,6 @@ The user typed it in their own words, so few of them may be the parser's. A refe
 or a wording that only leaves words out. A wrong match would overwrite another record, so any conflict rules one out.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Apply saved corrections to a result, keeping a record of the parsed values."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy

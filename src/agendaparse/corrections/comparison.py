@@ -1,7 +1,5 @@
 """Find the record of each saved correction in a result, and say whether the correction is still needed."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Callable, Iterable
@@ -367,7 +365,7 @@ def same_value(now: Any, other: Any) -> bool:
         filled = {name: value for name, value in other.items() if name != "where" and not is_empty(value)}
         return all(same_value(now.get(name), value) for name, value in filled.items())
     if isinstance(other, list) and isinstance(now, list):
-        return len(now) == len(other) and all(map(same_value, now, other))
+        return len(now) == len(other) and all(map(same_value, now, other, strict=False))
     return normalise(as_text(now)) == normalise(as_text(other))
 
 

@@ -1,7 +1,5 @@
 """Keep each decision of a corrected minute once. A correction may add what the parser now finds in other words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

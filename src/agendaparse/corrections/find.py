@@ -1,7 +1,5 @@
 """Find a corrected record again in a result, where another version of the parser may have changed or moved it."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping

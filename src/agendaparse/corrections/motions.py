@@ -3,8 +3,6 @@
 The review page shows the same while the user types, in `inspection/review/consequences.js`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from agendaparse.corrections.decisions import basis_of

@@ -4,8 +4,6 @@ A path counts papers, so it leads elsewhere once an earlier one is found. Boxes 
 them, the titles that a correction saves in `within` do; files from before 0.8 have only the record's words and page.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 

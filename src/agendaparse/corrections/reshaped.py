@@ -1,7 +1,5 @@
 """Rewrite a correction for a record that the parser has since split in parts, or for a table that has grown."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from difflib import SequenceMatcher
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The corrections file: a paper's hash, and each change with the value it replaces."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A missing record usually means that the parser no longer makes the mistake, so t
 from its neighbours. It compares positions and printed words, and ignores how the parser classified the record.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final, Literal
 
 from agendaparse.corrections.find import (

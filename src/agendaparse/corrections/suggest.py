@@ -1,7 +1,5 @@
 """Suggest the entries of a profile that would make corrections unnecessary. Each is tried on the paper first."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Which warnings remain after a pack is corrected."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from typing import Final

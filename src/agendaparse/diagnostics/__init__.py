@@ -3,8 +3,6 @@
 Each module of this package lists the codes of one subject. `agendaparse.models.Diagnostic` accepts only these codes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from difflib import get_close_matches
 from types import MappingProxyType

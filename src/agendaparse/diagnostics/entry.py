@@ -1,7 +1,5 @@
 """The type of a catalogue entry, and the part of a pack that a diagnostic is about."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal

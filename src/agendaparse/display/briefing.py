@@ -1,7 +1,5 @@
 """What each item of an agenda asks for, in its papers' own words. A pack and an archive's meeting share this view."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, zip_longest
 

@@ -1,7 +1,5 @@
 """What a notebook stores for a result: its HTML and its text, which together fit in `MAX_BYTES`."""
 
-from __future__ import annotations
-
 import re
 
 from agendaparse.display.limits import MAX_BYTES, fitted

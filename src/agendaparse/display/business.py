@@ -1,7 +1,5 @@
 """The blocks that show decisions, recommendations, motions and votes, in any view."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 

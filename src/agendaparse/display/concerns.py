@@ -1,7 +1,5 @@
 """The indicators of an item that need attention: those that are red, and those whose status fell."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Matplotlib axes that display in a notebook without any configuration."""
 
-from __future__ import annotations
-
 import math
 import os
 import sys

@@ -1,7 +1,5 @@
 """The results of one indicator over time, prepared for a plot."""
 
-from __future__ import annotations
-
 import datetime as dt
 import math
 from collections import Counter

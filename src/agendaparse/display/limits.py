@@ -1,11 +1,9 @@
 """Shorten a view that is too large for a notebook: first what is folded, and only then what is in sight."""
 
-from __future__ import annotations
-
 import json
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from agendaparse.display.view import (
     MAX_ROWS,
@@ -22,8 +20,6 @@ from agendaparse.display.view import (
     shortened,
     text_of,
 )
-
-T = TypeVar("T")
 
 MAX_BYTES = 200_000  # of all that a notebook stores for a view
 
@@ -67,7 +63,7 @@ def _steps() -> Iterator[_Step]:
         )
 
 
-def fitted(view: DisplayPart, render: Callable[[DisplayPart], tuple[T, int]]) -> T:
+def fitted[T](view: DisplayPart, render: Callable[[DisplayPart], tuple[T, int]]) -> T:
     """Render a view, shortened until it fits in `MAX_BYTES`. `render` gives a result and its size.
 
     Rendering is slow, so steps that are unlikely to save enough are skipped. The step that leaves out the entries'

@@ -1,7 +1,5 @@
 """The views of a meeting's minutes, of one minute, and of its motions, votes and decisions, alone or listed."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter
 from collections.abc import Iterator, Sequence

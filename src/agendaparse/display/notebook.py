@@ -4,8 +4,6 @@ GitHub and untrusted notebooks remove styles. So the markup is such as a browser
 separators and indents (class `unstyled`) that the style sheet hides.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

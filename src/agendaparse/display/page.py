@@ -1,7 +1,5 @@
 """Render a result as a whole web page, which can be sent to a colleague, read on a phone and printed."""
 
-from __future__ import annotations
-
 from functools import singledispatch
 
 from lxml import html

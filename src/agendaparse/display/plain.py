@@ -1,7 +1,5 @@
 """Render a view as the text that `print` shows. Lines are not wrapped, so that they can be searched and copied."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
@@ -48,7 +46,7 @@ def _table(table: DisplayTable) -> Iterator[str]:
 
 def _aligned(row: Sequence[str], widths: Sequence[int]) -> Iterator[str]:
     for line in zip_longest(*(text.split("\n") for text in row), fillvalue=""):
-        yield _GAP.join(map(str.ljust, line, widths))
+        yield _GAP.join(map(str.ljust, line, widths, strict=False))
 
 
 def _stacked(row: Sequence[str], names: Sequence[str], is_prose: Sequence[bool]) -> Iterator[str]:

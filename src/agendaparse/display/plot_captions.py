@@ -1,7 +1,5 @@
 """The words around a plot of RAG tables: what it counts, its title and its source."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.display.wording import cited, joined, short_date

@@ -5,8 +5,6 @@ A record stores its text as one line, and knows where each printed block starts 
 record that was never in a pack, has. Joined again, the lines equal the text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Mapping, Sequence
 from itertools import pairwise

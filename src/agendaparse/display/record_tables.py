@@ -1,7 +1,5 @@
 """The columns that are shown for the common types of record. Any other type shows all its fields."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """The views of a report and of its recommendations."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby

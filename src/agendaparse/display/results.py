@@ -1,7 +1,5 @@
 """The view of any result or list of results: its own if it has one, and otherwise a table of its fields."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 

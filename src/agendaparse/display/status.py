@@ -1,7 +1,5 @@
 """The name, order and colour of each RAG status, for all displays."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sized
 
 from agendaparse.models import RagTable

@@ -1,7 +1,5 @@
 """Lay a view out as indented lines and tables, which `plain` writes for `print` and `summary` for a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import dropwhile, pairwise
 from typing import NamedTuple

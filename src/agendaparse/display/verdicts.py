@@ -1,7 +1,5 @@
 """What became of the recommendations of an item, and where a meeting did not follow them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, fold, shortened

@@ -1,7 +1,5 @@
 """What a result looks like, whatever shows it. `notebook` renders these types as HTML, and `text_layout` as lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """The phrases that displays use for people, meetings, decisions and pages."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

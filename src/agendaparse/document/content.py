@@ -1,7 +1,5 @@
 """What is drawn on a page: runs of text, shapes, images and links."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 

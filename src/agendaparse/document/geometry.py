@@ -1,7 +1,5 @@
 """Bounding boxes and the arithmetic on them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
 from typing import NamedTuple

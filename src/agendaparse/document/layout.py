@@ -1,7 +1,5 @@
 """A document after layout: the text of each page in reading order, with its furniture separated."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document.blocks import Furniture, Item

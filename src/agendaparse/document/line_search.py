@@ -1,12 +1,10 @@
 """Find the lines that a text was printed on, whatever its line ends, hyphens and punctuation."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import accumulate
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from agendaparse.grammar.text import folded_words
 
@@ -16,11 +14,10 @@ class _HasText(Protocol):
     def text(self) -> str: ...
 
 
-AnyLine = TypeVar("AnyLine", bound=_HasText)
 """A line of a page or of a text file."""
 
 
-class LineSearch(Generic[AnyLine]):
+class LineSearch[AnyLine: _HasText]:
     """Some lines, joined once so that many texts can be found in them: each name in a list, for example."""
 
     def __init__(self, lines: Sequence[AnyLine]) -> None:
@@ -43,7 +40,7 @@ class LineSearch(Generic[AnyLine]):
         return self._lines[first : last + 1]
 
 
-def lines_with(lines: Sequence[AnyLine], text: str) -> Sequence[AnyLine]:
+def lines_with[AnyLine: _HasText](lines: Sequence[AnyLine], text: str) -> Sequence[AnyLine]:
     """Search some lines for one text. See `LineSearch`."""
     return LineSearch(lines).lines_with(text)
 

@@ -1,7 +1,5 @@
 """The way back from the blocks of a reprint, which is read like a text file, to the pages and boxes of its PDF."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 

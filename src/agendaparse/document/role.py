@@ -1,7 +1,5 @@
 """The function of a block in its paper."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import NamedTuple
 

@@ -6,13 +6,11 @@ geometry is placed where it is printed. Text without geometry is placed on a gri
 same code reads both.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from typing import NamedTuple, Protocol, TypeVar, cast
+from typing import NamedTuple, Protocol, cast
 
 from agendaparse.document.blocks import Block, Cell, Item, Table
 from agendaparse.document.content import Run
@@ -20,8 +18,6 @@ from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.texts import blocks_in
 from agendaparse.utils.grouping import group_consecutive
-
-T = TypeVar("T")
 
 SAME_ROW = 0.5  # in line heights: the largest vertical offset between the cells of one row
 FIRST_LINE_PT = 14.0  # the height assumed for the first line of a paragraph, table or table cell
@@ -108,7 +104,7 @@ def with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
             yield item, STANDALONE
 
 
-def group_into_rows(
+def group_into_rows[T](
     things: Iterable[T], place: Callable[[T], Placed] = lambda thing: cast("Placed", thing)
 ) -> list[list[T]]:
     """Group text cells, or anything else with a place, into rows: from the first page down, and from left to right."""
@@ -160,7 +156,7 @@ def in_one_column(a: Box, b: Box, tolerance: float, *, centres: float | None = N
     return abs(a.x0 - b.x0) <= tolerance or abs(a.mid_x - b.mid_x) <= (tolerance / 2 if centres is None else centres)
 
 
-def group_into_columns(
+def group_into_columns[T](
     things: Iterable[T], box_of: Callable[[T], Box], are_aligned: Callable[[Box, Box], bool]
 ) -> list[list[T]]:
     """Group cells into columns, from left to right. Each joins the first column whose first cell it is aligned with."""

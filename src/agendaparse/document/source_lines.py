@@ -4,8 +4,6 @@ Runs carry their lines, so a block that has printed lines needs nothing more. On
 `source_lines`: code that joins such blocks must join those too, while code that splits one may leave them as they are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document.blocks import Block, Cell, Furniture, Line, Table

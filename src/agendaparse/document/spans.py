@@ -1,7 +1,5 @@
 """Assign columns to table cells that have spans but no coordinates, as in HTML and structure trees."""
 
-from __future__ import annotations
-
 
 class Spans:
     """Places the cells of a table row by row, skipping columns that cells above span into."""

@@ -1,7 +1,5 @@
 """The structure tree of a tagged PDF: headings, lists and tables as their author meant them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

@@ -1,7 +1,5 @@
 """Iterate over the blocks of pages, including those in table cells."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 

@@ -1,7 +1,5 @@
 """The labels that a reader wrote as "Label:", and how they were typed."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """Save the papers of a pack as PDFs of their own."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager

@@ -1,7 +1,5 @@
 """Copy the annotations and form fields of a page, without their references to the rest of the file."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from typing import Final
 

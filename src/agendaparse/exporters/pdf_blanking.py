@@ -1,7 +1,5 @@
 """Blank the parts of a PDF's pictures that are cropped off or covered, so that a copy does not pass them on."""
 
-from __future__ import annotations
-
 import zlib
 from contextlib import closing
 from io import BytesIO

@@ -4,8 +4,6 @@ A plain copy takes along whatever a page refers to. Pages often share one dictio
 pictures and form XObjects of the whole file, and annotations lead to the fields and comments of other pages.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Replace the pages of a PDF that hide words by pictures, so that a copy passes no secret on."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from io import BytesIO
 from typing import Final

@@ -1,7 +1,5 @@
 """Write the invisible text by which a page that was saved as a picture is searched."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import groupby
 from typing import Final

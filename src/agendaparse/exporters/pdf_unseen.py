@@ -4,8 +4,6 @@ A part is seen if a page looks different without its picture. That one test hold
 made on a copy of the file in which each picture has one colour of its own, because white on white is seen too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing
 from io import BytesIO

@@ -1,7 +1,5 @@
 """Record where the text of a block goes to another page, so that search can cite the page of any word."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Values that one part of a pack takes from another, and names converted from display capitals."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar.capitals import name_case

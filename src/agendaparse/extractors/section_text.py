@@ -3,8 +3,6 @@
 The blocks are those of the layout stage, joined where labelling found that several are one heading or paragraph.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

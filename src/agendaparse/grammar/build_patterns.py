@@ -3,8 +3,6 @@
 The build runs this. After patterns are edited in a checkout, running it again only makes start-up faster.
 """
 
-from __future__ import annotations
-
 import gc
 import importlib
 import pkgutil

@@ -1,7 +1,5 @@
 """Convert names that are printed in upper case for display."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import ORDINALS
 from agendaparse.grammar.names.words import COMMON_HONORIFICS

@@ -5,8 +5,6 @@ from the caller. Numeric dates have the day first, unless only the other order f
 and references are not dates, and "10.30" is a time only with "am", "pm", "noon" or a word such as "at".
 """
 
-from __future__ import annotations
-
 import datetime
 import re
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Tell whether a text denies the event that a word in it names, so that the event gives no record."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any

@@ -3,11 +3,9 @@
 A test rejects what is clearly something else. The evidence for a value, such as its label, is the caller's concern.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import Literal, TypeVar
+from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
@@ -27,7 +25,6 @@ from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 
-T = TypeVar("T")
 Test = Callable[[str], object]
 FieldName = Literal["title", "committee", "author", "venue", "wards", "reference", "agenda_item"]
 
@@ -154,7 +151,7 @@ class FieldChooser:
         self.rejected: dict[str, str] = {}
         self._field_of: dict[tuple[str, ...], FieldName] = {}
 
-    def choose(
+    def choose[T](
         self,
         field: FieldName,
         candidates: Iterable[T | None],

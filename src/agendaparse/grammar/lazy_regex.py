@@ -4,8 +4,6 @@ Compiling every pattern takes longer than parsing most documents, and no documen
 this one as `regex`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cached_property
 from itertools import groupby

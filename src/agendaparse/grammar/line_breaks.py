@@ -4,8 +4,6 @@ Whatever joins lines or blocks asks `judge_break`, or `ends_mid_phrase` if only 
 answer against what it knows of the layout. In these comments " / " marks a line break.
 """
 
-from __future__ import annotations
-
 from enum import Enum, IntEnum
 from functools import lru_cache
 

@@ -3,8 +3,6 @@
 An entry is a constraint: it is asked for where candidates are chosen, and outranks weights and tests of shape.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import accumulate
 

@@ -1,7 +1,5 @@
 """What one line shows about where it is in a paper: in the title block, in the text, or at the end."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Iterator, Set
 from enum import StrEnum, auto

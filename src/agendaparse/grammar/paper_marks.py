@@ -3,8 +3,6 @@
 Labels and headings are looked up in the report extractor's vocabulary, so a profile's labels count too.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 
 from agendaparse.grammar import lazy_regex as regex

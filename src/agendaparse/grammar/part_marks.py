@@ -5,8 +5,6 @@ Each line is read by `paper_marks`, as in the split, but the split's conditions 
 So the marks can show what the split and the extractors missed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import Literal, NamedTuple

@@ -1,16 +1,12 @@
 """Recognise phrases by the words they contain, in any order."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache
 from itertools import takewhile
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from agendaparse.grammar.text import fold
-
-T = TypeVar("T")
 
 # A word, or punctuation that separates phrases. The marks in "roads. parks" and "roads - parks" are tokens, but those
 # in "3.5" and "co-op" are not.
@@ -39,7 +35,7 @@ class _Rule(NamedTuple):
     links: frozenset[str]
 
 
-class Phrases(Generic[T]):
+class Phrases[T]:
     """A table of rules that give phrases a meaning.
 
     A row is (meaning, required, optional, links), and the last three are words separated by spaces. A phrase must have

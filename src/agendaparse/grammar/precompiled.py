@@ -6,8 +6,6 @@ bytes, and parsing never writes it. If it is missing, damaged or from another ve
 on first use, with the same results.
 """
 
-from __future__ import annotations
-
 import copyreg
 import marshal
 import sys

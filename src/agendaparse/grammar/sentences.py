@@ -1,7 +1,5 @@
 """The sentence splitter, and how a line or a paragraph ends."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

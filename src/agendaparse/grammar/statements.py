@@ -1,7 +1,5 @@
 """Tell a short sentence without a full stop from a heading or a name, by its main verb."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_starts import is_running_text
 

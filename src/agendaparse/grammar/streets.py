@@ -1,7 +1,5 @@
 """The words that end the name of a street, in three lists of which each includes the one before."""
 
-from __future__ import annotations
-
 CERTAIN_STREET_WORDS: tuple[str, ...] = ("road", "rd", "street", "lane", "avenue", "crescent", "terrace")
 """Those that seldom have another meaning in a name."""
 

@@ -9,8 +9,6 @@ at hyphens the author typed, so a hard hyphen is kept ("self-" / "financing", "2
 * the joined word, and not the hyphenated one, is among ``known_words``.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Collection, Iterable

@@ -1,7 +1,5 @@
 """Estimate the printed width of text from its font's name and the metrics of the standard PDF fonts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 

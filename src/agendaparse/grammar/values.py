@@ -4,14 +4,10 @@ Python's own conversions raise on ordinary text: `"²".isdigit()` is true but `i
 case-insensitive patterns but are in no table of lower-case words, and "inf" is a float.
 """
 
-from __future__ import annotations
-
 import datetime
 import math
 from collections.abc import Mapping
-from typing import TypeVar
 
-T = TypeVar("T")
 MAX_DIGITS = 15  # longer numbers are not counts, and Python refuses very long ones
 ONES = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
@@ -47,7 +43,7 @@ def lower_case(word: str) -> str:
     return word.translate(_CASE_VARIANTS).lower()
 
 
-def look_up(table: Mapping[str, T], word: str | None) -> T | None:
+def look_up[T](table: Mapping[str, T], word: str | None) -> T | None:
     """Look up a word, in any case, in a table of lower-case words."""
     return None if word is None else table.get(lower_case(word))
 

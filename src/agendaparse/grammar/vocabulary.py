@@ -14,21 +14,16 @@ A function whose result depends on a list, however indirectly, must be memoised 
 return one profile's results in another parse; `tests/profiles/test_isolation.py` finds such functions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import lru_cache, wraps
-from typing import Any, Generic, Literal, ParamSpec, TypeVar
+from typing import Any, Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.runtime.caches import register_cache
-
-T = TypeVar("T")
-P = ParamSpec("P")
 
 ListName = Literal[
     "attendance",
@@ -89,7 +84,7 @@ def using(vocabulary: Vocabulary) -> Iterator[None]:
         _ACTIVE.reset(token)
 
 
-def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
+def cached[T, **P](maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Like `lru_cache`, with the active vocabulary as part of the key."""
 
     def decorate(function: Callable[P, T]) -> Callable[P, T]:
@@ -117,7 +112,7 @@ def word_or_symbol(text: str) -> str:
     return text if len(text) == 1 and not text.isascii() else fold(text)
 
 
-class WordList(Generic[T]):
+class WordList[T]:
     """Words and phrases with their meanings: the built-in ones, and the active profile's, which take precedence.
 
     Attributes:

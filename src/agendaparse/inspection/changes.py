@@ -1,7 +1,5 @@
 """The facts that differ between two results for one paper, and their summary for a run."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass

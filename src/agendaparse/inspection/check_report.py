@@ -1,7 +1,5 @@
 """The result of `check`: papers in order of seriousness, and groups of papers with the same problem."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence

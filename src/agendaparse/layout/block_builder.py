@@ -1,7 +1,5 @@
 """Build a block from its lines: text, style and links."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby

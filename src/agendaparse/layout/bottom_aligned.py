@@ -9,8 +9,6 @@ Only the padding of the cells shows that "Parking Charges in" is not the rest of
 Cells that are centred vertically have the same fault, and show it by a number that is halfway between two lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
@@ -90,7 +88,7 @@ def _numbered_tables(lines: Sequence[Line]) -> Iterator[slice]:
 
 def _centred_rows(lines: Sequence[Line]) -> list[Sequence[Line]]:
     """The rows, if each extends as far above its number as below it; else none."""
-    if not any(map(_is_between_lines, lines, lines[1:], lines[2:])):
+    if not any(map(_is_between_lines, lines, lines[1:], lines[2:], strict=False)):
         return []
     numbers = [index for index, line in enumerate(lines) if _starts_with_number(line)]
     rows: list[Sequence[Line]] = []

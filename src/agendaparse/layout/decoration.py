@@ -3,8 +3,6 @@
 Tolerances are in ems (multiples of the font size) unless their name ends in `_PT`.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Detect headings by their style where no tag marks them."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence

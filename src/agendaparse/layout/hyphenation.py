@@ -3,8 +3,6 @@
 The hyphen becomes a soft one in its line, so later stages that join the same lines get the same word.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

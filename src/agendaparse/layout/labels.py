@@ -1,7 +1,5 @@
 """Printed labels at the start of a block: numbers, letters and bullets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -3,8 +3,6 @@
 Tolerances are in ems (multiples of the font size) unless their name ends in `_PT`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from itertools import pairwise

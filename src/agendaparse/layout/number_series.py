@@ -3,8 +3,6 @@
 Alone, "2 Members will recall" starts with a count. Between paragraphs 1 and 3, it starts with its number.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Rejoin a paragraph that a page break cuts in two, also if footnotes come between its halves."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The state of `layout.blocks` as it moves down a page: the open paragraphs, and the next segment to place."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

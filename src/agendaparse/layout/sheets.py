@@ -4,8 +4,6 @@ A wide table or form may leave the middle free too, so the halves must also look
 or they have the same left margin and prose. Both halves keep the number and the coordinates of their PDF page.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

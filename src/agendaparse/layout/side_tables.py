@@ -1,7 +1,5 @@
 """Order tables that are side by side, so that each follows its own caption."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Box, Item, Table

@@ -7,8 +7,6 @@ The text after the tab runs to the margin and wraps to the left edge. The text o
 In a point with a bullet or number, it wraps to the hanging indent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Line, Segment

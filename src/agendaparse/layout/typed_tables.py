@@ -1,7 +1,5 @@
 """Make tables of the lines or paragraphs in which `Wording.find_typed_tables` finds rows."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

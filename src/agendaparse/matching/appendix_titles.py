@@ -1,7 +1,5 @@
 """Match the appendices behind a report to the entries of its list of appendices."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Assign the papers of a meeting to its items in rounds: each paper that is matched is evidence for the next."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Choose the items to score a paper against. In a very large meeting, an inverted index keeps the work linear."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 

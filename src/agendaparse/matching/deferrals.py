@@ -1,7 +1,5 @@
 """Decide whether a meeting put off an item itself, and not something that came up under it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar.decisions.cues import verb_after_cue

@@ -1,7 +1,5 @@
 """Score the evidence that a paper belongs to an item. Each kind of evidence has a weight, and the weights add up."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

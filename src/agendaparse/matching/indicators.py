@@ -5,8 +5,6 @@ same reference and most of its words, else the only one whose title has just gai
 that any table lists together are never a rewording.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from collections import Counter, defaultdict

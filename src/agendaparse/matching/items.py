@@ -1,7 +1,5 @@
 """The items of a meeting, built by aligning the editions of its agenda and its sets of minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Match all the files of one meeting: its agendas first, then its minutes, then the other papers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

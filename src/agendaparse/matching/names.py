@@ -1,7 +1,5 @@
 """Normalise the names of councils and committees, and build the keys that link papers to meetings."""
 
-from __future__ import annotations
-
 import datetime as dt
 import unicodedata
 from functools import cache, lru_cache

@@ -1,7 +1,5 @@
 """Find the notice that a meeting was cancelled or moved, and decide whether it applies to a meeting."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Sequence
 from itertools import pairwise

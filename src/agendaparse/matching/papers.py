@@ -1,7 +1,5 @@
 """What a separately published paper says about the item that it belongs to."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Find the carried motions that a decision repeats, although the parser did not link the two."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from agendaparse.matching.titles import share_in, term_list

@@ -1,7 +1,5 @@
 """Find the report whose recommendation a minute repeats. A clerk may misprint its number, but not its wording."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse import limits

@@ -1,7 +1,5 @@
 """Find the indicators that a pack repeats, as in a summary and in detail, so that each is counted once."""
 
-from __future__ import annotations
-
 import datetime as dt
 import math
 from collections import Counter, defaultdict

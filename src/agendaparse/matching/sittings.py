@@ -1,7 +1,5 @@
 """Tell apart the meetings that one committee holds on one day, by their times and their business."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass

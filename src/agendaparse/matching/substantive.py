@@ -1,7 +1,5 @@
 """Find the wording of a substantive motion that the minutes do not print again when it is put to the vote."""
 
-from __future__ import annotations
-
 from agendaparse.grammar.debates.pairing import are_unrelated
 from agendaparse.grammar.debates.questions import says_amended
 from agendaparse.grammar.numbers.sums import have_other_sums

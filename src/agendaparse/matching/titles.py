@@ -1,7 +1,5 @@
 """Compare titles, references and the names of committees."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Give a stored result the values that an earlier release left out, where its other values show them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex

@@ -3,8 +3,6 @@
 A field that is missing or null says nothing. An empty list or an empty pointer states that the paper has no such thing.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Annotated, Any, Literal, TypeVar
@@ -197,10 +195,9 @@ class StartsAnswer(BaseModel):
 
 
 Answer = PaperAnswer | StartsAnswer
-A = TypeVar("A", bound=BaseModel)
 
 
-def read_answer(reply: str, form: type[A]) -> A:
+def read_answer[A: BaseModel](reply: str, form: type[A]) -> A:
     """Read the JSON object in a reply, which may have reasoning, a code fence or a sentence around it.
 
     Raises:
@@ -217,7 +214,7 @@ def read_answer(reply: str, form: type[A]) -> A:
         return form.model_validate(values)
     except ValidationError:
         raise ValueError("its JSON does not have the requested form") from None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise ValueError("its JSON is malformed or cut off") from None
 
 

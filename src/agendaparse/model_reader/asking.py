@@ -1,7 +1,5 @@
 """Ask a model within a budget and a limit of concurrent requests, and store its answers."""
 
-from __future__ import annotations
-
 import queue
 import threading
 from collections.abc import Sequence

@@ -13,8 +13,6 @@ notes is shown beside its paragraph, and keeps its place in the numbering:
     [5] 31/13 | [7] The hedge needs a cut. | [9] BE
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple

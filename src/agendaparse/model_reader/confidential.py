@@ -1,7 +1,5 @@
 """Find the papers and minutes that are confidential, so that they are not sent to a model."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import PageLayout

@@ -7,8 +7,6 @@ So the answer is identified by what it quotes: it is reused for a paper that sti
 A long paper is sent in several windows, each with its own answer. These are reused together or not at all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from agendaparse.model_reader.pointers import count_in_place, locate

@@ -1,15 +1,11 @@
 """Take a pack apart into one pack for each paper, and put it together again."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from agendaparse.models import AgendaPack, Minutes, Report
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.section import FRONT_KINDS
-
-R = TypeVar("R", Minutes, Report)
 
 
 def by_paper(pack: AgendaPack) -> list[AgendaPack]:
@@ -48,7 +44,7 @@ def front_index(pack: AgendaPack) -> int:
     return next((kinds.index(kind) for kind in FRONT_KINDS if kind in kinds), 0)
 
 
-def _by_section(pack: AgendaPack, records: Sequence[R]) -> Mapping[int, Sequence[R]]:
+def _by_section[R: (Minutes, Report)](pack: AgendaPack, records: Sequence[R]) -> Mapping[int, Sequence[R]]:
     """Group records by the index of their section. One whose section is unknown stays with the record before it."""
     indexes = {id(section): index for index, section in enumerate(pack.sections)}
     sections = SectionIndex(pack)

@@ -7,8 +7,6 @@ Block numbers change when layout does, so `anchor` turns a pointer into a select
 and context like a W3C text quote selector. `locate` finds selectors in the text that this version lays out.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import product, takewhile
@@ -209,4 +207,4 @@ def _agreeing(quoted: str, printed: str) -> int:
 
 def _shared(words: Iterable[str], other: Iterable[str]) -> int:
     """The length of the common start of two sequences."""
-    return sum(takewhile(bool, map(str.__eq__, words, other)))
+    return sum(takewhile(bool, map(str.__eq__, words, other, strict=False)))

@@ -1,7 +1,5 @@
 """The answers that one parse uses: stored ones first, and new ones for what is missing."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass

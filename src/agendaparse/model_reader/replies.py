@@ -4,8 +4,6 @@ Services agree on little beyond the form of a good reply. They report one cause 
 errors with status 200, so a failure is classified by its status and its wording together.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -231,7 +229,7 @@ def is_repeating(reply: str, paper: str) -> bool:
 def _json_or_text(data: bytes) -> object:
     try:
         return json.loads(data)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return data.decode(errors="replace")
 
 

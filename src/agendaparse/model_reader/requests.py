@@ -3,8 +3,6 @@
 A request's key names the file and the pages, not the text, so a stored answer outlives a change in layout.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -4,8 +4,6 @@ The client's defaults that could send data elsewhere are turned off: redirects, 
 variables. So are its retries, which do not wait for the end of a limit that is stated in the body of an error.
 """
 
-from __future__ import annotations
-
 import os
 import threading
 import time

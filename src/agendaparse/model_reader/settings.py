@@ -1,7 +1,5 @@
 """The user's options for the model reader, checked before any paper is read."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """Stored answers. Each is a file `KEY.stored.json`, with the answer and a selector for every pointer that was found."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The text of a paper as numbered blocks: what a model is shown, and what its pointers select from."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

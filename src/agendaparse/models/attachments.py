@@ -3,8 +3,6 @@
 An appendix, an impact assessment or a draft record of decision often has a title block, and so is read as a report.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """A chunk of text for a search index or a language model."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Final

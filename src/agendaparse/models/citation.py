@@ -1,7 +1,5 @@
 """The file and page that something was read from, and the wording with which every output cites them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

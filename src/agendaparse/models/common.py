@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from itertools import islice
 from math import floor
-from typing import TYPE_CHECKING, Annotated, Any, Never, Self, TypeVar
+from typing import TYPE_CHECKING, Annotated, Any, Never, Self
 
 from pydantic import (
     AfterValidator,
@@ -38,11 +38,8 @@ _NO_BLOCKS: frozenset[int] = frozenset()
 _NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
 _NOT_CONTENT = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages", "raw"})
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-class FrozenMap(dict[K, V]):
+class FrozenMap[K, V](dict[K, V]):
     """A dictionary that cannot be changed, so that models that hold one stay frozen and hashable."""
 
     def __hash__(self) -> int:  # type: ignore[override]
@@ -317,7 +314,7 @@ def _same_content(first: object, second: object) -> bool:
             _same_content(getattr(first, name), getattr(second, name)) for name in names
         )
     if isinstance(first, tuple | list) and isinstance(second, tuple | list):
-        return len(first) == len(second) and all(map(_same_content, first, second))
+        return len(first) == len(second) and all(map(_same_content, first, second, strict=False))
     return first == second
 
 

@@ -1,7 +1,5 @@
 """Manual corrections that were applied to a result."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """Reports of anything uncertain, repaired or inconsistent."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 from pydantic import Field, model_validator

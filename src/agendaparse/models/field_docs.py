@@ -1,7 +1,5 @@
 """Show the descriptions of a model's fields in its docstring, and only once in its JSON Schema."""
 
-from __future__ import annotations
-
 import inspect
 from typing import Any, Final
 

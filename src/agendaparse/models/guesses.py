@@ -3,8 +3,6 @@
 Each `__getattr__` that raises one is hidden from type checkers, which would otherwise accept any misspelt name.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 TABLES_OF_PACK: Final = frozenset(

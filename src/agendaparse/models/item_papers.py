@@ -173,7 +173,7 @@ class MeetingPapers:
             under(table).rag_tables.append(table)
         for plan in pack.work_plans:
             under(index.section_of(plan)).work_plans.append(plan)
-        agenda = list(map(ListedItem, pack.agenda, map(_key, full_numbers(pack.agenda))))
+        agenda = list(map(ListedItem, pack.agenda, map(_key, full_numbers(pack.agenda)), strict=False))
         return cls(agenda, dict(filed), meeting_date(pack))
 
     @cached_property

@@ -1,7 +1,5 @@
 """The meeting a pack was published for, and the membership of the body that meets."""
 
-from __future__ import annotations
-
 import datetime as dt
 from typing import Literal
 

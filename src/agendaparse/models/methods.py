@@ -4,8 +4,6 @@ Exporters import the models, so the models cannot import the exporters. They loo
 is called, which also keeps `import agendaparse.models` quick.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from importlib import import_module
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """What the results of earlier releases lack. This is said once, when they are opened and in `check`."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import Final, NamedTuple
 

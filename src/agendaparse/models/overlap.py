@@ -1,7 +1,5 @@
 """Compare the places that records cite."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.models.common import Where

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING
 
 from pydantic import Field
 
@@ -19,9 +19,8 @@ if TYPE_CHECKING:
     from agendaparse.models.meeting import Member
     from agendaparse.models.minutes import Attendance
 
-T = TypeVar("T")
 
-PersonEntry: TypeAlias = "Person | Member | Attendance"
+type PersonEntry = Person | Member | Attendance
 """An entry of a list of people."""
 
 
@@ -72,7 +71,7 @@ def _last_word(name: str) -> str:
     return name.rpartition(" ")[2].casefold()
 
 
-def entries_for(entries: Iterable[T], who: str | Person) -> Iterator[T]:
+def entries_for[T](entries: Iterable[T], who: str | Person) -> Iterator[T]:
     """Yield the entries whose spelling fits somebody, unless the paper of either has them as two people."""
     from agendaparse.grammar.names.spellings import spellings_agree
 

@@ -1,7 +1,5 @@
 """Whether something may be missing from a result."""
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from agendaparse.models.common import Model

@@ -1,7 +1,5 @@
 """Officer reports: the title block, what is recommended and why, and the body."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """The sections that a document is split into, and their text."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field, model_validator

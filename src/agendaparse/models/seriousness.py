@@ -1,7 +1,5 @@
 """The order in which diagnostics deserve attention."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from agendaparse.diagnostics import CATALOGUE, Severity

@@ -1,7 +1,5 @@
 """Iterate over all strings in a result."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from pydantic import BaseModel

@@ -1,7 +1,5 @@
 """Compare a number or a heading that somebody types with the printed ones."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 

@@ -3,8 +3,6 @@
 The grammar is imported on first use, which keeps `import agendaparse.models` quick.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Mapping
 from typing import Any, Final, Literal

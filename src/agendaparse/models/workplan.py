@@ -1,7 +1,5 @@
 """Work programmes and forward plans."""
 
-from __future__ import annotations
-
 import datetime as dt
 import warnings
 

@@ -1,7 +1,5 @@
 """The agenda, labelled before the split because the split needs its titles and page ranges."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 

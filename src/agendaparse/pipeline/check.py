@@ -1,7 +1,5 @@
 """The last stage: run the checks, and give the pack its diagnostics and quality."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from agendaparse.extractors.common.context import Context

@@ -1,7 +1,5 @@
 """Split the committee, date and venue of a meeting, which converters to Markdown, HTML or plain text run together."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from agendaparse.document import Item, Table

@@ -1,11 +1,8 @@
 """Finish the result for tables that another library has read: their own names for columns, and the warnings."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from textwrap import shorten
-from typing import TypeVar
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.objections import Objection
@@ -21,8 +18,6 @@ from agendaparse.readers.grids.continuations import GivenTable
 from agendaparse.readers.grids.doubtful_cells import DoubtfulCell
 from agendaparse.readers.grids.html import cells_by_row
 from agendaparse.utils.grouping import group_by, group_pairs
-
-T = TypeVar("T")
 
 MAX_NAMED = 10  # tables or cells in one message
 MAX_ROW_CHARS = 40  # that name a row in a message
@@ -58,7 +53,7 @@ def with_given_names(found: RecordTuple[RagTable], tables: Sequence[GivenTable])
 
 
 def _renamed_row(row: RagRow, names: Mapping[str, str]) -> RagRow:
-    def renamed(values: Mapping[str, T]) -> dict[str, T]:
+    def renamed[T](values: Mapping[str, T]) -> dict[str, T]:
         return {names.get(name, name): value for name, value in values.items()}
 
     return RagRow.model_validate({**dict(row), "cells": renamed(row.cells), "ratings": renamed(row.ratings)})

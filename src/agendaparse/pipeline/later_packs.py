@@ -1,7 +1,5 @@
 """Find where the pack of a second meeting starts in a file. Its papers take nothing from the first front sheet."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Sequence
 from itertools import islice

@@ -5,8 +5,6 @@ paper holds. The rules read again the papers whose start or kind that changes. T
 Papers are identified by the place where they start.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple

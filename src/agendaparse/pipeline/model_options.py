@@ -27,7 +27,7 @@ class ModelOptions(TypedDict, total=False):
     """The options of the functions and of the commands. In Python, `model` may also be a reader that is open."""
 
     model: Annotated[
-        "str | ModelFunction | ModelReader | None",
+        "str | ModelFunction | ModelReader | None",  # noqa: UP037 (the commands evaluate this class's annotations)
         Flag(
             str | None,
             "A language model as a second reader, or manual to write request files. Without it nothing is sent.",
@@ -57,7 +57,7 @@ class ModelOptions(TypedDict, total=False):
     concurrent_requests: Annotated[int | None, Flag(int | None, "Requests to send at once. [default: 4]", "N", least=1)]
 
 
-def settings_of(options: ModelOptions) -> "ModelSettings | None":
+def settings_of(options: ModelOptions) -> ModelSettings | None:
     """Check the options. Return None if they name no model and no answers.
 
     Raises:
@@ -70,7 +70,7 @@ def settings_of(options: ModelOptions) -> "ModelSettings | None":
     return ModelSettings(**cast("dict[str, Any]", options))
 
 
-def reader_of(options: ModelOptions) -> "AbstractContextManager[ModelReader | None]":
+def reader_of(options: ModelOptions) -> AbstractContextManager[ModelReader | None]:
     """Open the second reader, if the options ask for one. Files that share it share its budget."""
     if (model := options.get("model")) is not None:
         from agendaparse.model_reader.reader import ModelReader

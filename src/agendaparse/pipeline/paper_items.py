@@ -1,7 +1,5 @@
 """Match the papers of a pack to its agenda items, with the matcher for the separate files of a meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence, Set
 from copy import copy
 from itertools import islice, takewhile

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from pydantic import BaseModel
 
@@ -19,7 +19,6 @@ from agendaparse.split.paper import revise_papers
 if TYPE_CHECKING:
     from agendaparse.profiles import ProfileLike
 
-Record = TypeVar("Record", Meeting, Minutes, Report)
 
 _ONLY_TEXT = frozenset(("where", "sections", "paragraphs", "tables", "rag_tables", "resolutions", "diagnostics"))
 
@@ -79,7 +78,9 @@ def _without_ignored_people(value: Any) -> Any:
     return value.model_copy(update=changes) if changes else value
 
 
-def _with_names(record: Record, ctx: Context, *, needs_council: bool = True) -> Record:
+def _with_names[Record: (Meeting, Minutes, Report)](
+    record: Record, ctx: Context, *, needs_council: bool = True
+) -> Record:
     changes: dict[str, str] = {}
     council = active().council
     if council is not None and needs_council and record.council is None:

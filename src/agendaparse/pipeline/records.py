@@ -3,8 +3,6 @@
 Each returns a value and leaves its input unchanged.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """For a caller who asks for one part: whether the input is a fragment of it, and which warnings concern it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final

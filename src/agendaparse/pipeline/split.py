@@ -1,7 +1,5 @@
 """The split stage: find the agenda, cut the pages into papers, and give each paper its item and its kind."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Undo `readers/typed_fields.py` in a finished pack, so that every record quotes its lines as they were typed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@
 then reads it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager
 from typing import Literal

@@ -8,8 +8,6 @@ those steps keeps track of lines. Instead, the words that a reader returns are a
 3. Any other text was moved or changed. It takes the longest matches among the words that are left nearby.
 """
 
-from __future__ import annotations
-
 import html
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Undo what editors and converters do to the separators between the cells of a text."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Detect the format inside a container. All ZIP files start alike, and so do all old Office files."""
 
-from __future__ import annotations
-
 import zipfile
 import zlib
 

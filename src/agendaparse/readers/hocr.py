@@ -1,7 +1,5 @@
 """Read the output of OCR engines: hOCR and ALTO, which give each word a position on the page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from lxml import etree

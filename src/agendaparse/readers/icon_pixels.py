@@ -1,7 +1,5 @@
 """The colour and outline of an icon from its pixels, for PDF and Word files alike."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """What the readers of all formats share about text that nobody can see."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 

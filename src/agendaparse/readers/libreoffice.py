@@ -4,8 +4,6 @@ Each file gets its own process and LibreOffice profile, so the user's windows an
 disables macros and linked content.
 """
 
-from __future__ import annotations
-
 import subprocess
 import time
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A spreadsheet cell or a JSON string may leave the first kind, and a PDF library the second.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex

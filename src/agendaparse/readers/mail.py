@@ -1,7 +1,5 @@
 """Saved e-mails (.eml): the files that are attached, and the text of each message."""
 
-from __future__ import annotations
-
 from codecs import BOM_UTF8
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -138,6 +136,6 @@ def _file_name(part: Message) -> str:
     name = headers.get_filename() or ""
     try:
         name = str(make_header(decode_header(name)))
-    except (HeaderParseError, LookupError, ValueError):
+    except HeaderParseError, LookupError, ValueError:
         name = name.encode("utf-8", "replace").decode()
     return PureWindowsPath(" ".join(name.split())).name

@@ -1,7 +1,5 @@
 """Format the numbers of list items. Formats have the names that Word gives them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from agendaparse.grammar.values import ONES, TENS

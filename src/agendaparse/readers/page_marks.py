@@ -3,8 +3,6 @@
 They count the pages of the file, so they are not printed page numbers.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _PAGE = r"""(?: (?: (?P<ends>end) | start | begin ) \  (?:of\ )? )? (?:pdf\ )? page (?:\.page_number)?

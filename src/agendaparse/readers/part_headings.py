@@ -3,8 +3,6 @@
 Such a heading would otherwise be read as the end of a long line: the venue, the members or the last item.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.line_breaks import ends_mid_phrase

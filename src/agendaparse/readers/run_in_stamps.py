@@ -3,8 +3,6 @@
 Only its number distinguishes such a stamp from a reference, so it must be one that the series of lone stamps lacks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple
 

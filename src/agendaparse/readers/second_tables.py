@@ -1,7 +1,5 @@
 """Read the cells of tables with camelot, in the areas where layout found them."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Read an open file, the upload object of a web framework or pdfplumber's PDF, and find its name."""
 
-from __future__ import annotations
-
 import inspect
 import io
 import os

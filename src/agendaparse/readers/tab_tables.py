@@ -4,8 +4,6 @@ An editor may have trimmed the tabs at the ends of lines, so that a row of one c
 the empty lines between tables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

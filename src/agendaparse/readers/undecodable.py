@@ -4,8 +4,6 @@ In most fonts "the Clerk" becomes "WKH &OHUN", and spaces, digits and stops beco
 shows nothing, because sound text has them for bullets, ligatures and even spaces.
 """
 
-from __future__ import annotations
-
 import re
 
 from agendaparse.document import Notice

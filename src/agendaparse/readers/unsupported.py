@@ -1,7 +1,5 @@
 """Errors for files that are not papers, such as the spreadsheets and pictures in the same folder."""
 
-from __future__ import annotations
-
 from agendaparse.errors import NotAPdfError
 from agendaparse.readers.containers import OFFICE, OTHER
 from agendaparse.readers.source import CLOUD_POINTER, CODE, Source

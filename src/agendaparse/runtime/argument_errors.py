@@ -1,7 +1,5 @@
 """The wording of errors about arguments: which values a parameter takes, and which name was probably meant."""
 
-from __future__ import annotations
-
 import datetime as dt
 import os
 import types

@@ -3,16 +3,15 @@
 pydantic's `validate_call` would convert arguments, and needs the optional libraries that some annotations name.
 """
 
-from __future__ import annotations
-
 import builtins
 import datetime as dt
 import inspect
 import reprlib
+from annotationlib import Format, get_annotations
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import cache, wraps
-from typing import Any, Final, ParamSpec, TypeVar, get_args
+from functools import cache, partial, wraps
+from typing import Any, Final, get_args
 
 from pydantic import ConfigDict, TypeAdapter, ValidationError
 
@@ -20,13 +19,10 @@ from agendaparse.errors import UsageError
 from agendaparse.runtime.argument_errors import describe_values, suggest_argument
 from agendaparse.runtime.forks import delaying_forks
 
-P = ParamSpec("P")
-T = TypeVar("T")
-
 _STRICT: Final = ConfigDict(strict=True, arbitrary_types_allowed=True)
 
 
-def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
+def checks_types[**P, T](*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Make a function raise `UsageError` for an argument of the wrong type, and explain a wrong call's `TypeError`.
 
     Args:
@@ -86,7 +82,7 @@ def describe_unknown(function: Callable[..., object], names: Iterable[str]) -> s
     return None
 
 
-_signature = cache(inspect.signature)
+_signature = cache(partial(inspect.signature, annotation_format=Format.STRING))
 
 
 def _arguments(
@@ -117,7 +113,7 @@ def _describe_wrong_call(function: Callable[..., object], error: TypeError) -> s
     message = f"{name}(): {error}. Call {name}({', '.join(positional)})"
     named = known[len(positional) :]
     message += f", and give any of these by name: {', '.join(named)}." if named else "."
-    if name.startswith("to_") and function.__annotations__["return"] == "str":  # in pandas, these take a path
+    if name.startswith("to_") and _signature(function).return_annotation == "str":  # in pandas, these take a path
         message += ' It returns the text, which you can save with Path(...).write_text(text, encoding="utf-8").'
     return message
 
@@ -138,7 +134,7 @@ def _argument_names(function: Callable[..., object]) -> list[str]:
 def _type_of(function: Callable[..., object], name: str) -> object:
     """Evaluate a parameter's annotation. A name that is imported only for type checkers stands for `Any`."""
     names: dict[str, object] = defaultdict(lambda: Any, vars(builtins) | function.__globals__)
-    return eval(function.__annotations__.get(name, "Any"), {}, names)
+    return eval(get_annotations(function, format=Format.STRING).get(name, "Any"), {}, names)
 
 
 def _stand_in(value: Any) -> object:

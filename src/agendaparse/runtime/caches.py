@@ -4,8 +4,6 @@ The rules memoise their answers about a line, because several stages ask the sam
 a size limit (`lru_cache`) depends on the input, and one without (`cache`) holds only the library's own data.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from functools import lru_cache

@@ -3,8 +3,6 @@
 They have no cycles, so reference counting still frees them.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 from collections.abc import Iterator

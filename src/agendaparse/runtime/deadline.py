@@ -1,7 +1,5 @@
 """The time limit of a parse. It is cooperative, so it works in any thread: long loops and waits call `checkpoint`."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Iterator

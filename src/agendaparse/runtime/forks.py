@@ -4,8 +4,6 @@ A forked child has only the thread that forked. A lock that another thread held 
 was changing stays half changed. That includes PDFium's state and Python's own lock on a module that is being imported.
 """
 
-from __future__ import annotations
-
 # Fork hooks run in reverse order, and ours must wait before the hooks of these two modules take their locks.
 import concurrent.futures.thread  # noqa: F401
 import logging  # noqa: F401

@@ -4,8 +4,6 @@ A bug or a damaged page should cost only its own records, so some `except` claus
 job by raising an ordinary exception in the middle of that code, from a signal handler or from another thread.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """A lock for something that the whole process shares."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Iterator

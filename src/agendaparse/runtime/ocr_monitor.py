@@ -3,8 +3,6 @@
 The monitor is a context variable, like the deadline, so it also reaches a parse that a user's own function starts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """Turn the pages that the readers count into the progress of a whole parse."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from agendaparse.runtime.deadline import checkpoint

@@ -1,7 +1,5 @@
 """Threads and programs that work for a parse, and end when it does."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess
@@ -12,12 +10,9 @@ from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import AbstractContextManager, contextmanager, suppress
 from copy import copy
 from pathlib import Path
-from typing import TypeVar
 
 from agendaparse.runtime.collector import resume_collector
 from agendaparse.runtime.deadline import WAIT_SECONDS, checkpoint, current_deadline, working_until
-
-T = TypeVar("T")
 
 
 class WorkerPool(AbstractContextManager["WorkerPool"]):
@@ -28,7 +23,7 @@ class WorkerPool(AbstractContextManager["WorkerPool"]):
         self._deadline = copy(current_deadline())
         self._executor = ThreadPoolExecutor(threads, thread_name_prefix=name)
 
-    def submit(self, function: Callable[..., T], *arguments: object) -> Future[T]:
+    def submit[T](self, function: Callable[..., T], *arguments: object) -> Future[T]:
         """Schedule a call."""
 
         def work() -> T:
@@ -43,7 +38,7 @@ class WorkerPool(AbstractContextManager["WorkerPool"]):
         self._executor.shutdown(cancel_futures=True)
 
 
-def result_of(future: Future[T]) -> T:
+def result_of[T](future: Future[T]) -> T:
     """Wait for a result, within the time limit."""
     while not wait([future], WAIT_SECONDS).done:
         checkpoint()

@@ -1,7 +1,5 @@
 """Starts that only the agenda shows: a page without a title block is headed with an item, or follows an end."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Assign each paper that has no stamp to an agenda item."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise

@@ -3,8 +3,6 @@
 An entry such as "Cabinet, 4 May 2031" names a paper just as that paper's own title block does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 

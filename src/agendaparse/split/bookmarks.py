@@ -1,7 +1,5 @@
 """Correct bookmarks that kept their page numbers when pages were added to a pack or removed from it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Find where minutes continue after another body's minutes that are bound into them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice

@@ -3,8 +3,6 @@
 A page break is evidence and no condition, so without one the lines must show more.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 

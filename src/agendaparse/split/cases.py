@@ -1,7 +1,5 @@
 """Split a schedule of applications into one report for each."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import islice, pairwise, takewhile
 

@@ -1,7 +1,5 @@
 """The agenda as a pack's table of contents: find the item that a line names by its title or its reference."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """A stamp such as "Agenda Item 5" starts no paper if it first appears on the second page of one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 

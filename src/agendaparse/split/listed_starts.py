@@ -4,8 +4,6 @@ A planning report may start with nothing but "4.1 31/00123/FUL", and a plan with
 subheadings and indexes repeat titles too, so each way of naming an item has a rule for what must be around it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Cut pages into the runs that papers occupy, and recognise the blank pages between them."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import pairwise

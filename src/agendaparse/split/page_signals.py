@@ -1,7 +1,5 @@
 """The signals of a start at the top of a page: what the page looks like, and how it differs from the one before."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from agendaparse.document import PageLayout

@@ -1,7 +1,5 @@
 """Map printed pages to PDF pages by the pack's stamps."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 A signature and contact details are short, emphasised and labelled, so both passes may take them for a letterhead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise

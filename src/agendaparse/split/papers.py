@@ -1,7 +1,5 @@
 """Cut a document into papers, so that every block is in exactly one, and give each a kind and a title."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

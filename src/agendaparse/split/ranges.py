@@ -1,7 +1,5 @@
 """Choose the page ranges that the split can rely on. `reconcile` reports those that are wrong."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import DocumentLayout

@@ -1,7 +1,5 @@
 """Check the split against the agenda: the papers that it promises, and their page ranges."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from string import ascii_lowercase
 

@@ -4,8 +4,6 @@ Each authority has its own form, and many have no line that would show a start b
 meeting print their number in the same way, below the same kinds of line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice, pairwise

@@ -1,7 +1,5 @@
 """What the rules of the first pass can see: the document, a candidate, and the paper that is open there."""
 
-from __future__ import annotations
-
 import datetime as dt
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence

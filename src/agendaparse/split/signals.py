@@ -1,7 +1,5 @@
 """The evidence for and against the start of a paper. Each signal has a weight, and the weights add up."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import Enum
 

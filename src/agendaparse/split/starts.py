@@ -1,7 +1,5 @@
 """Paper starts that the publishing system marks: bookmarks, item stamps and the agenda's page ranges."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum

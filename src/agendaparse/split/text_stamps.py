@@ -3,8 +3,6 @@
 A converter drops some stamps, so the first one of an item may be on a later page of its paper. It then starts nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 

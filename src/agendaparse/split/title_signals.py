@@ -1,7 +1,5 @@
 """The signals in the lines of a title block, which are the same in every format."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 

@@ -3,8 +3,6 @@
 Such a source has no boxes, so only its artificial page tells the checks which paper a record is from.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

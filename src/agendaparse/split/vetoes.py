@@ -1,7 +1,5 @@
 """The rules by which a candidate with a high score is still part of the open paper."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Convert values to spreadsheet cells, with protection against formula injection."""
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 from collections.abc import Iterable

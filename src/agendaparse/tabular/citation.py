@@ -1,7 +1,5 @@
 """The citation of a row."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Collect the rows of one pack, each with its keys and its place among the others."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The columns of any type of record, worked out from its fields. Default displays and data frames share them."""
 
-from __future__ import annotations
-
 import dataclasses
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping

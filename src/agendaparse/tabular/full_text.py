@@ -1,7 +1,5 @@
 """Add the text of sections to the table `paragraphs`, so that search finds what no typed record holds."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Determine a paper's meeting from its text, from the user's `--council`, and from file and folder names."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

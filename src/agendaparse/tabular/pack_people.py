@@ -1,7 +1,5 @@
 """The one name of each person in a pack, which is the name that an archive of only that pack gives them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Final

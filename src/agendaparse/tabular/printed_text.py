@@ -1,7 +1,5 @@
 """Find the text of a record in the blocks of its pack, for the column `paragraphs.locations`."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_right
 from collections import defaultdict

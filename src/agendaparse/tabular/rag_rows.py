@@ -1,7 +1,5 @@
 """The rows of RAG tables. An indicator that is printed in both a summary and a detail table gets one row."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce

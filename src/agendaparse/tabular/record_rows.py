@@ -1,7 +1,5 @@
 """One record as a row of its table. Packs, lists, archives and exports all get their rows here."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """From a parsed pack to the rows of the archive's tables."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The names of tables, and advice on a wrong one. This module can be imported without the optional dependencies."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from difflib import get_close_matches
 from typing import Final

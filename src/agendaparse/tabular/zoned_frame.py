@@ -1,7 +1,5 @@
 """A data frame whose times have a zone, and which can still be saved as a workbook."""
 
-from __future__ import annotations
-
 import datetime as dt
 from typing import Any
 

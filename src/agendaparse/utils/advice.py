@@ -1,7 +1,5 @@
 """Tell callers about a mistake that does not stop their call."""
 
-from __future__ import annotations
-
 import inspect
 import warnings
 

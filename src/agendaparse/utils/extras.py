@@ -4,8 +4,6 @@ The commands name the dependencies themselves. agendaparse is not on PyPI, so a 
 someone else's package.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from importlib import import_module, metadata
 from types import ModuleType

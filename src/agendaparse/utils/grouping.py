@@ -3,17 +3,11 @@
 The test for consecutive things, unlike the key of `itertools.groupby`, sees what has been collected so far.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable
-from typing import TypeVar
-
-K = TypeVar("K")
-T = TypeVar("T")
 
 
-def group_by(things: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
+def group_by[T, K](things: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
     """Group things by a function, keeping their order."""
     groups = defaultdict(list)
     for thing in things:
@@ -21,7 +15,7 @@ def group_by(things: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[
     return groups
 
 
-def group_pairs(pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
+def group_pairs[K, T](pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
     """Group the values of `(key, value)` pairs, keeping their order."""
     groups = defaultdict(list)
     for key, value in pairs:
@@ -29,13 +23,13 @@ def group_pairs(pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
     return groups
 
 
-def commonest(weighted: Iterable[tuple[T, int]], default: T) -> T:
+def commonest[T](weighted: Iterable[tuple[T, int]], default: T) -> T:
     """The value with the greatest total weight in `(value, weight)` pairs. The earliest wins a tie."""
     weights = group_pairs(weighted)
     return max(weights, key=lambda value: sum(weights[value]), default=default)
 
 
-def group_consecutive(things: Iterable[T], belongs: Callable[[list[T], T], object]) -> list[list[T]]:
+def group_consecutive[T](things: Iterable[T], belongs: Callable[[list[T], T], object]) -> list[list[T]]:
     """Add each thing to the latest group if `belongs(group, thing)` is true, and otherwise start a group with it."""
     groups: list[list[T]] = []
     for thing in things:
@@ -46,7 +40,7 @@ def group_consecutive(things: Iterable[T], belongs: Callable[[list[T], T], objec
     return groups
 
 
-def join_consecutive(things: Iterable[T], continues: Callable[[T, T], object], join: Callable[[T, T], T]) -> list[T]:
+def join_consecutive[T](things: Iterable[T], continues: Callable[[T, T], object], join: Callable[[T, T], T]) -> list[T]:
     """Replace a thing and the next by `join(above, below)` wherever `continues(above, below)` is true.
 
     The joined thing is then `above` for the one that follows.

@@ -1,7 +1,5 @@
 """Set up the `agendaparse` logger. It is silent unless the application or `AGENDAPARSE_DEBUG` configures it."""
 
-from __future__ import annotations
-
 import logging
 import os
 

@@ -1,7 +1,5 @@
 """The argument `pages` and the option `--pages`, in the forms that camelot and pdfplumber take."""
 
-from __future__ import annotations
-
 import numbers
 import re
 import reprlib

@@ -1,7 +1,5 @@
 """Regular English plurals, for messages."""
 
-from __future__ import annotations
-
 
 def plural(noun: str, count: int) -> str:
     """The form of a noun that goes with a count: "page" for 1, otherwise "pages"."""

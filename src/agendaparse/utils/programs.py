@@ -1,7 +1,5 @@
 """The optional programs: where they are, and how to install them on this system."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

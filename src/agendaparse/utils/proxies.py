@@ -4,8 +4,6 @@ The HTTP libraries can do this themselves, but they fail on a variable that the 
 quote its value, which may hold a password.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase

@@ -7,21 +7,15 @@ Outlines, agendas, attendance lists, title blocks and the kinds of papers are al
     choice.margin  # how clearly it won
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from operator import attrgetter
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
 
 _by_score = attrgetter("score")
 
 
 @dataclass(frozen=True, slots=True)
-class Reading(Generic[T_co]):
+class Reading[T]:
     """One interpretation of part of a paper.
 
     Attributes:
@@ -32,13 +26,13 @@ class Reading(Generic[T_co]):
     """
 
     name: str
-    value: T_co
+    value: T
     score: float
     objection: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Choice(Generic[T_co]):
+class Choice[T]:
     """The outcome of comparing readings.
 
     Attributes:
@@ -47,9 +41,9 @@ class Choice(Generic[T_co]):
         readings: Every reading, in the order proposed.
     """
 
-    best: Reading[T_co]
-    runner_up: Reading[T_co] | None
-    readings: tuple[Reading[T_co], ...]
+    best: Reading[T]
+    runner_up: Reading[T] | None
+    readings: tuple[Reading[T], ...]
 
     @property
     def margin(self) -> float | None:
@@ -57,7 +51,7 @@ class Choice(Generic[T_co]):
         return None if self.runner_up is None else self.best.score - self.runner_up.score
 
 
-def choose(
+def choose[T](
     readings: Iterable[Reading[T]],
     *,
     lead: float | Callable[[T], float] = 0.0,

@@ -1,7 +1,5 @@
 """The HTTP header `Retry-After`."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from email.utils import parsedate_to_datetime
@@ -13,7 +11,7 @@ def retry_after_seconds(header: str) -> float | None:
         return float(header)
     try:
         until = parsedate_to_datetime(header)
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         return None
     until = until.replace(tzinfo=until.tzinfo or dt.UTC)  # one of HTTP's three forms of date has no zone
     return max(0.0, (until - dt.datetime.now(dt.UTC)).total_seconds())

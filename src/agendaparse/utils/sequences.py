@@ -1,15 +1,10 @@
 """The longest increasing subsequence."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable
-from typing import TypeVar
-
-Value = TypeVar("Value", int, tuple[int, int])
 
 
-def longest_increasing(values: Iterable[Value]) -> list[int]:
+def longest_increasing[Value: (int, tuple[int, int])](values: Iterable[Value]) -> list[int]:
     """Return the indices of a longest strictly increasing subsequence, by patience sorting."""
     ends: list[Value] = []  # the lowest last value of a subsequence of each length
     ranks = []  # the place of each value in the longest subsequence that ends with it

@@ -1,7 +1,5 @@
 """Every source is found once or reported as unreadable, and hostile zip files are refused."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import zipfile

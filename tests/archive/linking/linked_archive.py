@@ -1,7 +1,5 @@
 """Build a linked archive from a few records."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import agendaparse

@@ -1,7 +1,5 @@
 """Records that are published several times are included once."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

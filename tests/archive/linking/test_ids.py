@@ -1,7 +1,5 @@
 """An archive's ids of items, matters and people, and the answers that rest on them."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

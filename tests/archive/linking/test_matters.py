@@ -1,7 +1,5 @@
 """Items are one matter if they are the same business, and not if they only sound alike."""
 
-from __future__ import annotations
-
 import datetime as dt
 import random
 

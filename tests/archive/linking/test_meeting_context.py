@@ -1,7 +1,5 @@
 """Separately published papers get their meeting, and each council and committee has one name."""
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 from pathlib import Path

@@ -1,7 +1,5 @@
 """An archive searches and exports all its text, and attaches separate appendices."""
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 

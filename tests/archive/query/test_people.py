@@ -1,7 +1,5 @@
 """Merging spellings into people, with evidence and warnings."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 import pytest

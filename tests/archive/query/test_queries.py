@@ -1,7 +1,5 @@
 """Tables, SQL, meetings and RAG histories, on local and remote archives."""
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 import tempfile

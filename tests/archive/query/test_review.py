@@ -1,7 +1,5 @@
 """The review page for a search hit."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Full-text search: query syntax, ranking, filters and index maintenance."""
 
-from __future__ import annotations
-
 import datetime as dt
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Build an archive that has the full text of its papers."""
 
-from __future__ import annotations
-
 import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links

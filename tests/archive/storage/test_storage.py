@@ -1,7 +1,5 @@
 """The store, manifests, links and migrations."""
 
-from __future__ import annotations
-
 import datetime as dt
 import io
 import pickle

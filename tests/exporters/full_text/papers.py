@@ -1,7 +1,5 @@
 """Small invented papers in Markdown, and blocks to build sections from."""
 
-from __future__ import annotations
-
 from agendaparse import models as m
 
 AGENDA = """# Elmbury District Council

@@ -1,7 +1,5 @@
 """Chunks for search and retrieval."""
 
-from __future__ import annotations
-
 import json
 import uuid
 

@@ -1,7 +1,5 @@
 """The Markdown and the chunks of every fixture have the words that `pdftotext` finds, each once."""
 
-from __future__ import annotations
-
 import shutil
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Markdown and chunks follow the parsed structure."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """The agenda items of invented house styles, of short texts that test one rule each, and of the fixtures."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -47,7 +47,7 @@ def test_a_later_number_does_not_put_the_agenda_under_its_first_item(line):
 
 @pytest.mark.parametrize("numbers", ["11234", "11233", "12334", "12344", "12223", "11111", "12435", "12323"])
 def test_a_mistyped_number_keeps_its_item(numbers):
-    typed = " / ".join(map("{}. {}".format, numbers, ["Buoys", "Minutes", "Harbour", "Ferry", "Lamps"]))
+    typed = " / ".join(map("{}. {}".format, numbers, ["Buoys", "Minutes", "Harbour", "Ferry", "Lamps"], strict=False))
     assert read(typed) == typed
 
 

@@ -409,5 +409,5 @@ def test_the_contacts_of_an_item(text, expected):
     ],
 )
 def test_repeated_numbers_are_no_sub_items(numbers):
-    lines = map("{}. {}".format, numbers, ["Apologies", "Minutes", "Harbour", "Ferry", "Lamps"])
+    lines = map("{}. {}".format, numbers, ["Apologies", "Minutes", "Harbour", "Ferry", "Lamps"], strict=False)
     assert [item.level for item in parse_text(HEAD + "\n".join(lines)).agenda] == [0] * 5

@@ -1,7 +1,5 @@
 """Agendas that are a heading and a few lines."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

@@ -1,7 +1,5 @@
 """Planning and licensing applications in minutes."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Planning and licensing applications in officers' reports."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.extractors.applications.reports import join_advice

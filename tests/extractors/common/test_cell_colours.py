@@ -1,7 +1,5 @@
 """Which fills and marks are kept in `Table.colours`."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.extractors.common.context import Context

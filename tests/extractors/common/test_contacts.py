@@ -1,7 +1,5 @@
 """Contacts in labelled lines, table cells and sentences."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Citations and diagnostics that extractors make through their context."""
 
-from __future__ import annotations
-
 import pytest
 from pydantic import ValidationError
 

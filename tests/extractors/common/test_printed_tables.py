@@ -1,7 +1,5 @@
 """Which rows of a table are its header."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Cell, Table

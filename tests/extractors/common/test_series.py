@@ -1,7 +1,5 @@
 """Which printed numbers count up together."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

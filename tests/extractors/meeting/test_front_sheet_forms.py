@@ -1,7 +1,5 @@
 """Forms of heading, numbering and membership that principal councils use. All names are invented."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 import pytest

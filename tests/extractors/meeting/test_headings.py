@@ -1,7 +1,5 @@
 """The council, committee and date in the headings of many kinds of body."""
 
-from __future__ import annotations
-
 import datetime as dt
 from pathlib import Path
 

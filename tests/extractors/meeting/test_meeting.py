@@ -1,7 +1,5 @@
 """The meeting in invented house styles, in short texts that test one rule each, and in the fixtures."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

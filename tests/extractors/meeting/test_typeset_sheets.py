@@ -3,8 +3,6 @@
 Each `typeset/NAME.typ` is an invented sheet in a layout that councils use. `NAME.txt` holds the expected facts.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extractors.meeting.typeset_sheets import FOLDER, NAMES, facts, parse_pdf, typeset

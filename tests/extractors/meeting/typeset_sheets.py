@@ -1,7 +1,5 @@
 """Typeset the front sheets in `typeset/` as PDFs and summarise what the parser finds in them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import typst

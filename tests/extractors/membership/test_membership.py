@@ -1,7 +1,5 @@
 """The membership on front sheets: house styles, single rules and the rendered fixtures."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Build minutes from a few lines of text, as a document without geometry."""
 
-from __future__ import annotations
-
 from agendaparse.document import Furniture, PageLayout, Table
 from agendaparse.document.blocks import Item
 from agendaparse.extractors.common.context import Context

@@ -1,8 +1,6 @@
 # ruff: noqa: E501  (one example per line)
 """Lists of payments in minutes, from the printed lines to `is_payment` and the warnings."""
 
-from __future__ import annotations
-
 from textwrap import wrap
 
 import pytest

@@ -1,7 +1,5 @@
 """Minutes without structure tags give the same facts as tagged ones."""
 
-from __future__ import annotations
-
 import agendaparse
 from tests.readers.pdf.build import pdf_of
 

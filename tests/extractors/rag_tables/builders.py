@@ -1,7 +1,5 @@
 """Builders of tables, papers and arrows for the tests of RAG tables and work plans."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import cos, pi, sin
 

@@ -1,7 +1,5 @@
 """Read the rows of a table, and choose some of their fields."""
 
-from __future__ import annotations
-
 from tests.extractors.rag_tables.builders import table
 
 

@@ -1,7 +1,5 @@
 """Drawn arrows, and the direction of travel that they show."""
 
-from __future__ import annotations
-
 from math import cos, pi, sin, tau
 
 import pytest

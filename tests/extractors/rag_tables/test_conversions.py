@@ -1,7 +1,5 @@
 """RAG tables and work plans as converters write them in Markdown."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

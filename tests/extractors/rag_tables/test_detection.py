@@ -1,7 +1,5 @@
 """Which tables are RAG tables."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Table

@@ -1,7 +1,5 @@
 """Scorecards, trackers and risk registers in the layouts that reporting tools and spreadsheets produce."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Box, Style

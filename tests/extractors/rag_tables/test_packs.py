@@ -1,7 +1,5 @@
 """RAG tables and work plans in whole documents, real and rendered."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Colours are the evidence for a status column, and headers only choose between several."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """References are repaired only if the sequence proves the error."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.extractors.rag_tables.refs import repair_refs

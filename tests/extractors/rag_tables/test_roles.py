@@ -1,7 +1,5 @@
 """The fields of a row come from what the columns hold, with their headers as one signal."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Rows: their fields, their groups, and tables that continue across pages."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """The sources of a status, and the diagnostics when they disagree or it is in the wrong column."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

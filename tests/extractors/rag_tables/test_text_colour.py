@@ -1,7 +1,5 @@
 """Statuses shown by the colour of the text."""
 
-from __future__ import annotations
-
 from agendaparse.document import Style, Table
 from agendaparse.extractors.rag_tables.structure import read_structure
 from tests.extractors.rag_tables.builders import COLOURS, read_one, table

@@ -1,7 +1,5 @@
 """Reading printed totals, and attaching them to the table that they count."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.extractors.common.context import Context

@@ -1,7 +1,5 @@
 """A RAG table is read however it is typed, in every format, wherever it stands."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pytest

@@ -1,7 +1,5 @@
 """RAG tables whose status, result or target is not in a column of its own under the usual header."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Box

@@ -1,7 +1,5 @@
 """Build reports from short texts without geometry, as the readers of converted files do."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Box, Cell, Furniture, Item, PageLayout, Table

@@ -1,7 +1,5 @@
 """Reports whose meaning is in the positions of their lines."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.models import Report

@@ -1,7 +1,5 @@
 """The contact officers of a report."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

@@ -4,8 +4,6 @@
 "except" the conversions that lose too much of that form.
 """
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The implications of a report, and the answers of its equality form."""
 
-from __future__ import annotations
-
 import agendaparse
 from agendaparse.extractors.reports.equality import equality_rows
 from tests.extractors.reports import build

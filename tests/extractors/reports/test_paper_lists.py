@@ -1,7 +1,5 @@
 """The lists of appendices and background papers."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

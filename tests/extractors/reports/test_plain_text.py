@@ -1,7 +1,5 @@
 """Reports in plain text, where position and wording replace bold type."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """The parts of a recommendation: its addressee, lead-in, text and clauses."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

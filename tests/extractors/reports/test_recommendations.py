@@ -1,7 +1,5 @@
 """Where the recommendations of a report start and end."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

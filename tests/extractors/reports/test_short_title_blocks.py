@@ -1,7 +1,5 @@
 """The title blocks of short, plain reports."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

@@ -1,7 +1,5 @@
 """The signatures at the end of a report."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

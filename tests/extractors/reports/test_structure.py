@@ -1,7 +1,5 @@
 """How a report is divided into its title block and the parts of its body."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

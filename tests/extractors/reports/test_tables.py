@@ -1,7 +1,5 @@
 """The data tables of a report, as opposed to grids that only lay out text."""
 
-from __future__ import annotations
-
 import datetime as dt
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """All text of a report is in its record, and twice only where the data model says so."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Title blocks in the forms councils print them."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 import pytest

@@ -1,7 +1,5 @@
 """Title blocks without borders or structure tags, where only positions pair labels with values."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 import pytest

@@ -1,7 +1,5 @@
 """The ways in which councils word title blocks, recommendations and contacts."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 import pytest

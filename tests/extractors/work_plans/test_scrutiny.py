@@ -1,7 +1,5 @@
 """Scrutiny work programmes: dates without a year, and the tables around them that are not plans."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

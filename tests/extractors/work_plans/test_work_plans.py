@@ -1,7 +1,5 @@
 """Work programmes and forward plans in the forms councils print them."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

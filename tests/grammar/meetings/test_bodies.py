@@ -1,8 +1,6 @@
 # ruff: noqa: E501  (one printed form a row)
 """Councils, committees and pack titles."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

@@ -1,8 +1,6 @@
 # ruff: noqa: E501  (one printed form a row)
 """Exemptions and group headings."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.meetings.exempt import find_exemption, group_heading

@@ -1,7 +1,5 @@
 """People named without a title, or by their initials."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.names.known import find_known

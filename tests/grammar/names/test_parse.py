@@ -1,8 +1,6 @@
 # ruff: noqa: E501  (one printed form a row)
 """People: single names, lists, and what is not a person."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Amounts in table cells."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.numbers.amounts import Amount, read_amount

@@ -1,7 +1,5 @@
 """Numbers of agenda items as title blocks name them."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.numbers.item_numbers import named_item

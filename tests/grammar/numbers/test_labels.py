@@ -1,8 +1,6 @@
 # ruff: noqa: E501  (one example per line)
 """Labels at line starts, their series and gaps."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

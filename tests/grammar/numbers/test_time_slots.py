@@ -1,7 +1,5 @@
 """Times of a timetable, and the item numbers that look like them."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """The names and headings of appendices."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix

@@ -1,7 +1,5 @@
 """Headings of reports, and the words that lead into recommendations."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.reports.headings import read_heading, split_merged_sections, split_number, split_run_in

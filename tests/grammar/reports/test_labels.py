@@ -1,7 +1,5 @@
 """Labels of title blocks."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.reports.answers import parse_yes_no

@@ -1,7 +1,5 @@
 """Naming the fill colours of cells."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.tables.colours import hsv, is_pale, name_colour

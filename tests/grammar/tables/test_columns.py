@@ -1,7 +1,5 @@
 """Headers of performance tables."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.tables.columns import HEADERS, column_role, names_subject

@@ -1,7 +1,5 @@
 """Which columns of a table are money, and which cells are payments."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.tables.money_columns import column_units, read_money

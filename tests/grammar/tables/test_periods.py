@@ -1,7 +1,5 @@
 """The last day of a reporting period, which is known only if its year is printed."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.tables.periods import last_day

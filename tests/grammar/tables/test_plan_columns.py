@@ -1,7 +1,5 @@
 """Headers, titles, dates and flags of work programmes and forward plans."""
 
-from __future__ import annotations
-
 import datetime
 
 import pytest

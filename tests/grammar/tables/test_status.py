@@ -1,7 +1,5 @@
 """Statuses as words, letters and symbols, and directions of travel."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.tables.status import read_arrow, read_direction, read_status

@@ -1,7 +1,5 @@
 """The output of `inspect --roles` and `inspect --block`."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from pathlib import Path
 

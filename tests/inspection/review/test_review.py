@@ -1,7 +1,5 @@
 """The review page in a real browser: linking facts and sources, corrections, and escaping of markup."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,7 +1,5 @@
 """Aligned tables that are found by their header row, mostly in plain text."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, DocumentLayout, Style, Table

@@ -1,7 +1,5 @@
 """Minutes printed as one table, in plain text."""
 
-from __future__ import annotations
-
 from agendaparse.document import Table
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers.text.reader import read_text

@@ -1,7 +1,5 @@
 """Aligned tables of numbers, and text that only resembles them."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables, join_typed_rows

@@ -1,7 +1,5 @@
 """Lay out a converter's text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.document import Block, DocumentLayout, Item

@@ -1,7 +1,5 @@
 """Repairing what converters leave of pages: running heads, merged lines and tables without spans."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Table

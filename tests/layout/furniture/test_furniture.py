@@ -1,7 +1,5 @@
 """Page furniture: stamps, page numbers, running heads, blank notices and watermarks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

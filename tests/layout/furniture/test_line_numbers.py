@@ -1,7 +1,5 @@
 """Line numbers are removed from the margin; numbers of items are not."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Page

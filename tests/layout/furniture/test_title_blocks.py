@@ -1,7 +1,5 @@
 """The lines that the title blocks of several papers share are text, and a running head above one is not."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.pipeline.layout import lay_out_pack

@@ -1,7 +1,5 @@
 """Watermarks, and slanted text that is not one."""
 
-from __future__ import annotations
-
 from agendaparse.document import Box, Page, Run, Shape, Style
 from agendaparse.layout.furniture.watermarks import take_watermarks
 

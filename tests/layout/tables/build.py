@@ -1,7 +1,5 @@
 """Minimal pages with rules, fills, text and tags."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from itertools import pairwise

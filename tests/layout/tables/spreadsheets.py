@@ -4,8 +4,6 @@ A sheet is written with a line for each row and "|" between cells. A row that st
 is a blank row. A cell such as "<red>" has a fill and no text.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import accumulate, pairwise
 

@@ -5,8 +5,6 @@ that are correct on each page. `python -m tools.benchmark.tables --record` runs 
 the record. These tests run ours on every page and the others on a sample, so that a stale record is noticed.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

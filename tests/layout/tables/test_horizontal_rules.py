@@ -1,7 +1,5 @@
 """Tables drawn with horizontal rules alone."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from agendaparse.layout.tables.ruled import find_ruled_tables

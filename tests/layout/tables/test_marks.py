@@ -1,7 +1,5 @@
 """Statuses as a typesetter draws them: flat or with a gradient, in tables with and without lines or tags."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

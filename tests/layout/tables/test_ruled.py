@@ -1,7 +1,5 @@
 """The ruled-grid reader on each way a table is drawn."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

@@ -1,7 +1,5 @@
 """Reading tables again with camelot."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """PDFs that were printed from spreadsheets: one sheet is one table, and each value is under its header."""
 
-from __future__ import annotations
-
 from itertools import accumulate
 
 import pytest

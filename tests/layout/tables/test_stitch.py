@@ -1,7 +1,5 @@
 """Tables, rows and paragraphs that continue across a page break."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

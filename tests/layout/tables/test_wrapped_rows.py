@@ -1,7 +1,5 @@
 """Lines that wrap inside a drawn cell, but are tagged as rows."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Box, Cell, Table

@@ -1,7 +1,5 @@
 """Page numbers such as "2 of 3" show when a page is missing, repeated or out of order."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, Box, Furniture, PageLayout

@@ -1,7 +1,5 @@
 """Text that no record holds is reported, once for each paper."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, PageLayout, Role, RoleName

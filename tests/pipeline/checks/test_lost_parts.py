@@ -1,7 +1,5 @@
 """Text with the marks of a part gives a warning unless it gave that part's records."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

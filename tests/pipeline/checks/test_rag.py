@@ -1,7 +1,5 @@
 """The printed totals of a RAG table are compared with its rows."""
 
-from __future__ import annotations
-
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, RagRow, RagTable
 from agendaparse.models.pack import Source

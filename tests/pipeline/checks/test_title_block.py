@@ -1,7 +1,5 @@
 """A title block that can be read in two ways."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

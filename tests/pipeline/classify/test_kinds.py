@@ -1,7 +1,5 @@
 """The kind of a paper is checked against what can be extracted from it."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """Packs of several files: front sheet, minutes and reports one by one, copies, supplements."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

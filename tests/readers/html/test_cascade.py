@@ -1,7 +1,5 @@
 """Nested rules, layers and `@supports` hide what they hide in a browser, and nothing else."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Error pages that a web server sends in place of a file."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

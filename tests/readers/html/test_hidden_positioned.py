@@ -1,7 +1,5 @@
 """Positioned text is left out if it is hidden, unless it may lie on something or be the text layer of a page."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

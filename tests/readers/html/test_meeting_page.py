@@ -1,7 +1,5 @@
 """The meeting pages of publishing systems and parish sites."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from email.mime.multipart import MIMEMultipart
 from email.mime.text import MIMEText

@@ -1,7 +1,5 @@
 """What a click or an animation shows on a web page is read. A block that only its own markup hides is not."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

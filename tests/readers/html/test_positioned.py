@@ -1,7 +1,5 @@
 """Positioned markup: one page of the same text, as each converter writes it."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.readers import read

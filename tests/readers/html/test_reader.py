@@ -1,7 +1,5 @@
 """Web pages: their content, styles, lists and tables."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from html import unescape
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Matching selectors takes a bounded number of steps."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import limits

@@ -1,7 +1,5 @@
 """Read Markdown into pages, items and texts."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers.markdown.reader import read_markdown

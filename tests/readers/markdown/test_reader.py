@@ -1,7 +1,5 @@
 """The Markdown that converters make of packs, including their mistakes."""
 
-from __future__ import annotations
-
 import cProfile
 
 import pytest

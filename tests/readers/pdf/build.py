@@ -1,7 +1,5 @@
 """Read a page that is written from a content stream."""
 
-from __future__ import annotations
-
 import io
 
 from pikepdf import Dictionary, Name, Pdf

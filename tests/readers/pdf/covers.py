@@ -1,7 +1,5 @@
 """A sentence with a name to hide, as typed text, as a scan and as a form field."""
 
-from __future__ import annotations
-
 import pypdfium2
 from pikepdf import Name
 

@@ -1,7 +1,5 @@
 """What a PDF has besides page content: form fields, typed notes, strike-outs, layers and attachments."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

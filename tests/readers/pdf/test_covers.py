@@ -1,7 +1,5 @@
 """One test of visibility for every kind of cover, on typed text, a scan's text and a form field."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pikepdf

@@ -1,7 +1,5 @@
 """An edited PDF is read as it now stands: without struck characters, with inserted words, and with one text layer."""
 
-from __future__ import annotations
-
 import pytest
 from pikepdf import Name
 from PIL import Image

@@ -1,7 +1,5 @@
 """Characters that are decoded wrongly because a font's Unicode map is wrong or missing."""
 
-from __future__ import annotations
-
 import pytest
 from pikepdf import Dictionary, Name, Pdf
 

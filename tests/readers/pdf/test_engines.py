@@ -1,7 +1,5 @@
 """PDFium and pdfplumber find the same words on every page of every fixture and shared pack."""
 
-from __future__ import annotations
-
 import io
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Weight and slope from the name of a font."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.readers.pdf.fonts import is_bold, is_italic

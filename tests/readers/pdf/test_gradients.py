@@ -1,7 +1,5 @@
 """Fills that are read from the rendered page."""
 
-from __future__ import annotations
-
 import io
 
 from pikepdf import Dictionary, Name, Pdf

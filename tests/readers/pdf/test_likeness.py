@@ -1,7 +1,5 @@
 """Words stay if the finished page shows them, whichever object draws their letters."""
 
-from __future__ import annotations
-
 import pypdfium2
 import pytest
 from PIL import Image, ImageDraw, ImageOps

@@ -1,7 +1,5 @@
 """A label that is printed as shapes is read from the hidden copy that follows it, unless it is covered."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.readers.pdf.build import pdf_of, text

@@ -1,7 +1,5 @@
 """The text of a scan is kept where its picture shows it, and not where that was painted or is a photograph."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pikepdf

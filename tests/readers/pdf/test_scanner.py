@@ -1,7 +1,5 @@
 """The runs and shapes that the PDFium engine reads from the objects of a page."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Word spaces that are too narrow for PDFium to report."""
 
-from __future__ import annotations
-
 from tests.readers.pdf.build import segments_of
 
 NARROW = "BT /F1 10 Tf 100 700 Td (Minutes) Tj /B 10 Tf ( ) Tj /F1 10 Tf [145 (approved)] TJ ET "

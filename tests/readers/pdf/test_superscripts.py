@@ -1,7 +1,5 @@
 """Footnote marks that are drawn at full size, with only their ink raised."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Box, Run, Shape, Style

@@ -1,7 +1,5 @@
 """Scans with typed stamps, and tables pasted as pictures."""
 
-from __future__ import annotations
-
 import pypdfium2
 import pytest
 

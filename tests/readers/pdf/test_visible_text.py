@@ -1,7 +1,5 @@
 """The text that a reader sees on a PDF page: its spaces, accents and ligatures, and nothing that is invisible."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pytest

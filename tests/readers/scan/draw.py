@@ -1,7 +1,5 @@
 """Builders of small page images and OCR words for the tests of the scan reader."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

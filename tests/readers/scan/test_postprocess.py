@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.readers.scan.postprocess import correct_words

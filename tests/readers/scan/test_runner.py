@@ -1,7 +1,5 @@
 """Scans from file to pack: with Tesseract, without it, and with an engine that fails."""
 
-from __future__ import annotations
-
 import io
 import textwrap
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Detecting the headings of plain text from the lines around them."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.readers.text.headings import heading_rows, right_margins

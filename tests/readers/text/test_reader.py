@@ -1,7 +1,5 @@
 """Plain text, with form feeds and without."""
 
-from __future__ import annotations
-
 import shutil
 
 import pytest

@@ -1,7 +1,5 @@
 """Plain text without layout, in which labels are above the text that they were beside."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

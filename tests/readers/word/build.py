@@ -1,7 +1,5 @@
 """Builders for small Word files."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

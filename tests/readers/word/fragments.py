@@ -1,7 +1,5 @@
 """Fragments of a Word file."""
 
-from __future__ import annotations
-
 CHUNK = '<w:altChunk r:id="chunk"/>'
 
 

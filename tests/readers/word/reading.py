@@ -1,7 +1,5 @@
 """Read a Word file into items, rows and texts."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, Item, Table
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read

@@ -1,7 +1,5 @@
 """Floating shapes, text boxes and pictures, as Word writes them. Lengths are in points."""
 
-from __future__ import annotations
-
 _DRAWING = "http://schemas.openxmlformats.org/drawingml/2006"
 _SHAPE = "http://schemas.microsoft.com/office/word/2010/wordprocessingShape"
 _PREFIXES = f'xmlns:a="{_DRAWING}/main" xmlns:wp="{_DRAWING}/wordprocessingDrawing" xmlns:wps="{_SHAPE}"'

@@ -1,7 +1,5 @@
 """Seeded random Word files: list numbers and text must match LibreOffice's text export."""
 
-from __future__ import annotations
-
 import random
 import subprocess
 from itertools import count, groupby

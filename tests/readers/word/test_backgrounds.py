@@ -1,7 +1,5 @@
 """Text in the colour of its text box, table style or page is left out. Text on any other colour stays."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """Tracked changes and alternate content are read as Word shows them once the changes are accepted."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.layout.stages import lay_out

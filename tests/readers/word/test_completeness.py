@@ -1,7 +1,5 @@
 """Everything that Word prints is read, including automatic numbers, or is reported as missing."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """A paragraph with words under a bar of redaction is left out. No other shape or picture takes any words."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Word files are read as they would be printed."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """The kind of a run of pages, from its first pages."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.meetings.paper_words import CUES, _phrases, cues_in, has_cue

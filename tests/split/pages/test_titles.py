@@ -1,7 +1,5 @@
 """The heading that names a paper."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

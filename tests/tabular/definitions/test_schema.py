@@ -1,7 +1,5 @@
 """The table definitions have keys and descriptions, and the reference page is current."""
 
-from __future__ import annotations
-
 import pyarrow as pa
 import pytest
 

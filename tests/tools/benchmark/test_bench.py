@@ -1,7 +1,5 @@
 """The benchmark still fits the pipeline. Nothing here asserts a time."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The score of a table by its adjacency relations."""
 
-from __future__ import annotations
-
 import pytest
 
 from tools.benchmark.table_relations import GridCell, Relation, Score, comparable, compare, relations

@@ -1,7 +1,5 @@
 """The weights for headings are fitted repeatably, from the right blocks, and hold no names."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from itertools import islice

@@ -1,7 +1,5 @@
 """Fitting is deterministic, and gives weights that separate the kinds."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.grammar.meetings.paper_words import CUES

@@ -91,7 +91,7 @@ def _typed_row(row, widths):
         for cell, width in zip(row, widths, strict=True)
     )
     lines = zip_longest(*cells, fillvalue="")
-    return "\n".join("   ".join(map(str.ljust, parts, widths)).rstrip() for parts in lines)
+    return "\n".join("   ".join(map(str.ljust, parts, widths, strict=False)).rstrip() for parts in lines)
 
 
 def _is_inner_bullet(line):

@@ -1,7 +1,5 @@
 """Read the start and end of a councillor's term, which a list may give as a day, a month or a year."""
 
-from __future__ import annotations
-
 import calendar
 import datetime as dt
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Turn the results of elections into a list of those who were elected."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter
 from collections.abc import Iterable, Sequence

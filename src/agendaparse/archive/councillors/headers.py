@@ -1,7 +1,5 @@
 """Tell from the words of its header which field a column of a list of councillors gives."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final

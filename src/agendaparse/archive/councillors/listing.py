@@ -1,7 +1,5 @@
 """Keep a list of councillors in an archive, and find the rows for a council."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Final, NamedTuple
 

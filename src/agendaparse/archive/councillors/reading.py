@@ -1,7 +1,5 @@
 """Read a list of councillors as it is published or typed: choose its columns, and check its rows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any, Final, NamedTuple

@@ -1,7 +1,5 @@
 """Get the rows of a list of councillors from a CSV file, a workbook, a saved web page or a data frame."""
 
-from __future__ import annotations
-
 import csv
 import io
 import os

@@ -1,7 +1,5 @@
 """Interpret the stored rows of one council. This is slow, and most rows of a national list are never needed."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter
 from collections.abc import Iterable, Sequence

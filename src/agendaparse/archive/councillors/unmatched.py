@@ -1,7 +1,5 @@
 """Say who is in the papers and not on the list of councillors, and the other way round."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Iterator, Sequence
 from itertools import product

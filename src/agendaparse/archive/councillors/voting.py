@@ -1,7 +1,5 @@
 """Compare members' named votes with those of the parties on the list of councillors."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """How an archive and the results from it are displayed. Each of the longer views has a module here."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import singledispatch
 from typing import Any, cast

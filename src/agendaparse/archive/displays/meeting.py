@@ -1,7 +1,5 @@
 """The view of a meeting in an archive: its minutes or else its briefing, and its papers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from agendaparse.archive.displays.motions import parties_of

@@ -1,7 +1,5 @@
 """The warnings about minutes that a view shows, read from an archive's tables."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from agendaparse.archive.filters import is_in

@@ -1,7 +1,5 @@
 """What a view shows of a motion, read from an archive's tables without opening its paper's result."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The view of a person: their attendance, interests, motions and named votes."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress

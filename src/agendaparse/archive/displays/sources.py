@@ -1,7 +1,5 @@
 """Cite the entries of a list, without repeating a long file name under each."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart

@@ -1,7 +1,5 @@
 """The view of a timeline: the items that are about its subject, and then those that only mention it."""
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress

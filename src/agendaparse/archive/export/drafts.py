@@ -10,8 +10,6 @@ Whenever the process is killed, the folder shows all the old files or all the ne
 Where links cannot be made, as on most Windows machines, each file is still whole, but some may be old and others new.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Save an Excel workbook. This module can be imported without openpyxl."""
 
-from __future__ import annotations
-
 import errno
 import tempfile
 import traceback

@@ -1,7 +1,5 @@
 """Choose an exporter by the name of its format, or by the suffix of a path."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Sequence
 from pathlib import Path

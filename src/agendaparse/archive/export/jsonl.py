@@ -1,7 +1,5 @@
 """JSON Lines: one pack or one text chunk per line."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 

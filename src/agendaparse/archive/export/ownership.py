@@ -5,8 +5,6 @@ Without the list, an export can be recognised but an edit cannot, so such files 
 A database has its checksum in `user_version`, and a workbook in its zip comment. Without one, it is the user's.
 """
 
-from __future__ import annotations
-
 import codecs
 import hashlib
 import re

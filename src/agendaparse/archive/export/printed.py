@@ -1,7 +1,5 @@
 """The tables printed in minutes and reports, for exporters that write each one separately."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The columns of a table's sheet: their order, their widths, and which are hidden."""
 
-from __future__ import annotations
-
 from typing import Final
 
 import pyarrow as pa

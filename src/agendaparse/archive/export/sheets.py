@@ -1,7 +1,5 @@
 """The sheets of a workbook: its contents, a sheet for each table, and one for each printed table."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from itertools import groupby, islice, zip_longest

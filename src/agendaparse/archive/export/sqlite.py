@@ -1,7 +1,5 @@
 """Export to SQLite for Datasette, with foreign keys, full-text indexes and row labels."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sqlite3
@@ -165,7 +163,7 @@ def _is_generated(path: Path) -> bool:
         stored = json.loads(path.read_bytes())
         (database,) = stored.pop("databases").values()
         table_settings = {setting for table in database.pop("tables").values() for setting in table}
-    except (OSError, ValueError, LookupError, AttributeError, TypeError):  # it has another structure
+    except OSError, ValueError, LookupError, AttributeError, TypeError:  # it has another structure
         return False
     del generated["databases"]
     return stored == generated and not database and table_settings <= {"description", "label_column", "columns"}

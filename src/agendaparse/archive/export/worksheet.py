@@ -1,7 +1,5 @@
 """One sheet of a workbook: its layout and the styles of its cells. Rows are written as they come."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from copy import copy

@@ -4,8 +4,6 @@ An address is a string. A local path is its own address, unless it is not valid 
 in a zip file is `zip://MEMBER::ZIPFILE`, where MEMBER is unique even if the zip file repeats a name.
 """
 
-from __future__ import annotations
-
 import io
 import math
 import os

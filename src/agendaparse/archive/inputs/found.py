@@ -1,7 +1,5 @@
 """An input file, and the rules for leaving one out, wherever it was found."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable

@@ -4,8 +4,6 @@ fsspec's filesystem has one connection, which threads cannot share, and it takes
 empty folder.
 """
 
-from __future__ import annotations
-
 import ftplib
 import threading
 from collections.abc import Callable

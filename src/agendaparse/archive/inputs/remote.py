@@ -1,7 +1,5 @@
 """Find the files in a bucket, on another fsspec filesystem or on a web server."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Give a paper that was downloaded its address, and resolve its links."""
 
-from __future__ import annotations
-
 from agendaparse.models import AgendaItem, AgendaPack
 from agendaparse.readers.html.links import resolved
 from agendaparse.url_secrets import without_login

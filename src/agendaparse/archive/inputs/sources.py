@@ -3,8 +3,6 @@
 No name from a source is used for writing: the archive names its files by their content.
 """
 
-from __future__ import annotations
-
 import glob
 import hashlib
 import os

@@ -4,8 +4,6 @@ fsspec's HTTP filesystem is not used, because it rewrites URLs, takes "?" for a 
 "not found".
 """
 
-from __future__ import annotations
-
 import asyncio
 import io
 import netrc
@@ -17,7 +15,7 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from email.message import Message
 from email.utils import collapse_rfc2231_value
-from typing import Any, BinaryIO, Final, TypeVar
+from typing import Any, BinaryIO, Final
 from urllib.parse import quote, urldefrag, urljoin, urlsplit
 
 import aiohttp
@@ -31,8 +29,6 @@ from agendaparse.errors import DownloadTimeoutError, SourceError, UsageError
 from agendaparse.utils.proxies import Login, proxy_for
 from agendaparse.utils.retry_after import retry_after_seconds
 from agendaparse.version import VERSION
-
-T = TypeVar("T")
 
 ATTEMPTS: Final = 4
 BACK_OFF_SECONDS: Final = 1.0  # before the second attempt; it doubles for each later one
@@ -217,7 +213,7 @@ def _netrc_login(url: str) -> Login | None:
     try:
         machines = {host.lower(): entry for host, entry in netrc.netrc(path).hosts.items() if host != "default"}
         user, account, password = machines[urlsplit(url).hostname or ""]
-    except (OSError, UnicodeError, netrc.NetrcParseError, KeyError):
+    except OSError, UnicodeError, netrc.NetrcParseError, KeyError:
         return None
     return user or account, password
 
@@ -234,7 +230,7 @@ def _unchanged(url: str) -> URL:
     return URL(f"{origin}{quote(target, _LEFT_AS_TYPED, errors='surrogateescape')}", encoded=True)
 
 
-def _with_retries(attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url: str, seconds: float) -> T:
+def _with_retries[T](attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url: str, seconds: float) -> T:
     """Make an attempt, and repeat it after a transient error unless the wait would exceed the time limit."""
     retrying = tenacity.AsyncRetrying(
         retry=tenacity.retry_if_exception(_is_transient),

@@ -1,7 +1,5 @@
 """Find the files in a zip file, and refuse those that are unsafe to unpack."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from typing import Final

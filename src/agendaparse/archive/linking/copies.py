@@ -4,8 +4,6 @@ Minutes are published on their own and in the next pack, as a draft and as appro
 pack. `matching/` decides what is a copy. Only the files whose records may be copies are loaded.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Build the rows of `copies`, and the rows of `diagnostics` that warn about editions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Final

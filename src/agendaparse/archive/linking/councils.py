@@ -1,7 +1,5 @@
 """Give minutes that name no council to the council whose members they list."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

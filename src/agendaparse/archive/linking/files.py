@@ -1,7 +1,5 @@
 """What each file of an archive says about its own meeting, read from a few columns and without loading its JSON."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Write the ids of items, matters, people and indicators into the rows of a chunk, without building the rows again."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final

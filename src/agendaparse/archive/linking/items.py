@@ -1,7 +1,5 @@
 """Match the files of a meeting to its items, and turn the result into rows and columns of the archive."""
 
-from __future__ import annotations
-
 from collections import ChainMap, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -139,7 +137,7 @@ def load_result(store: Store, file: StoredFile) -> AgendaPack | None:
     """Return the stored result of a file, or None if that is damaged."""
     try:
         return with_url(store.read_pack(file.json), file.row["source"] or "")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 

@@ -1,7 +1,5 @@
 """Find the meeting that lists a paper, for files whose folder does not show it."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from collections import defaultdict

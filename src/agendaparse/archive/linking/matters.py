@@ -5,8 +5,6 @@ only share words are not enough, because a wrong timeline is worse than a short 
 a standing item, so further meetings do not end a matter.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 from bisect import bisect_left, bisect_right

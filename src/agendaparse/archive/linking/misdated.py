@@ -1,7 +1,5 @@
 """Find the agendas that may make a meeting which never took place, because their date is a misprint."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 import pyarrow.compute as pc

@@ -1,7 +1,5 @@
 """Find the variants and misprints of councils' names. Real names may differ by a letter, so members decide."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Give a separately published paper the meeting and agenda item that it was matched to."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Where a meeting was held and where its paper is filed, as evidence that two meetings are of different councils."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from agendaparse.grammar.dates import MONTHS

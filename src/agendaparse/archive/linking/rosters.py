@@ -1,7 +1,5 @@
 """The members that each agenda or set of minutes lists, as evidence of whose paper it is."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Decide which meetings took place: a committee may meet twice on one day, and a meeting may be cancelled or moved."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Give a committee one name, although its papers differ in capitals, punctuation or optional words."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import Counter
 from collections.abc import Collection, Container, Iterable
@@ -90,7 +88,7 @@ class CommitteeSpellings:
         distinct = table.group_by(["council", "committee"], use_threads=False).aggregate([]).to_pylist()
         if all(self.preferred(row["council"], row["committee"]) == row["committee"] for row in distinct):
             return table
-        names = list(map(self.preferred, table["council"].to_pylist(), table["committee"].to_pylist()))
+        names = list(map(self.preferred, table["council"].to_pylist(), table["committee"].to_pylist(), strict=False))
         return with_column(table, "committee", pa.chunked_array([names], table.schema.field("committee").type))
 
     def preferred(self, council: str | None, committee: str | None) -> str | None:

@@ -1,7 +1,5 @@
 """The applications that agendas list, each once, although a meeting may have several agendas."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping, Sequence
 
 from agendaparse.archive.query.rows import Row

@@ -1,16 +1,12 @@
 """Cite the rows of an archive."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import fields
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.models.citation import Citation
 from agendaparse.tabular.citation import lines_of_row
-
-T = TypeVar("T")
 
 
 def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
@@ -30,7 +26,7 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     )
 
 
-def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, PackFile], **others: object) -> T:
+def from_row[T](kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, PackFile], **others: object) -> T:
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)

@@ -1,7 +1,5 @@
 """Tell files apart that have the same name, as each month's "Minutes.pdf" does."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The verdicts on the recommendations to one meeting, as records."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.archive.query.rows import Row, grouped

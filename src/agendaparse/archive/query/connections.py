@@ -1,10 +1,8 @@
 """Thread-local database connections, so that several threads can query one archive."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
-from typing import Protocol, TypeVar
+from typing import Protocol
 from weakref import WeakSet
 
 
@@ -13,9 +11,6 @@ class Closable(Protocol):
 
     def close(self) -> None:
         """Release the resource."""
-
-
-C = TypeVar("C", bound=Closable)
 
 
 class Connections:
@@ -27,7 +22,7 @@ class Connections:
         self._all: WeakSet[Closable] = WeakSet()
         self._lock = threading.Lock()
 
-    def for_thread(self, name: str, connect: Callable[[], C]) -> C:
+    def for_thread[C: Closable](self, name: str, connect: Callable[[], C]) -> C:
         """Return the current thread's connection with this name, opening it on first use."""
         connection: C | None = getattr(self._threads, name, None)
         if connection is None:

@@ -3,8 +3,6 @@
 Every decision in minutes is a resolution, so the view adds only the procedural motions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@ One minute may hold several motions, applications or grants. A vote on the wrong
 nothing is selected unless the minute has one subject, or the declaration shows which is meant.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ A declaration's fields hold the interest, and whether the member left. Only the 
 the member took no part, or had a dispensation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple

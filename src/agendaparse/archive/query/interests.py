@@ -1,7 +1,5 @@
 """The view `interests`: each declaration with the business that it concerns, its decisions and the member's votes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 

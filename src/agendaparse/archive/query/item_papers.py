@@ -1,7 +1,5 @@
 """File the records of an archive's meeting under its items, as a pack files its own."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Find what a run added although the archive already had it, so that `since_run` reports only what is new."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Container

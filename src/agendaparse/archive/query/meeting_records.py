@@ -1,7 +1,5 @@
 """Load the typed records of one meeting from the stored results, each from its current edition."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Tell the members of a body from the officers and visitors whom its minutes also list, and find whom they omit."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Container, Sequence
 from functools import cached_property

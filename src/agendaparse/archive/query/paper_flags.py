@@ -1,7 +1,5 @@
 """The column `paper_needs_review`: whether a row's own paper is flagged, whatever else its file holds."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pyarrow as pa

@@ -4,8 +4,6 @@ One minute often has several subjects. A part starts at a letter or number, a su
 application. Parts are worked out from the stored paragraphs, so older archives have them too.
 """
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Give each person one name as a table is read. The parts have the printed name, which later papers cannot change."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 import pyarrow as pa

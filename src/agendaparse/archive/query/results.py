@@ -1,7 +1,5 @@
 """Display for the results of archive queries."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Self
 

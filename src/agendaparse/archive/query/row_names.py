@@ -1,7 +1,5 @@
 """Look up the names for the ids in a row: its file, its minute or its report. Frames and sheets have them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 import pyarrow as pa

@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol
 
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
 
-T = TypeVar("T")
 Row = dict[str, Any]
 
 
@@ -28,7 +27,7 @@ def by_id(table: TableReader, *columns: str) -> dict[str, Row]:
     return {row["id"]: row for row in table.rows("id", *columns)}
 
 
-def grouped(rows: Iterable[T], key: str | Callable[[T], object]) -> defaultdict[Any, list[T]]:
+def grouped[T](rows: Iterable[T], key: str | Callable[[T], object]) -> defaultdict[Any, list[T]]:
     """Group rows by a column or a function, keeping their order."""
     key_of: Callable[[Any], object] = itemgetter(key) if isinstance(key, str) else key
     return group_by(rows, key_of)

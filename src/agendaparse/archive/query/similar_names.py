@@ -3,8 +3,6 @@
 Linking never merges these. Only a profile can say that they are one person.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 Linking keeps such names apart, with a warning. Joining them needs the lists of all meetings, which it does not read.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """SQL over the tables of an archive, through DuckDB."""
 
-from __future__ import annotations
-
 import re
 import tempfile
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """What each motion, decision and interest of a minute is about, so that a timeline can keep to one subject."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from agendaparse.archive.query.parts import MinutePart, Position, read_parts

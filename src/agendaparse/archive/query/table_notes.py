@@ -1,7 +1,5 @@
 """What to tell a user who reads a table that seems complete and is not."""
 
-from __future__ import annotations
-
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.tabular.table_names import NO_DECIDED_APPLICATIONS
 

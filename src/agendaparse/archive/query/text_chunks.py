@@ -1,7 +1,5 @@
 """The text of a whole archive as chunks for search and retrieval."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

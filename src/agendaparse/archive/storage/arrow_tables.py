@@ -1,7 +1,5 @@
 """Build, change and check Arrow tables that have the columns of an archive's tables."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 import pyarrow as pa

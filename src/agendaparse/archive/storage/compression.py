@@ -4,8 +4,6 @@ Arrow cannot write the format's own checksum, so a CRC-32 follows the data in a 
 as `zstd -d` and earlier releases, ignore that frame.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from typing import Final

@@ -5,8 +5,6 @@ a fencing token: a run writes its token to the file `run`, and a commit with any
 left over from a killed run, for example on a cluster, from committing what the next run is already doing.
 """
 
-from __future__ import annotations
-
 import errno
 import secrets
 import time

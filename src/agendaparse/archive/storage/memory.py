@@ -1,7 +1,5 @@
 """An archive in memory, for the frames and exports of packs that are not stored."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import ClassVar

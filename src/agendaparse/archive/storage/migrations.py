@@ -4,8 +4,6 @@ Parts are never rewritten; they are migrated as they are read, so one archive ca
 derived from the stored columns, such as a new table, needs `batch --redo`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from typing import Any, Final
 

@@ -5,8 +5,6 @@ that the user named. A record is written after the manifest and deleted before i
 without its manifest.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from contextlib import suppress
@@ -46,7 +44,7 @@ def read_record(store: Store, chunk: str) -> RecoveryRecord | None:
         with store.decoding(name, _REPAIR):
             stored = json.loads(decompress(data))
             return RecoveryRecord(Manifest.from_dict(stored["manifest"]), _with_dates(stored["files"]))
-    except (FileNotFoundError, DamagedArchiveError):
+    except FileNotFoundError, DamagedArchiveError:
         return None
 
 

@@ -4,8 +4,6 @@ On one machine, a new chunk replaces the one that had its papers. Neither of two
 after a sync both are current.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Record where papers were found, and keep that true when they are moved, renamed or put back."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Mapping
 from typing import Any, Final

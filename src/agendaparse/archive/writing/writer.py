@@ -1,7 +1,5 @@
 """Write a chunk: build one Parquet part per table from the JSON of its packs, then commit the manifest."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 import pyarrow as pa
@@ -68,7 +66,7 @@ def write_chunk(
             continue
         try:
             pack = store.read_pack(row["json"])
-        except (OSError, ValueError):
+        except OSError, ValueError:
             lost.append(row["id"])
             continue
         context = context_of_file(pack, row)

@@ -1,7 +1,5 @@
 """The cells of a table as a reader needs them where a colour may not be seen."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain, repeat
 from typing import NamedTuple
@@ -22,7 +20,7 @@ def cells_of(table: Table) -> Iterator[list[TableCell]]:
     """Yield the rows of a table, all of one length. After a correction, `colours` may not have the shape of `rows`."""
     width = max([len(table.columns), *map(len, table.rows)])
     for row, colours in zip(table.rows, chain(table.colours, repeat(())), strict=False):
-        yield list(map(_cell, [*row, *[""] * (width - len(row))], chain(colours, repeat(None))))
+        yield list(map(_cell, [*row, *[""] * (width - len(row))], chain(colours, repeat(None)), strict=False))
 
 
 def _cell(text: str, colour: str | None) -> TableCell:

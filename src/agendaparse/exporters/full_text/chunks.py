@@ -1,7 +1,5 @@
 """Cut the text of a pack into chunks for search and retrieval."""
 
-from __future__ import annotations
-
 import sys
 import uuid
 from bisect import bisect_right

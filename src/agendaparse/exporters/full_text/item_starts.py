@@ -3,8 +3,6 @@
 Blocks do not point to records, so an item is located by its evidence (page and box) and by its number and title.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 from functools import cached_property

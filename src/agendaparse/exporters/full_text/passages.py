@@ -1,7 +1,5 @@
 """Divide the text of a pack into passages, each of which belongs to one section, one meeting and one item."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Markdown of a pack or any part of it. This implements the `to_markdown` methods of the models."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 

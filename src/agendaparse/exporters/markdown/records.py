@@ -1,7 +1,5 @@
 """Markdown of agenda items, minutes, RAG tables and work plans, from their typed fields."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.exporters.markdown import syntax as md

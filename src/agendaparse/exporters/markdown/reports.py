@@ -1,7 +1,5 @@
 """Markdown of a report, from its typed fields."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.exporters.markdown import syntax as md

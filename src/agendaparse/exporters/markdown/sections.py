@@ -1,7 +1,5 @@
 """Markdown of the full text of sections, from `Section.blocks`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Markdown syntax. Every text from a document is escaped, so that it renders as printed and never as markup."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import quote
 

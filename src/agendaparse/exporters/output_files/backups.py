@@ -3,8 +3,6 @@
 That is not refused, because text does not show whether it is a paper or earlier output.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from contextlib import suppress

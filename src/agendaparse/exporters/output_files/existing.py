@@ -49,7 +49,7 @@ def examine(path: Path) -> ExistingFile:
             start = file.read(_START_BYTES)
         source = Source(path.name, sha256="", head=start[:HEAD_SIZE], path=path)
         return ExistingFile(_kind_of(source, start), source.head)
-    except (OSError, SourceError):
+    except OSError, SourceError:
         return ExistingFile()
 
 
@@ -101,5 +101,5 @@ def _is_profile(text: str) -> bool:
 
     try:
         return bool(tomllib.loads(text))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False

@@ -1,7 +1,5 @@
 """Check the path of an output before any work is done for it."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable
 from pathlib import Path

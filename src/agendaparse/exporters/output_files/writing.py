@@ -1,7 +1,5 @@
 """Write an output atomically, or through a link, pipe or device."""
 
-from __future__ import annotations
-
 import errno
 import os
 import stat

@@ -1,7 +1,5 @@
 """The headings that divide an agenda into parts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, RoleName

@@ -1,7 +1,5 @@
 """Label an agenda: find its heading, choose its items, and assign a role to every entry."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import reduce

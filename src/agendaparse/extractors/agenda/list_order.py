@@ -1,7 +1,5 @@
 """Find items by their place in a list where numbers mislead: an inner list counts on, or a number repeats."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

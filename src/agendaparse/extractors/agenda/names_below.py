@@ -7,8 +7,6 @@ A note or the end of a wrapped title may look like a name too. So several items 
 their titles must be too short to wrap.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple

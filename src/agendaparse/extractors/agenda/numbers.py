@@ -1,7 +1,5 @@
 """Find the series that the numbers of an agenda form."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Apply the headings that a profile lists or ignores to the labelled entries of an agenda."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ A front sheet holds other lists than its items, such as guidance on interests an
 propose the strongest series of numbers. The other lists and the front sheet's own styles challenge it.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Find the papers of a pack that print an agenda: its front sheets, and the letters of its supplements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

@@ -1,7 +1,5 @@
 """Lettered or numbered points under an item: sub-items of their own, or clauses of its description."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

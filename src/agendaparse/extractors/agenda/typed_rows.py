@@ -1,7 +1,5 @@
 """Make a table of the lines of an agenda that are typed with bars: "1 | Welcome | Chair"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Find the titles of an agenda without numbers, by standing titles, page ranges and a shared style."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import takewhile
 

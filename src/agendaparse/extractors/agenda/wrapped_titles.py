@@ -1,7 +1,5 @@
 """Decide whether the paragraph under a title is the rest of it, which layout or a converter separated."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, RoleName

@@ -1,7 +1,5 @@
 """Addresses that are printed as on an envelope, with a line for each part."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

@@ -4,8 +4,6 @@ An agenda decides nothing, so its item is read like the minute of a council that
 that an entry is an application, so the body and the headings must.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import pairwise

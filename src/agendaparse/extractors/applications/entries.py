@@ -5,8 +5,6 @@ next bullet or row of its list, or where a detail repeats. The reference is one 
 missing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby, pairwise, takewhile, zip_longest

@@ -1,7 +1,5 @@
 """What one line says about an application: the references that it introduces, its details and any remark."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise

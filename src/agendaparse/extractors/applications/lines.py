@@ -1,7 +1,5 @@
 """Paragraphs, forms and schedules flattened into one sequence of lines, each with the field that its label names."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, pairwise

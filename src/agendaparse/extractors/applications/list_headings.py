@@ -1,7 +1,5 @@
 """The headings and verdicts that a consultee, such as a parish council, prints before its applications."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import filterfalse, pairwise, zip_longest
 

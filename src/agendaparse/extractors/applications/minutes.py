@@ -1,7 +1,5 @@
 """The applications decided, or commented on, under one minute."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple, Protocol

@@ -4,8 +4,6 @@ Every authority has its own form, so no list of labels is complete. Each detail 
 one, and otherwise from a line that has its shape: a number, an address or a description of works.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice, pairwise, takewhile

@@ -1,7 +1,5 @@
 """What each line of a list of applications holds, and which details the list prints above its references."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile, islice, pairwise, takewhile
 from typing import NamedTuple

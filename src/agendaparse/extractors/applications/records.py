@@ -1,7 +1,5 @@
 """Build the models of planning and licensing applications."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby, repeat
 

@@ -1,7 +1,5 @@
 """The applications that an officer's report puts forward, with the outcome that it recommends."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, dropwhile, pairwise, takewhile, zip_longest
 

@@ -1,7 +1,5 @@
 """Whether an entry without a reference, in the minutes of a consultee, is an application or other business."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

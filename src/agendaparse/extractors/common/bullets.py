@@ -1,7 +1,5 @@
 """The outermost bullets of a recommendation or a decision, each with the text under it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

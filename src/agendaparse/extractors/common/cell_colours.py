@@ -1,7 +1,5 @@
 """The colours of a table's cells, without the shading that only makes it easier to read."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Build `Contact` models."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block

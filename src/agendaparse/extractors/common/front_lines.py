@@ -1,7 +1,5 @@
 """Whether a line of a front sheet is before or after the list of items, and whether it only wraps."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.layout.margins import next_word_fitted
 

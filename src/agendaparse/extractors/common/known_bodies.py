@@ -1,7 +1,5 @@
 """Find the council, the committees and the venues that a profile names in the heading of a paper."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Separate the lines of a form ("Lead officer: Ann Ash") that layout joined into one paragraph."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 

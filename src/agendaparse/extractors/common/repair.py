@@ -5,8 +5,6 @@ what a number looks like. Minutes also call `join_wrapped_numbers` before it and
 No function changes the blocks passed in.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Split a row of a table whose cells each hold several lines of figures, with no rules between them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Cell

@@ -1,7 +1,5 @@
 """The subheadings and lead-ins between the clauses of a decision or recommendation."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

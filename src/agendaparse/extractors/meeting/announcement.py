@@ -1,7 +1,5 @@
 """The meeting that a front sheet announces: who meets, when and where, and who signed the summons."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Find the name of the council: printed, in a logo's alternative text, in the file's properties, or in the text."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Find the date and time of the meeting, and the date on which its agenda was published."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

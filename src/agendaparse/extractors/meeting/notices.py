@@ -1,7 +1,5 @@
 """Standing notices of a front sheet: fire drill, recording, public participation."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """Decide whether a heading is that of a meeting of electors, such as an Annual Parish Meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Find the name of the body that meets by its position, so that it needs no known word such as "Committee"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import dropwhile, pairwise
 

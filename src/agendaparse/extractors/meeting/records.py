@@ -1,7 +1,5 @@
 """Build the `Meeting` from a labelled front sheet."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 from agendaparse.document import Block

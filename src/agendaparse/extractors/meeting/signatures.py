@@ -1,7 +1,5 @@
 """Who signed the summons or the letter."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.document import Block

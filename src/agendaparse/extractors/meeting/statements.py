@@ -1,7 +1,5 @@
 """Join the paragraphs of a heading into statements, however the author broke it into lines."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Infer the year of a meeting whose heading omits it from the other dates in the paper."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Collection, Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@ The cells under "Ward", "Party" or "Role" are taken out of their rows and attach
 their words need not be known and cannot be taken for people.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Build the membership from a labelled front sheet."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Context

@@ -4,8 +4,6 @@ First come the roles that a block's own words and position show: an attendance l
 closing words. Then the item headings, which are decided for the whole paper (`headings`), and last the body text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 
 from agendaparse.document import Block, Role, RoleName

@@ -1,7 +1,5 @@
 """Helpers for the working copies of blocks, which the labelling of minutes joins and splits."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar.decisions.cues import Cue, find_cues, opening_cue

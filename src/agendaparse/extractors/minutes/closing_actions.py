@@ -1,7 +1,5 @@
 """Find the list of a whole meeting's actions that is printed after the last item, under a heading of its own."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Role, RoleName

@@ -1,7 +1,5 @@
 """Declarations of interest under one item of minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Tell the text of a minute from the signatures and closing words that are printed under it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

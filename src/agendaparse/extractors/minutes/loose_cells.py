@@ -3,8 +3,6 @@
 A table without rules is found only if it has several rows, and a meeting often has one declaration.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 

@@ -1,7 +1,5 @@
 """Find the business that is minuted above the first heading, such as a visitor's talk before the agenda was taken."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import groupby
 

@@ -1,7 +1,5 @@
 """Group the labelled blocks of minutes into the preamble, the items and the closing words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise

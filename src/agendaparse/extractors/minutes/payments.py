@@ -5,8 +5,6 @@ table, whatever separates their columns. Lines that adjoin a table found by layo
 Under a heading such as "Finance", which does not say, the rows themselves decide.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise, takewhile

@@ -3,8 +3,6 @@
 Both the choice of headings and the extent of a decision use it, so that they agree on what is inside a decision.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block

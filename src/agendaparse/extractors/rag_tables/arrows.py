@@ -1,7 +1,5 @@
 """The direction of a drawn arrow, from its outline."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 

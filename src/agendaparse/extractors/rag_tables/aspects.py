@@ -1,7 +1,5 @@
 """The ratings that a RAG table prints besides its status, such as cost and time, or inherent and target risk."""
 
-from __future__ import annotations
-
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar.listed import IGNORED_COLUMNS

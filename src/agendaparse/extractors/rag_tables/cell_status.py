@@ -1,7 +1,5 @@
 """The status and the direction of travel that one cell shows, by its words, symbols and colours."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import lru_cache
 

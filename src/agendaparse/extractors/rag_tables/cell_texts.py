@@ -1,7 +1,5 @@
 """The text of a cell as the value of a field, in which what is separate in print stays separate."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """What is visible in a cell besides its words: fill, text colour, symbols, icons and arrows."""
 
-from __future__ import annotations
-
 from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import mark_colour
 from agendaparse.extractors.common.printed_tables import visible_text

@@ -1,7 +1,5 @@
 """Recognise a chart, diagram or map whose lines and labels were taken for a table."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import pairwise, takewhile
 

@@ -1,7 +1,5 @@
 """Recognise a row of a RAG table that is only commentary on the row above."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Cell

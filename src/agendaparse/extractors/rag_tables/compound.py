@@ -1,7 +1,5 @@
 """Split a column whose cells hold several fields: "Actual (Target)", "Title, Owner", or a result above a comment."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Later parts of a RAG table that layout left separate, with the header repeated or without one."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

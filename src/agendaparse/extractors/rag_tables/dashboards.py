@@ -1,7 +1,5 @@
 """Tables that rate each row in several columns: a dashboard reports on projects, and a matrix compares options."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in

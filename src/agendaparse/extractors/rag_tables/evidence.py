@@ -1,7 +1,5 @@
 """Which columns rate their rows. The cells are the evidence, and a header only lowers how much of it is needed."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Sequence
 

@@ -1,7 +1,5 @@
 """Whether anything says that a table's colours rate its rows. Studies also shade figures, places and groups."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.rag_tables.columns import RagColumn

@@ -1,7 +1,5 @@
 """Which column supplies each field of a RAG row, once the status columns are known."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.rag_tables.columns import RagColumn, latest

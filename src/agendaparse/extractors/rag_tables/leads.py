@@ -5,8 +5,6 @@ column hardly any word fits, so a break also counts if the table prints the name
 Without geometry the column's width is a guess, which is not enough to part two single words: "Jane<br>Smith".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

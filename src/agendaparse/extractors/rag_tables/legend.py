@@ -1,12 +1,10 @@
 """The key that a report prints for its tables: what its symbols, colours, words and arrows mean."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain, pairwise
 from math import dist
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.cell_colours import icon_colour
@@ -24,9 +22,6 @@ from agendaparse.grammar.tables.status_keys import (
 )
 from agendaparse.grammar.text import fold
 from agendaparse.utils.grouping import group_pairs
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 _STAGES: tuple[Status, ...] = ("complete", "not_started", "missing")
 
@@ -139,7 +134,7 @@ def _can_be_redefined(label: str) -> bool:
     return len(label.split()) <= MAX_LABEL_WORDS and (usual is None or usual.strength != "colour")
 
 
-def _unambiguous(pairs: Iterable[tuple[K, V]]) -> dict[K, V]:
+def _unambiguous[K, V](pairs: Iterable[tuple[K, V]]) -> dict[K, V]:
     return {name: meanings[0] for name, meanings in group_pairs(pairs).items() if len(set(meanings)) == 1}
 
 

@@ -1,7 +1,5 @@
 """Reasons why a table with red, amber and green cells does not rate its rows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from enum import Enum
 from itertools import accumulate

@@ -1,7 +1,5 @@
 """Read a paper: first its cards, and then its other tables, which have a row for each record."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Item, PageLayout

@@ -3,8 +3,6 @@
 The measure is named either to the left of its periods, or once for the whole table, which is then a card.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, TableHeader

@@ -1,7 +1,5 @@
 """Build the models of RAG tables, with a diagnostic for each repair or conflict."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Context

@@ -1,7 +1,5 @@
 """Row references: split from titles, and corrected where the sequence shows a typing error."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The period that a RAG table reports on."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import chain, islice, tee

@@ -1,7 +1,5 @@
 """Rewrite other arrangements of a RAG table as the usual one: a row for each measure and a column for its status."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise, product

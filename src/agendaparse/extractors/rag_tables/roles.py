@@ -1,7 +1,5 @@
 """The role of each column of a RAG table. A header suggests one, and the cells confirm, replace or supply it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import dropwhile
 from math import inf

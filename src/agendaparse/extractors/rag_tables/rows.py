@@ -4,8 +4,6 @@ A logical row is one measure, action or risk. It may be printed as several rows 
 or with its commentary in a row underneath.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import reduce

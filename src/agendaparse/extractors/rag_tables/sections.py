@@ -1,7 +1,5 @@
 """Split a printed table whose later rows are a key or have their own headers: actions followed by indicators."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice

@@ -3,8 +3,6 @@
 `evidence` finds those columns, their headers choose between them here, and `objections` has the reasons against.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from itertools import combinations, pairwise, starmap
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Printed totals by status, and the RAG table that they count."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The structure of a RAG table: its header, its rows, and the column that supplies each field."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Leave out the rows of a RAG table that only add up other rows."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import isclose
 

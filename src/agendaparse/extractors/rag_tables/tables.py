@@ -1,7 +1,5 @@
 """Find the RAG tables and the tables of totals in a paper, with their titles."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Pair a target with the result that covers the same span: a quarter, the year to date or the whole year."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.rag_tables.columns import RagColumn

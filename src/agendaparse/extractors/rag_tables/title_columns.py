@@ -1,7 +1,5 @@
 """Which columns name the rows: the title, reference and group. Each column is scored, and its header is one signal."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

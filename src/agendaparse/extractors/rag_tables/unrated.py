@@ -1,7 +1,5 @@
 """Explain why tables with red, amber and green cells gave no RAG rows."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Read the values in each row of a RAG table, and note each repair or conflict."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -48,7 +46,7 @@ def read_rows(structure: RagStructure, ctx: Context) -> tuple[RagRow, ...]:
     values = _row_values(structure)
     refs = repair_refs([(texts.get("ref") or "", texts["group"]) for texts in values])
     reader = _RowReader(structure, ctx)
-    rows = tuple(row for row in map(reader.read, structure.rows, values, refs) if row is not None)
+    rows = tuple(row for row in map(reader.read, structure.rows, values, refs, strict=False) if row is not None)
     _report_uncertain_columns(structure, ctx)
     if reader.conflicts >= MIN_CONTRADICTIONS:
         message = f"In {reader.conflicts} of {len(rows)} rows, the status contradicts the colour of its cell."

@@ -1,7 +1,5 @@
 """Join the parts of a spreadsheet that is wider than the page, whose other columns are printed on later pages."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

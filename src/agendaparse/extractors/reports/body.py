@@ -1,7 +1,5 @@
 """The body of a report: the sections that have no field of their own, and any text that a field left over."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Find the title and notes of each table in a report."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from agendaparse.document import Block, Role, RoleName

@@ -1,7 +1,5 @@
 """Find what was decided in the record of a decision that one member or officer took alone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.document.blocks import Block

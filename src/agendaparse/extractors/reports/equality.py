@@ -1,7 +1,5 @@
 """Read the questions and answers of the equality form in a report."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import dropwhile
 

@@ -3,8 +3,6 @@
 This follows the segmenter, because such a line still ends a recommendation or a list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Role, RoleName

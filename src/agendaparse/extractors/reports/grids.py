@@ -1,7 +1,5 @@
 """Classify a table as data, or as a grid that only lays out labels, contacts or text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise, takewhile

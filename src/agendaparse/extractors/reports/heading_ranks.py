@@ -1,7 +1,5 @@
 """Decide, once for a report, how its styles of heading rank and which of its numbers are those of chapters."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

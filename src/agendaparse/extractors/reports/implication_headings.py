@@ -4,8 +4,6 @@ Subheadings and their texts take turns there. So "Tourism" heads the line below 
 "Financial" is text, although it is as short as a heading.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Table

@@ -1,7 +1,5 @@
 """Find the labels of a title block in a grid of cells, and the blocks that are their values."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Tables that list the appendices or the background papers of a report."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Find the main headings of a report."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

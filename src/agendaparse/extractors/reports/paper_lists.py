@@ -1,7 +1,5 @@
 """Read the lists of appendices and background papers of a report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, takewhile

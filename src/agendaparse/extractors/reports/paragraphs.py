@@ -1,7 +1,5 @@
 """Group the blocks of a section into paragraphs with their numbers, bullets and indented text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Split the recommendation sections of a report into recommendations, lead-ins and clauses."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby

@@ -4,8 +4,6 @@ The next label alone does not show that a paragraph is a clause, because many re
 series. So the paragraphs must also ask for something, or the series must be apart from the report's own numbering.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
 from itertools import pairwise, takewhile

@@ -1,7 +1,5 @@
 """Find the names and job titles of those who signed a report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Role, RoleName

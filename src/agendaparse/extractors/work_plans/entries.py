@@ -1,7 +1,5 @@
 """Read the title, date and flags of the item in one row of a plan."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.document import Cell

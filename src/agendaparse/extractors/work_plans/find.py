@@ -4,8 +4,6 @@ In a paper that is a plan, every table may be part of it. In any other paper a t
 if it has dated items in a report about the work programme, or if its columns are those of a register of decisions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import islice

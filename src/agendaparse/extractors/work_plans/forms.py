@@ -3,8 +3,6 @@
 The labels are either cells of a table (`form_rows`) or part of the text (`labelled_rows`).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The columns of a plan that has a row for each item or for each meeting, from their headers and their content."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice

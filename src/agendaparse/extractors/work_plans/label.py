@@ -1,7 +1,5 @@
 """The entry point of the labelling stage for work plans."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

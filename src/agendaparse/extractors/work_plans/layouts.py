@@ -1,7 +1,5 @@
 """Plans in other layouts: a column or a heading for each meeting, a grid of ticks, or a line for each item."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from dataclasses import replace
 from itertools import zip_longest

@@ -1,7 +1,5 @@
 """Build the models of work programmes and forward plans."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Context

@@ -1,7 +1,5 @@
 """Plans printed as a table with a row for each item or for each meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The initials of owners that are printed after a paragraph, in place of a column of actions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex

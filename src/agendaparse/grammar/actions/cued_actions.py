@@ -1,7 +1,5 @@
 """Actions in minutes: what is to be done, by whom and by when, after "Action:" or in a column of their own."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """The deadline of an action, as printed: a date, or the name of a time such as "June" or "the next meeting"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import CAPITALISED_MONTH, LEAP_YEAR, WEEKDAYS, find_dates
 

@@ -1,7 +1,5 @@
 """The word "Action" as a label, and the words that it introduces."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from itertools import zip_longest
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A title has a main phrase, which ends in a noun of `names.words`, and may have a remit: "Service Lead | for Parks".
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.person import post_kind

@@ -1,7 +1,5 @@
 """Whether some words can name the owner of an action: a person, a post or a body, but no status, verdict or date."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS
 from agendaparse.grammar.debates.outcome_words import OUTCOME

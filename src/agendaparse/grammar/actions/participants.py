@@ -1,7 +1,5 @@
 """Who can be given a task in a sentence: an officer of the body, a named councillor, or somebody in the attendance."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Whether two wordings are of one task."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import pairwise
 from typing import NamedTuple

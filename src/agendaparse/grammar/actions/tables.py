@@ -1,7 +1,5 @@
 """The words of a table of actions: its headers, its caption and the status of a row."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex

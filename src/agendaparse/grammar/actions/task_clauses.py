@@ -1,7 +1,5 @@
 """Whether a second clause has the subject of the first, as in "The Director replied, and agreed to write"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.actions.owners import is_organisation
 from agendaparse.grammar.actions.task_forms import POST, Form

@@ -3,8 +3,6 @@
 The list is closed, because a task in other words is too often an opinion or news.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum, auto

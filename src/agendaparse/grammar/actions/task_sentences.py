@@ -4,8 +4,6 @@
 is something to be done after the meeting. This module joins them, and cuts out the text of each task.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Find the owner of a task in a sentence, by reading backwards from its form to the names and the words before them."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Whether a task is a fact of this meeting, or is only supposed, proposed or quoted."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.actions.task_forms import Form, FormKind
 

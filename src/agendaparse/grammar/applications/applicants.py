@@ -1,7 +1,5 @@
 """The applicant's name in the text beside its label, which often goes on to an address or an agent."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC

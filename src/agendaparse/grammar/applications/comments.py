@@ -1,7 +1,5 @@
 """A consultee's comment on an application, or the decision that it was notified of, among the sentences of a minute."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from agendaparse.grammar import lazy_regex as regex

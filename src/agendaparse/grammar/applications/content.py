@@ -1,7 +1,5 @@
 """Check that an unlabelled site or proposal holds what its field should, and cut off what does not belong to it."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import DISTINCT_TYPES
 from agendaparse.grammar.applications.subjects import (

@@ -1,7 +1,5 @@
 """The labels of an application's details, and the titles of meetings and items that deal with applications."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Literal

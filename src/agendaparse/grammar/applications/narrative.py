@@ -4,8 +4,6 @@ Each place where a description may start gives a candidate, which ends where the
 starts. The caller chooses among the candidates with `rank_as_works`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 

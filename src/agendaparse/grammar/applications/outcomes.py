@@ -4,8 +4,6 @@ The outcome is that of the main verb, as `predicates` analyses it. A verb that o
 officers' advice or a fallback does not count: "that the request to grant a licence be refused".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 

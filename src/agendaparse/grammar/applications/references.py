@@ -1,7 +1,5 @@
 """Application numbers. Every planning authority has its own format, so they are recognised by shape and position."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex

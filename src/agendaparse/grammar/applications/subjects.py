@@ -1,7 +1,5 @@
 """The site and the proposal in the heading of an application, which may print them in either order."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Words for works on buildings and trees, which seldom describe a council's other business."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
 

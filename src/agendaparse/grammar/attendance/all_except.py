@@ -1,7 +1,5 @@
 """Attendance that names only those who were away: "Present: All members except Cllr Elm"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind, has_only_label_words, split_at_labels
 from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE

@@ -4,8 +4,6 @@ The setting is the main evidence: a member who is the subject of a sentence ther
 words say otherwise. `Force` grades the words, and the extractor weighs that against the setting.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto

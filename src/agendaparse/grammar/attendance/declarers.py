@@ -1,7 +1,5 @@
 """Find who a sentence or a list entry about interests is about, as opposed to whom it only mentions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """What a declaration prints about an interest: its class, the business it concerns, and whether the member left."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal, NamedTuple, cast
 

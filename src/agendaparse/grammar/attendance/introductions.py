@@ -1,7 +1,5 @@
 """A sentence on a front sheet that gives the names of the members."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex

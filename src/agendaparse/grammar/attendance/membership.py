@@ -1,10 +1,8 @@
 """The labels of a membership list: its heading, its sections, parties, and an office shared by all names."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from itertools import islice
-from typing import Literal, NamedTuple, TypeAlias
+from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.kinds import MemberRole
@@ -16,7 +14,7 @@ from agendaparse.grammar.names.words import PARTIES, PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import fold
 
-SectionRole: TypeAlias = "MemberRole | Literal['advising']"
+type SectionRole = MemberRole | Literal["advising"]
 """The role of everyone in a section. Advisers are listed with the members but are not members."""
 
 _SECTION = regex.compile(

@@ -1,7 +1,5 @@
 """Whether a job title is that of a parish, town or community council's own staff, or a visitor's."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from agendaparse.grammar import lazy_regex as regex

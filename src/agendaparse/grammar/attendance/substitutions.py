@@ -1,7 +1,5 @@
 """Who substituted for whom, in the sentences and lists that minutes use for it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from itertools import zip_longest
 

@@ -1,7 +1,5 @@
 """Whether a decision does what a motion proposes: the same act, to the same thing, on the same conditions."""
 
-from __future__ import annotations
-
 from itertools import accumulate, islice
 from typing import NamedTuple
 

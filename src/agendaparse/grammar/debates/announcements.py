@@ -1,7 +1,5 @@
 """Words that say where the wording of a motion is: "the following amendment", "The motion read:", or a caption."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex

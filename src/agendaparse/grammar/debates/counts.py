@@ -1,7 +1,5 @@
 """The ways to print one count of votes: "5", "five (5)", "[5]", "(5 votes)"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR

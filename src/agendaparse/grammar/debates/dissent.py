@@ -1,7 +1,5 @@
 """A member's request to have their own vote minuted, when the others are not named."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex

@@ -4,8 +4,6 @@ Such a line has no sentence. It is a run of labels and names in any order ("Reso
 "CARRIED 7/0"), so it is read token by token. Movers in a sentence are read by `motions`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from enum import StrEnum, auto

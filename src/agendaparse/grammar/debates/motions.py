@@ -4,8 +4,6 @@ A move is formal if it has a seconder, the verb "moved", or a noun such as "moti
 a site visit" is informal: it becomes a motion only if it is seconded or voted on later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The words that anchor a motion: "moved", "proposed", "seconded", and their short forms and synonyms."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Literal, NamedTuple, cast
 

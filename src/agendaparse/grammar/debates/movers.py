@@ -5,8 +5,6 @@ list is the dictionary for names without a title: surnames, first names, initial
 have needs a partner, as mover or seconder, or a cue that can only be about a member.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -509,7 +507,7 @@ class _Paragraph:
         named = [[act for act in pair if act is not None and act.person] for pair in pairs]
         ends = accumulate((max((act.end for act in acts), default=0) for acts in named), max, initial=0)
         starts = [min(act.start for act in pair if act is not None) for pair in pairs[1:]]
-        return list(map(self._with_mover, pairs, ends, [*starts, len(self._text)]))
+        return list(map(self._with_mover, pairs, ends, [*starts, len(self._text)], strict=False))
 
     def _seconds(self, act: Act, mover: Act) -> bool:
         """Return whether a seconder is near enough to a mover. A short form or a synonym must be next to it."""

@@ -1,7 +1,5 @@
 """Candidates for an office: whom a motion nominates, whom a result names, and the votes for each."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Recognise a vote that the minutes only tell of: a poll of the public, or a vote at another body's meeting."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.votes import parse_vote

@@ -1,7 +1,5 @@
 """Pair each resolution of a minute with the motion, and so the vote, that it records."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Sequence

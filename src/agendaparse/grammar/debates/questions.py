@@ -1,7 +1,5 @@
 """How minutes refer to the question that is voted on: "the amendment in paragraph 7", "Councillor Ash's motion"."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Literal, cast

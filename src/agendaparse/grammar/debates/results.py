@@ -4,8 +4,6 @@ Reports of other decisions ("the plan had been agreed last year") and the wordin
 are not results.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import lru_cache

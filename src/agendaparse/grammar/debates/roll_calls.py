@@ -1,7 +1,5 @@
 """The text of recorded votes and of Scottish divisions: the heading of each side, with its count and its names."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field, replace
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The terms in which a motion is compared with a decision. Words for the same act or thing are one term."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.pairing import root_of, stem_of
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS

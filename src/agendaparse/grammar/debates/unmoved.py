@@ -1,7 +1,5 @@
 """Motions that the minutes report by their result, and without a mover: "A motion to defer was lost"."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex

@@ -4,8 +4,6 @@ The vote grammar has many patterns that contain "for" or "carried". Rewriting th
 all of them: "The motion was upheld by 5 content" is read as "The motion was carried by 5 in favour".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar.vocabulary import WordList

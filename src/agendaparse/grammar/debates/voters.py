@@ -1,7 +1,5 @@
 """The names on one side of a recorded vote, and members who are named by their office."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Vote counts in digits and words, and the words for the outcome of a vote."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache

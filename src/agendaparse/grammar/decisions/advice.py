@@ -1,7 +1,5 @@
 """Words that show a recommendation in minutes to be advice to the meeting, and not the meeting's own decision."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
 

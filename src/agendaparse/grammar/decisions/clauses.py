@@ -1,7 +1,5 @@
 """Clauses inside the text of a decision: "(a) that the fee be waived; and (b) ..."."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex

@@ -5,8 +5,6 @@ so that "Members agreed" in an account of the debate is not a decision. Every pa
 and `after` for the vote and punctuation between the verb and the decision.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import islice
 from typing import Literal

@@ -1,7 +1,5 @@
 """Notes that say a part of a decision did not pass: "Recommendation 3 was not approved (2 for, 3 against)"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

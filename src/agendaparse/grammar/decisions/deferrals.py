@@ -1,7 +1,5 @@
 """The words with which a meeting puts business off, or settles it."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex

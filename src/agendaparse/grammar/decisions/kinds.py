@@ -7,8 +7,6 @@ and then act on it, so one is `noted` only if none of its main verbs does more:
     To note the plan approved in May.                   noted
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import dropwhile
 from typing import Literal

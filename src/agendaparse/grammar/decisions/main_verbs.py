@@ -9,8 +9,6 @@ A main verb opens a statement, is a subjunctive of its own, or is joined to anot
 In doubt a verb counts as a main one, because somebody who skips what was only noted must not miss an approval.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex

@@ -4,8 +4,6 @@ Decisions are written in the subjunctive, the imperative or the present tense ("
 plan"). Narrative is in the past tense ("The Chair thanked officers").
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex

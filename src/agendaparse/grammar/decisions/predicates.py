@@ -4,8 +4,6 @@ This is a shallow parse. From each verb it reads backwards over the auxiliaries 
 the clause. Cues, narrative decisions, their kinds, votes, outcomes of applications and the checks all use the result.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import pairwise

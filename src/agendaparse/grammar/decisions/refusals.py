@@ -1,7 +1,5 @@
 """A refusal, which is a decision in the same forms as an approval: "was not approved", "declined to approve"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import last_sentence
 from agendaparse.grammar.text import contains_any, fold

@@ -3,8 +3,6 @@
 The evidence is a verb of deciding in a main clause (`predicates`), and each reason against it is an `Objection`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from enum import Enum, IntEnum
 from typing import NamedTuple

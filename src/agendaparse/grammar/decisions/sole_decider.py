@@ -4,8 +4,6 @@ Elsewhere, "The Cabinet Member agreed to close the pier" is one person's underta
 so the sentence is judged as if it read "The meeting agreed to close the pier".
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Find the lines whose words show that they are furniture: "Page 7", "Agenda Item 4", "- 2 -", "DRAFT"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from statistics import median

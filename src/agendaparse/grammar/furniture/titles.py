@@ -1,7 +1,5 @@
 """Tell a paper's title from a running head that has the same words: "Harbour Committee - 4 June 2030"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, takewhile
 

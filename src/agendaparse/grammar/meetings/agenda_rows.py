@@ -1,7 +1,5 @@
 """Find the pages and the contact in a row of an agenda that is printed as running text."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex

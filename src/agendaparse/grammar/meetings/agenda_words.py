@@ -1,7 +1,5 @@
 """Words of an agenda: its heading, the headings of its columns, standing items and closing notes."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.person import is_job_title

@@ -1,7 +1,5 @@
 """The words that announce a meeting, and the titles of a council's publications that belong to none."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.titles import CLLRS

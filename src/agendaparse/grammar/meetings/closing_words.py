@@ -1,7 +1,5 @@
 """The closing words of minutes: when the meeting started and ended, and the date of the next one."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from itertools import takewhile

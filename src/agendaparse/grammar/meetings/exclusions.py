@@ -4,8 +4,6 @@ An item is exempt if it is marked so, is under a heading for closed business, or
 public. The item that considers the exclusion is open.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple

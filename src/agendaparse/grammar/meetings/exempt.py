@@ -1,7 +1,5 @@
 """Exemptions and their grounds, and the headings that divide an agenda into parts."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """Tell the lines of a letterhead apart by their form: a motto, a town, a subject or an address."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee, is_title_case
 from agendaparse.grammar.meetings.names import may_be_name, names_function

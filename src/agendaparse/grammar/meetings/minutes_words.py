@@ -1,7 +1,5 @@
 """The vocabulary of minutes: names of bodies, standing items, group headings and closing words."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

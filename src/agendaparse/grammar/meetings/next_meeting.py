@@ -1,7 +1,5 @@
 """Mentions of a next meeting: whose meeting it is, and whether the sentence is about it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple

@@ -6,18 +6,15 @@ means either word, `^` the start of a block, `$` its end and `#` a number.
 A report's labels and headings are not phrases here. `kind_cues` takes them from the vocabulary of reports.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import cache, lru_cache
 from itertools import product
-from typing import TypeAlias
 
 from agendaparse.grammar.reports.label_features import Label, specific_label
 from agendaparse.grammar.text import contains_any
 
-Trie: TypeAlias = "dict[str, Trie]"
+type Trie = dict[str, Trie]
 """Phrases by their first word, then their second, and so on. The key "" holds the cues of a phrase that ends there."""
 
 _WORD = "[a-zß-öø-ɏḀ-ỿ]++"  # in lower-case Latin letters, which are twice as quick to find as any letters

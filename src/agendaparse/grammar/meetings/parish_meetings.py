@@ -1,7 +1,5 @@
 """How a heading names the meeting of a parish's or town's electors, which is not a meeting of its council."""
 
-from __future__ import annotations
-
 from itertools import takewhile
 from typing import NamedTuple
 

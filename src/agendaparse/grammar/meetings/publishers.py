@@ -4,8 +4,6 @@
 only in a heading.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Recognise a redacted edition: it says that it is one, and has only words of its original."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from typing import Final

@@ -1,7 +1,5 @@
 """The words of the lines on which minutes are signed and dated."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import parse_standalone_name

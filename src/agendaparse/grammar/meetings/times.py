@@ -1,7 +1,5 @@
 """Times in the headings of meetings, where even a number without "am" or "pm" is a time of day."""
 
-from __future__ import annotations
-
 import datetime as dt
 from dataclasses import replace
 

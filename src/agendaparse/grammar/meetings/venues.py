@@ -1,7 +1,5 @@
 """Places where councils meet: rooms, buildings, streets, postcodes and online services."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import last_sentence
 from agendaparse.grammar.streets import LIKELY_STREET_WORDS

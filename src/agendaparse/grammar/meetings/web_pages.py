@@ -1,7 +1,5 @@
 """The heading of a meeting's web page."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _MEETING = regex.compile(

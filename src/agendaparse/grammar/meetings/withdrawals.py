@@ -1,7 +1,5 @@
 """The words that withdraw an item from this agenda, as opposed to business about something that was withdrawn."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.sentences import sentences

@@ -1,7 +1,5 @@
 """Read the people under an attendance label, where initials and a surname suffice and posts may be shared."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import lru_cache

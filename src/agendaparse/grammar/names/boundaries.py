@@ -11,8 +11,6 @@ Each token is given a class of one character, so that a name and the gap between
 "Cllr A Ash Vice Chair Bo Elm BE Clerk" is "TINRRNNKQ".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cached_property
 from itertools import pairwise

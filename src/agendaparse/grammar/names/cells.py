@@ -1,7 +1,5 @@
 """What one line or cell of a list of people holds: a name, a post, a heading, or the rest of the line above."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.attendees import CLOSED_LIST, people_listed

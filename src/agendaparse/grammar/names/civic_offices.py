@@ -1,7 +1,5 @@
 """The offices whose holders chair a meeting of the whole council: its Mayor, Provost or Speaker, and their deputy."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

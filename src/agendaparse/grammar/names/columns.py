@@ -1,7 +1,5 @@
 """What is printed beside the names in a list of people: the headings of its columns, wards and parties."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal, cast
 

@@ -1,10 +1,7 @@
 """Read one entry or line of a list of people. Attendance, membership and recorded votes all use this."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed
@@ -23,8 +20,6 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.surnames import may_be_surname
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
-
-T = TypeVar("T")
 
 _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Chair)"
     rf"""(?x) (?:(?P<office>{OFFICE})\s+)?
@@ -93,7 +88,7 @@ def plural_office(text: str) -> str | None:
     return name["office"] if name is not None and is_plural_office(name["office"] or "") else None
 
 
-def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[str]) -> list[tuple[PersonText, T]]:
+def without_descriptions[T](found: Iterable[tuple[PersonText, T]], lines: Iterable[str]) -> list[tuple[PersonText, T]]:
     """Turn the wards and portfolios that were read as people into notes.
 
     They are recognised if most entries have one, if each person has a line and a title of their own, or if a ward
@@ -132,7 +127,7 @@ def _is_ward_a_surname(texts: Sequence[str]) -> bool:
     return len(with_word) == 1 and len(texts) > 1 and all(map(name_shaped, texts))
 
 
-def with_whole_names(found: list[tuple[PersonText, T]], lines: Sequence[str]) -> list[tuple[PersonText, T]]:
+def with_whole_names[T](found: list[tuple[PersonText, T]], lines: Sequence[str]) -> list[tuple[PersonText, T]]:
     """In a list of full names, restore a surname that was taken for a remark: "Councillor Bo Senior"."""
     full_names = sum(" " in person.name for person, _ in found)
     if full_names == len(found) or 2 * full_names <= len(found):

@@ -1,7 +1,5 @@
 """Common first names, and their short forms. Those suggest that two names are one person's, but never prove it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 MIN_SHORT_FORM_LETTERS: Final = 2  # "Di" for "Diane"; one letter is an initial

@@ -1,7 +1,5 @@
 """Job titles printed before a name without a comma."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """The forms in which names are compared and grouped."""
 
-from __future__ import annotations
-
 import unicodedata
 from functools import lru_cache
 

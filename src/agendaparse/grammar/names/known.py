@@ -1,7 +1,5 @@
 """Find known attendees in text that names them without a title: "Ann Ash declared", "Proposed AA, seconded BE"."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache

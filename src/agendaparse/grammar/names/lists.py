@@ -1,7 +1,5 @@
 """Assemble the segments of a list into people: spread offices, attach roles and posts, and drop uncertain names."""
 
-from __future__ import annotations
-
 import itertools
 from bisect import bisect_right
 from collections.abc import Sequence

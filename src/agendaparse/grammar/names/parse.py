@@ -4,8 +4,6 @@ Words count as a person only on evidence: an office ("Cllr."), an honorific ("Mr
 of people. A wrong person is worse than a missing one.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """One person: the printed name with its office, honorifics, post-nominal letters, role and post."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache

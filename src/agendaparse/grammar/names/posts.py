@@ -1,7 +1,5 @@
 """Lines that name a contact, with or without a job title."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.person import name_shaped

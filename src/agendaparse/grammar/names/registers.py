@@ -1,7 +1,5 @@
 """A name as a register or a ballot paper prints it: alone in its cell, and perhaps with the surname first."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex

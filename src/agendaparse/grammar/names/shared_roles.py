@@ -1,7 +1,5 @@
 """A role at the end of a line of members that describes several of them, or somebody who is not named."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

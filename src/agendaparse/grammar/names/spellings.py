@@ -1,7 +1,5 @@
 """Decide whether two spellings of a name can be one person. Lists of records and archives share this rule."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Split a list of people into entries: at commas, "and"s and line breaks, and between names that have none."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from typing import NamedTuple

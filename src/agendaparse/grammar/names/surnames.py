@@ -1,7 +1,5 @@
 """Surnames that are also ordinary words. Their place in a list of people shows what they are."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import has_only_label_words
 from agendaparse.grammar.meetings.nouns import SERVICE_WORDS

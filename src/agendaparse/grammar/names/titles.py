@@ -4,8 +4,6 @@ Every pattern that looks for "Cllr" is built from these, so a title added to `wo
 motions, votes and headings alike. Each part is a group without capture, and has no word boundary at either end.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.lazy_regex import any_title_case
 from agendaparse.grammar.names.words import (

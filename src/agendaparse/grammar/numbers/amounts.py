@@ -1,7 +1,5 @@
 """Parse amounts in table cells: pounds with their scale, percentages, and negatives (a sign, brackets, "CR")."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Whether a label is the next in the series of clauses of a decision or recommendation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from agendaparse.grammar.numbers.labels import Label, follows, parse_label, resolve_ambiguous

@@ -9,8 +9,6 @@ may differ from it in their digits, and in capitals that are joined to them:
 An example that has no digit in its first three words is a title.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.vocabulary import active, cached
 

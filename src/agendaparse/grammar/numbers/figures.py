@@ -1,7 +1,5 @@
 """Parse a target or a result. The whole text must be one figure, apart from a note in brackets."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.quantity import Bound, Quantity

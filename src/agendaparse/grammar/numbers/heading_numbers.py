@@ -4,8 +4,6 @@ These views of `labels.read_number` are generous. They are applied to text that 
 cell, and a number only counts once others continue its series.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.numbers.figures import read_quantity

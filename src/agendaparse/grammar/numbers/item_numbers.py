@@ -1,7 +1,5 @@
 """The agenda item number in the title block of a paper."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _NAMED = regex.compile(

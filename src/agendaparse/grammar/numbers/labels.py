@@ -5,8 +5,6 @@ label. Years, amounts, dates, times, sections of statutes ("137 of the Act") and
 text.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from string import ascii_letters

@@ -1,7 +1,5 @@
 """Printed page numbers: ranges beside agenda items, stamps, running page numbers, notices on blank pages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Set
 from dataclasses import dataclass
 from functools import lru_cache

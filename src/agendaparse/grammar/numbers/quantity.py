@@ -1,7 +1,5 @@
 """The type of a target or a result. It is apart from its parser so that the models can import it quickly."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 Bound = Literal["<", "<=", ">", ">="]

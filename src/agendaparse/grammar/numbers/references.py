@@ -1,7 +1,5 @@
 """Decision and application numbers in titles."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import has_digits

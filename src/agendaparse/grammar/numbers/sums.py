@@ -1,7 +1,5 @@
 """Find the sums of money in running text."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex

@@ -3,8 +3,6 @@
 It has every form of number and ignores the words after it. Each caller adds what its context requires.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 NUMBER: regex.Pattern[str] = regex.compile(

@@ -1,7 +1,5 @@
 """The times of a timetable, which are printed where items have their numbers."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """Read the unit that a header, caption or note gives to the figures of a table."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Literal
 

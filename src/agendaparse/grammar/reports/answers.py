@@ -3,8 +3,6 @@
 Each reader returns None or "" for a form that was not filled in, or whose ticks cannot be matched to their options.
 """
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field
 from agendaparse.grammar.text import fold

@@ -1,7 +1,5 @@
 """The names and headings of appendices, in English and Welsh."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

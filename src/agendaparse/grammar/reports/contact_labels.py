@@ -1,7 +1,5 @@
 """The labels before a contact's name, job title, telephone number and e-mail address."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CABINET_MEMBER, RANK
 from agendaparse.grammar.names.words import CONTACT_POSTS, SERVICE_POST

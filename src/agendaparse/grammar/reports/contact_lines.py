@@ -3,12 +3,9 @@
 Front sheets, agenda items and reports all use this one reader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
-from typing import Generic, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import needs_next_word
@@ -39,8 +36,6 @@ from agendaparse.grammar.reports.contacts import (
     join_broken_addresses,
 )
 
-T = TypeVar("T")
-
 _MAX_FIELD_DISTANCE = 8  # lines between the fields of one contact
 _NEAR = 2
 _FAR = _MAX_FIELD_DISTANCE + 1
@@ -56,7 +51,7 @@ _FAX = regex.compile(r"\b(?:fax|facsimile)(?:\s+no)?\.?\s*:?\s*[\d ()+\-]{6,20}"
 
 
 @dataclass(frozen=True, slots=True)
-class ContactLine(Generic[T]):
+class ContactLine[T]:
     """One printed line, or a column's part of one, with the sources that a contact read from it cites.
 
     `kind` is "name", "role", "telephone" or "email" if a label says so, and "signed" for the name in a signature.
@@ -70,7 +65,7 @@ class ContactLine(Generic[T]):
 
 
 @dataclass(slots=True)
-class ContactFields(Generic[T]):
+class ContactFields[T]:
     """The fields of one contact, with the sources of its lines."""
 
     name: str | None = None
@@ -90,7 +85,7 @@ class ContactFields(Generic[T]):
         return self.telephone is not None or self.email is not None
 
 
-def read_contact_lines(
+def read_contact_lines[T](
     lines: Iterable[ContactLine[T]], *, only_contacts: bool = False, is_column: bool = False
 ) -> list[ContactFields[T]]:
     """Read the contacts in printed order. Consecutive fields belong together until one repeats.
@@ -118,7 +113,7 @@ def read_contact_lines(
     )
 
 
-def merge_contacts(contacts: Iterable[ContactFields[T]]) -> list[ContactFields[T]]:
+def merge_contacts[T](contacts: Iterable[ContactFields[T]]) -> list[ContactFields[T]]:
     """Merge the contacts that have the same name or e-mail address."""
     merged: list[ContactFields[T]] = []
     for contact in contacts:
@@ -136,13 +131,13 @@ def merge_contacts(contacts: Iterable[ContactFields[T]]) -> list[ContactFields[T
     return merged
 
 
-def _is_same(a: ContactFields[T], b: ContactFields[T]) -> bool:
+def _is_same[T](a: ContactFields[T], b: ContactFields[T]) -> bool:
     if a.name and b.name:
         return a.name.casefold() == b.name.casefold()
     return a.email is not None and a.email == b.email
 
 
-def _heads_details(lines: Sequence[ContactLine[T]], index: int) -> bool:
+def _heads_details[T](lines: Sequence[ContactLine[T]], index: int) -> bool:
     """Whether a line is a name above its details. A label, a post or the mailbox must tell it from an address."""
     line, *below = lines[index : index + _NEAR + 2]
     has_post = len(below) > 1 and not find_details(below[0].text)
@@ -169,7 +164,7 @@ def _is_post_or_team(text: str) -> bool:
     return ":" not in text and (is_job_title(text) or is_team(text))
 
 
-def _as_form_lines(lines: Iterable[ContactLine[T]], only_contacts: bool) -> Iterator[ContactLine[T]]:
+def _as_form_lines[T](lines: Iterable[ContactLine[T]], only_contacts: bool) -> Iterator[ContactLine[T]]:
     """Cut sentences down to their contacts: "For details contact Ann Ash on 01632 960114" is "Ann Ash on ..."."""
     pending: ContactLine[T] | None = None  # the start of a contact that continues on the next line
     for printed, source in join_broken_addresses((line.text, line) for line in lines):
@@ -184,7 +179,9 @@ def _as_form_lines(lines: Iterable[ContactLine[T]], only_contacts: bool) -> Iter
             yield from (ContactLine(post, complete.sources) for post in posts)
 
 
-def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactLine[T] | None, ContactLine[T] | None]:
+def _cut_to_contact[T](
+    line: ContactLine[T], only_contacts: bool
+) -> tuple[ContactLine[T] | None, ContactLine[T] | None]:
     """Return the part of a line that is a contact, or else the part that starts one; None for a missing part."""
     text = line.text
     details = find_details(line.text)
@@ -217,7 +214,7 @@ def _requested_name(text: str, name_start: int | None, *, has_details: bool) -> 
     return rest if is_request else ""  # "Customer Contact Manager" asks nothing
 
 
-class _ContactReader(Generic[T]):
+class _ContactReader[T]:
     """Assigns labelled and unlabelled fields to contacts, line by line."""
 
     def __init__(self, only_contacts: bool, telephones: int, is_column: bool) -> None:
@@ -406,7 +403,7 @@ class _ContactReader(Generic[T]):
             person.cite(self.found.pop().sources)
 
 
-def _is_name_by_place(words: str, line: ContactLine[T]) -> bool:
+def _is_name_by_place[T](words: str, line: ContactLine[T]) -> bool:
     """Whether words are between "Contact Officer" and a number or address, and so are a name however they read."""
     if not (line.is_officer and line.text.startswith(words) and _CAPITALISED_WORDS.fullmatch(words)):
         return False
@@ -418,7 +415,7 @@ def is_in_mailbox(name: str | None, email: str) -> bool:
     return name is not None and "@" in email and name.split()[-1].casefold() in email.casefold().partition("@")[0]
 
 
-def _share_details(group: Sequence[ContactFields[T]]) -> None:
+def _share_details[T](group: Sequence[ContactFields[T]]) -> None:
     """Give people who are named together the number or address that is printed once, unless it is personal."""
     first, *others = group
     for other in others:
@@ -427,7 +424,7 @@ def _share_details(group: Sequence[ContactFields[T]]) -> None:
         other.cite(first.sources)
 
 
-def _is_address_of(contact: ContactFields[T], person: ContactFields[T]) -> bool:
+def _is_address_of[T](contact: ContactFields[T], person: ContactFields[T]) -> bool:
     """Whether a contact is only the office of the person above it, whose surname is in its e-mail address."""
     if person.reachable or not (person.name and contact.name) or has_job_word(contact.role or ""):
         return False

@@ -1,7 +1,5 @@
 """Tell a contact's name from the job title and the team that are printed with it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,15 +1,10 @@
 """Telephone numbers and e-mail addresses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import continues_domain
-
-T = TypeVar("T")
 
 _MAX_NUMBER_CHARS = 30  # of a telephone number, or of its extension with the label
 
@@ -118,7 +113,7 @@ def find_details(text: str) -> list[ContactDetail]:
     return sorted((*find_telephones(text), *find_emails(text)), key=lambda detail: detail.start)
 
 
-def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:
+def join_broken_addresses[T](lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:
     """Join the e-mail addresses and telephone numbers that are broken over two lines.
 
     Args:

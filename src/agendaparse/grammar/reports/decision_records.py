@@ -1,7 +1,5 @@
 """The wording of the record of a decision that one member or officer took alone."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _MAX_HEADING_CHARS = 120

@@ -1,7 +1,5 @@
 """Recognise a field of a title block by its words alone, without bold type, a colon or an empty line above it."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import is_name, is_name_with_post, starts_contact

@@ -4,8 +4,6 @@ No label is defined here. They are those of `label_words` and the profile, the d
 headings of a report's sections.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Set
 from typing import Literal
 

@@ -7,8 +7,6 @@ has the labels of one word, and those that mean something other than their words
 case, plurals, stops, colons, "and" and "or".
 """
 
-from __future__ import annotations
-
 from enum import IntEnum
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Read the markings that say whether a paper is exempt from publication: True for exempt, False for public."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise, starmap
 

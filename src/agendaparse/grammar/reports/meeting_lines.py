@@ -1,7 +1,5 @@
 """Parse the lines of a heading or title block that name a body, a date or both."""
 
-from __future__ import annotations
-
 import datetime as dt
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The heading of a councillor's written report: who wrote it, for which meeting and when."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from typing import NamedTuple

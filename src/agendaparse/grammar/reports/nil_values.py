@@ -1,7 +1,5 @@
 """The words that say that a field or list is empty, in English and Welsh."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 NOTHING = r"(?:none|nil|n/?a|not\s+applicable|dim)"

@@ -1,7 +1,5 @@
 """The wording of the lists of appendices and background papers at the end of a report."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

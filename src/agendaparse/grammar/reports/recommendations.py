@@ -1,7 +1,5 @@
 """The words that introduce a recommendation, and the body it is addressed to."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.label_ends import LABEL_END, LABEL_MARK
 from agendaparse.grammar.meetings.bodies import is_committee

@@ -1,7 +1,5 @@
 """Tell whether a recommendation only says again what another says."""
 
-from __future__ import annotations
-
 from agendaparse.grammar.text import words_in
 
 _NEGATIONS = frozenset(("no", "not", "refuse", "refused", "reject", "rejected"))

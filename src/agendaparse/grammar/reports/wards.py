@@ -1,7 +1,5 @@
 """Tell the names of wards from the other answers to "Wards affected"."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _NO_PARTICULAR_WARD = regex.compile(

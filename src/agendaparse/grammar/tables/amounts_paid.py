@@ -1,7 +1,5 @@
 """What was paid in each row of a list of payments: the printed amount with its VAT, and negative only for a credit."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import copysign
 from typing import NamedTuple

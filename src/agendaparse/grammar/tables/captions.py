@@ -1,7 +1,5 @@
 """Find the title and notes of each table among the lines around it, in a paper of any kind."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 from typing import NamedTuple

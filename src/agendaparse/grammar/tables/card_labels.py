@@ -1,7 +1,5 @@
 """The labels of the ratings on a risk's card, in a project's highlight report or above a dashboard."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import (
     ADDED_HEADERS,

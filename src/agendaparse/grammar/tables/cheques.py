@@ -1,7 +1,5 @@
 """The numbers of cheques in a list of payments."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 CHEQUE_HEADER = r"(?i)\bch(?:e?q|eque|\.? ?no\b)"

@@ -4,8 +4,6 @@ Councils use an office program's standard colours, its pale "good, bad, neutral"
 hue decides, not a list of codes.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """The roles of the columns of a performance table, from their headers."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex

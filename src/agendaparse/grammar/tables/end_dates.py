@@ -4,8 +4,6 @@
 it, because "from May 2031" and "Spring 2031" also contain a date, but do not end on it.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 
 from agendaparse.grammar import lazy_regex as regex

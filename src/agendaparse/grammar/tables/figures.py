@@ -1,7 +1,5 @@
 """Which cells of a printed table are numbers, and on what scale. Data frames and workbooks share these rules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import compress, zip_longest
 from typing import NamedTuple

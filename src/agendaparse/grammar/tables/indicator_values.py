@@ -1,7 +1,5 @@
 """The numbers in a scorecard cell, separated from a status, an arrow or a tolerance printed with them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import groupby, pairwise
 

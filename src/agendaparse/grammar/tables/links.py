@@ -1,7 +1,5 @@
 """The links that a converter leaves in place of tables that it saves as separate files."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """Money in tables: which columns hold it, which rows are totals, and which cells are payments."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import pairwise, takewhile, zip_longest
@@ -474,7 +472,9 @@ class _MoneyColumns:
                 units = [unit_of(text) if text else unit for text, unit in zip_longest(row, units)]
                 yield [None] * len(row)
                 continue
-            amounts = list(map(read_amount, row, units if self._payments else self._units_in_row(row, units)))
+            amounts = list(
+                map(read_amount, row, units if self._payments else self._units_in_row(row, units), strict=False)
+            )
             for column in self.unclear:
                 amount = amounts[column] if column < len(row) else None
                 if amount and amount.unit == "£":

@@ -1,7 +1,5 @@
 """Who was paid, according to the cells of a list of payments."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The wording of lists of payments: their headings, their totals, and the amounts in a line of text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache

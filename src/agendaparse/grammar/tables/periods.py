@@ -3,8 +3,6 @@
 A year printed as "2031/32" is a financial year, which begins in April.
 """
 
-from __future__ import annotations
-
 import calendar
 import datetime as dt
 import re

@@ -1,7 +1,5 @@
 """The vocabulary of forward plans and work programmes: titles, column headers, dates and flags."""
 
-from __future__ import annotations
-
 import datetime
 from collections.abc import Iterable
 from typing import Literal

@@ -1,7 +1,5 @@
 """The dates of planned meetings, which work programmes often print without a year."""
 
-from __future__ import annotations
-
 import datetime
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache

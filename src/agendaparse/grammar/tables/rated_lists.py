@@ -1,7 +1,5 @@
 """Find lists that rate something on each line, without a header: "1.2 Mend the pier - Amber"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """What the other cells of a scorecard's row say about a figure: its unit, and whether less of it is better."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from agendaparse.grammar import lazy_regex as regex

@@ -4,8 +4,6 @@ Only a reference and a status show where a title starts and ends, so no other co
 of wrapped cells would be mixed with each other, so a table is read only if each of its rows is one line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

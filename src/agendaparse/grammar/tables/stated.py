@@ -1,7 +1,5 @@
 """Statuses that are stated in a heading or a sentence: "Red risks", "Pier repairs - Amber", "It is rated green"."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

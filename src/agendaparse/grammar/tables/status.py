@@ -1,7 +1,5 @@
 """RAG statuses and directions of travel, as words, letters and symbols."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from typing import Literal

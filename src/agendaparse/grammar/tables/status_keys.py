@@ -1,7 +1,5 @@
 """The wording of a key to a RAG table: "★ Above target", "Amber = within 10% of target", "↑ better than last year"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex

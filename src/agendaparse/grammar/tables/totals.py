@@ -1,7 +1,5 @@
 """Recognise the totals of a table by the amounts above them, so that each amount counts once."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
@@ -89,7 +87,7 @@ class BudgetTotals:
         self._lists_firms = lists_firms
         self._cells = cells
         self._amounts = amounts
-        self._figures = list(map(_figures, cells, amounts))
+        self._figures = list(map(_figures, cells, amounts, strict=False))
         self._has_one_total = _last_sums_all(self._figures)
         self._rows: list[_Row] = []  # that count towards a total
         self._starts = deque([0], maxlen=MAX_GROUPS)  # of their groups, each of which follows a heading or a total

@@ -4,8 +4,6 @@ The statuses show where such a table is and where it ends. Every format uses thi
 also returns the work plans of `typed_plans`.
 """
 
-from __future__ import annotations
-
 import csv
 from bisect import bisect
 from collections.abc import Callable, Iterator, Sequence

@@ -7,8 +7,6 @@
 Two columns seldom make a table, so such a plan needs both its name and its dates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The rows of a table that was typed as lines of text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 

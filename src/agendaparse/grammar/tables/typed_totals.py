@@ -1,7 +1,5 @@
 """Find the totals by status that were typed with bars: "Status | Number" above "Green | 3" and "Red | 1"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 

@@ -1,7 +1,5 @@
 """Describe the features of the paper classifier in words, for `inspect`."""
 
-from __future__ import annotations
-
 from agendaparse.grammar.meetings.paper_words import CUES
 
 _CUE_NAMES = {  # the other cues have names that explain themselves

@@ -1,7 +1,5 @@
 """Find the fields of a result that hold the text of a block."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterable, Iterator
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Say why a paper has its kind: which rule decided it, and what the classifier sees in its text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.inspection.blocks.features import describe_feature

@@ -1,7 +1,5 @@
 """Explain each block of a document: its role, the reason for it, and the fields of the result that hold its text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import count, cycle, starmap

@@ -5,8 +5,6 @@ Word and HTML have no positions to cite, and several blocks can share a line of 
 in its fields: the result is the same as without them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 

@@ -1,7 +1,5 @@
 """Which earlier minutes an item approves: their date, and the body that met."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator
 from typing import Final, NamedTuple

@@ -190,7 +190,7 @@ def _top_of(meeting: _Meeting, load: Callable[[str], AgendaPack]) -> str:
     """The folded text before the first item, without the venue. It is empty if the stored result has no text."""
     try:
         passages = passages_of(load(meeting.row["pack"]))
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         return ""
     top = next(
         (passage for passage in passages if passage.section.kind == "minutes" and passage.date == meeting.date), None

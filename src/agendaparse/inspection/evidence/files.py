@@ -1,7 +1,5 @@
 """Choose the file that a record is from, among those that the caller gave."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from functools import cache

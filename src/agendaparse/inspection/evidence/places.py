@@ -1,7 +1,5 @@
 """The places that a record, a search hit or a row of an archive cites."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

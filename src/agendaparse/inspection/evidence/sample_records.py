@@ -1,7 +1,5 @@
 """The records whose printed values show whether a file is the one that they were read from."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from heapq import nlargest

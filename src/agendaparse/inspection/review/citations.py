@@ -1,7 +1,5 @@
 """The words with which "Copy quote" cites each place of the review page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The blocks of text in the left pane of the review page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

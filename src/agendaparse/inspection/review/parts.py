@@ -1,7 +1,5 @@
 """Combine the files of a pack that was published in parts, numbering their pages consecutively."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The review page as a value."""
 
-from __future__ import annotations
-
 import os
 from html import escape
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Assemble the review page from the page images, the result and the scripts."""
 
-from __future__ import annotations
-
 import json
 import os
 from base64 import b64encode

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, TypeVar, Unpack
+from typing import TYPE_CHECKING, Unpack
 
 from pydantic import ValidationError
 
@@ -47,7 +47,6 @@ if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
     from agendaparse.model_reader.reader import ModelReader
 
-T = TypeVar("T")
 Parser = Callable[..., AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
@@ -228,7 +227,7 @@ def _parse(path: str, password: str | None, profile: Profile | None, model: Mode
     return parse(path, password=password, profile=profile, model=model)
 
 
-def _on_disk(function: Callable[[str], T], file: FoundFile) -> T:
+def _on_disk[T](function: Callable[[str], T], file: FoundFile) -> T:
     """Call a function with a file's path. A member of a zip file is unpacked to a temporary folder for the call."""
     if not file.source.startswith("zip://"):
         return function(file.source)

@@ -1,7 +1,5 @@
 """Find out what a profile does, by parsing each paper again without it and without some of its entries."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Make the cells of an aligned table whose lines and columns are known."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from math import ceil

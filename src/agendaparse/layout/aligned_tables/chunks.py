@@ -1,7 +1,5 @@
 """The lines of a page as rows of chunks: text without a wide gap, positioned in characters and lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The columns of an aligned table: the valleys in a projection profile of its text."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence

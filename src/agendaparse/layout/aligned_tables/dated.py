@@ -4,8 +4,6 @@ Such a header is strong evidence, so two columns are enough. Each column is a li
 to find: its body is one row, with a paragraph for each entry.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Aligned tables that start with a header: the lines below it belong to the table while they keep its columns."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 

@@ -4,8 +4,6 @@ They have no rules, or rules only at their headers and totals. A row is a line w
 their numbers line up, whatever blank lines or headings come between. Prose, lists and agendas have no such numbers.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ Such a header is strong evidence, so it may wrap, and one row under it is a tabl
 of numbers, in which each line is a row: here a title or a comment takes several lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import chain, pairwise

@@ -4,8 +4,6 @@ A good row fills its columns, has its cells all at its top or all centred, has o
 not start or end in the middle of a sentence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache

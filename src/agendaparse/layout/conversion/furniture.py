@@ -1,7 +1,5 @@
 """Place the furniture of a conversion among its items, and cut out the stamps that are inside cells and headings."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Sequence, Set

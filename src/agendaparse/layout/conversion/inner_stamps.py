@@ -3,8 +3,6 @@
 Only its number distinguishes it from a reference, so it must be one that the stamps around its table lack.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from dataclasses import replace
 

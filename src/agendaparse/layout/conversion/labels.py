@@ -1,7 +1,5 @@
 """Separate the printed number or bullet from the text of each block in a conversion."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 A converter writes a merged cell as its text followed by empty cells, to the right and below.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise

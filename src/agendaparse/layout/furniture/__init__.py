@@ -1,7 +1,5 @@
 """Find page furniture by position, repetition and style: stamps, page numbers, running heads and watermarks."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Remove the comments and tracked changes that a word processor prints in balloons in the right margin."""
 
-from __future__ import annotations
-
 from agendaparse.document import Box, Notice, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.lines import lines_of

@@ -5,8 +5,6 @@ every line of the page, and they count lines that cannot be items: the second li
 a number of its own. Numbers that are printed on every fifth line only are evidence in themselves.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ On a tagged page every strip that is not marked content is furniture, repeated o
 only as a whole, and only if all lines between it and the edge repeat too.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice, pairwise, takewhile

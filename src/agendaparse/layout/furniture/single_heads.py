@@ -4,8 +4,6 @@ It is one to three small lines at the very top of a later page, set off from the
 shares a line with the page number. On a page that may start a paper, it is only an issuer and a date above prose.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 

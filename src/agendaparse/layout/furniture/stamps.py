@@ -4,8 +4,6 @@ The two kinds of number are distinguished by their offset from the PDF page. A s
 pack, whereas a paper's own numbers start again in each paper.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Collect the candidates for furniture: the segments of lines near the edges of a page."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

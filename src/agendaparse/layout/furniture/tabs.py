@@ -1,7 +1,5 @@
 """Find what a board portal adds to each page of a pack: a numbered tab at the edge, and a head that names the paper."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise

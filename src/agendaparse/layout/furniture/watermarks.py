@@ -1,7 +1,5 @@
 """Find watermarks: huge or slanted text that lies across the text of a page, once or tiled."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise

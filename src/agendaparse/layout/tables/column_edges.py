@@ -4,8 +4,6 @@ There is an edge between any two cells of a row, so the columns are given by few
 This holds however the text is aligned, and needs no rules. The cheapest such edges are found by dynamic programming.
 """
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Columns found from text alone: vertical gaps that run through every line of a table."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Join the parts of a table row that a page break cut, or that were tagged as several rows."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A spreadsheet's data bars, whose ends are not borders and whose colour is not a rating."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ A border may be a stroked line, a thin filled bar, one piece for each cell, a do
 where two fills meet. Each becomes an `Edge`. All lengths are in points.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from operator import itemgetter

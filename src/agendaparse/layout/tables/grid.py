@@ -1,7 +1,5 @@
 """Group the edges of a page into grids, and find what is drawn in their cells. All lengths are in points."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterable, Sequence

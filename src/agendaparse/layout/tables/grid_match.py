@@ -1,7 +1,5 @@
 """Match the cells of a tagged table with the grid drawn on each page, which has their boxes, fills and icons."""
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

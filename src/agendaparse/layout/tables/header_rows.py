@@ -1,7 +1,5 @@
 """How many header rows a table has, which of their cells are one, and whether its continuation repeats them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import takewhile
@@ -110,7 +108,7 @@ def _blocks_after(header: Cell, cell: Cell) -> list[Block] | None:
 
 
 def _repeats(repeat: Sequence[str], header: Sequence[str]) -> bool:
-    if len(header) != len(repeat) or not all(map(str.endswith, header, repeat)):
+    if len(header) != len(repeat) or not all(map(str.endswith, header, repeat, strict=False)):
         return False
     identical = sum(bool(text) and text == other for text, other in zip(header, repeat, strict=True))
     return identical > 0 and identical >= IDENTICAL_SHARE * sum(map(bool, header))

@@ -1,7 +1,5 @@
 """Tables with horizontal rules only. The bands between the rules are the rows; gaps in the text give the columns."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Literal

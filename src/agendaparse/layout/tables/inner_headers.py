@@ -1,7 +1,5 @@
 """Split a table of figures at a second header. A sheet may have receipts and then payments, in the same gridlines."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise

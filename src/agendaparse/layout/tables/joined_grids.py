@@ -1,7 +1,5 @@
 """Join the grids of one table whose borders are interrupted by blank rows or by spacer columns, as in a spreadsheet."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

@@ -4,8 +4,6 @@ A table without lines has no grid, a browser gives an empty cell no tag, and a s
 fill its cell. Such a mark goes to the row and the column that it lines up with. All lengths are in points.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

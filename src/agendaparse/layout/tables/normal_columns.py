@@ -4,8 +4,6 @@ A word processor starts a column at every cell edge of any row. If the edges of 
 four cells in each row has seven columns, and a cell no longer has the column number of its header.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

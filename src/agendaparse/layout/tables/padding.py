@@ -1,7 +1,5 @@
 """Remove the columns that a PDF converter makes of the padding in shaded cells."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from agendaparse.document import Table

@@ -1,7 +1,5 @@
 """Part the grid of tables that touch, as when each section of a plan is pasted under the last."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

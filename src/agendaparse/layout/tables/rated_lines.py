@@ -9,8 +9,6 @@ These are three rows, although a cell is empty and another is wrapped. A status 
 bottom of a wrapped cell, so the widest step between two statuses shows where a row ends.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Find the cells of a grid. Its lines divide it into squares, and squares without a line between them are one cell."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise

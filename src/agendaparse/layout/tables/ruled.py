@@ -1,7 +1,5 @@
 """Tables drawn with rules or fills, found from the geometry of the page alone."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Replace the cells of our tables with those that another library reads, if the caller asks for that."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import zip_longest
 

@@ -1,7 +1,5 @@
 """Add rows and columns to a grid that is drawn only around groups of rows, as spreadsheets often are."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Choose between the editions of a paper: a redacted one, or by what they print, by replacement, or by name."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Container, Hashable, Iterable, Iterator, Sequence

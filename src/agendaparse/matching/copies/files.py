@@ -4,8 +4,6 @@ This needs no meeting. Similar text alone is therefore never enough, because nex
 this one as a revision is. `records` compares the records, and this module adds what must also hold for their files.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Hashable, Iterable, Iterator
 from datetime import date

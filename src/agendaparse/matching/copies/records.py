@@ -7,8 +7,6 @@ Each record is compared with the text that the other prints, so that a differenc
 difference in the papers.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ The grant reports of two wards share their title, their date and most of their t
 figures may be a revision, but other names are evidence of another paper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property

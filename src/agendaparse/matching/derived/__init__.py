@@ -1,7 +1,5 @@
 """Renew the values that follow from other values. Parsing, upgrading and correcting all call `with_derived_values`."""
 
-from __future__ import annotations
-
 from agendaparse.matching.deferrals import reads_as_deferred
 from agendaparse.matching.derived.clauses import with_one_wording
 from agendaparse.matching.derived.history import History
@@ -45,7 +43,7 @@ def _in_minutes(minutes: Minutes, history: History) -> Minutes:
 def _in_item(item: MinuteItem, history: History) -> MinuteItem:
     """Each step reads what the one before has renewed."""
     histories = [history.at("resolutions", index) for index in range(len(item.resolutions))]
-    item = _changed(item, resolutions=tuple(map(with_one_wording, item.resolutions, histories)))
+    item = _changed(item, resolutions=tuple(map(with_one_wording, item.resolutions, histories, strict=False)))
     item = _changed(item, motions=tuple(_worded(item, index, history) for index in range(len(item.motions))))
     item = _changed(item, resolutions=tuple(_as_moved(item, index, history) for index in range(len(item.resolutions))))
     return _changed(item, deferred=_is_deferred(item, history.earlier(MinuteItem)))

@@ -3,15 +3,12 @@
 The review page shows the same while the user types, so `inspection/review/clauses.js` has these rules too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from agendaparse.matching.derived.history import History
 from agendaparse.models import Clause, Recommendation, Resolution, ResolutionClause
 
-Worded = TypeVar("Worded", Resolution, Recommendation)
 AnyClause = Clause | ResolutionClause
 
 
@@ -20,7 +17,7 @@ class _Span(NamedTuple):
     end: int
 
 
-def with_one_wording(record: Worded, history: History) -> Worded:
+def with_one_wording[Worded: (Resolution, Recommendation)](record: Worded, history: History) -> Worded:
     """Give the clauses the words of a corrected text, or else the text the words of its corrected clauses."""
     earlier = history.earlier(type(record))
     if earlier is None or not earlier.clauses or earlier == record:
@@ -32,7 +29,9 @@ def with_one_wording(record: Worded, history: History) -> Worded:
     return record.model_copy(update={"clauses": _clauses_for_text(earlier, record, origins)})
 
 
-def _text_for_clauses(earlier: Worded, clauses: Sequence[AnyClause], origins: Sequence[AnyClause | None]) -> str:
+def _text_for_clauses[Worded: (Resolution, Recommendation)](
+    earlier: Worded, clauses: Sequence[AnyClause], origins: Sequence[AnyClause | None]
+) -> str:
     """The text, with each corrected clause in the place of its earlier words. `origins` has each clause as it was."""
     text = earlier.text
     corrected = {id(origin): clause.text for clause, origin in zip(clauses, origins, strict=True)}
@@ -44,7 +43,9 @@ def _text_for_clauses(earlier: Worded, clauses: Sequence[AnyClause], origins: Se
     return text
 
 
-def _clauses_for_text(earlier: Worded, record: Worded, origins: Sequence[AnyClause | None]) -> tuple[AnyClause, ...]:
+def _clauses_for_text[Worded: (Resolution, Recommendation)](
+    earlier: Worded, record: Worded, origins: Sequence[AnyClause | None]
+) -> tuple[AnyClause, ...]:
     """The clauses, cut from the corrected text. One that the user corrected or added keeps its words.
 
     If the text cannot be cut and lacks the words of a clause, all go, because the others would pass for the whole.
@@ -59,7 +60,7 @@ def _clauses_for_text(earlier: Worded, record: Worded, origins: Sequence[AnyClau
     return record.clauses if is_by_user or all(clause.text in record.text for clause in record.clauses) else ()
 
 
-def _spans(record: Worded) -> list[_Span]:
+def _spans[Worded: (Resolution, Recommendation)](record: Worded) -> list[_Span]:
     """Where each clause is in the text. There are none if any is not in it."""
     spans = []
     end = 0
@@ -72,7 +73,7 @@ def _spans(record: Worded) -> list[_Span]:
     return spans
 
 
-def _cut_at_labels(earlier: Worded, text: str) -> list[str]:
+def _cut_at_labels[Worded: (Resolution, Recommendation)](earlier: Worded, text: str) -> list[str]:
     """The words of each clause in a new text. There are none unless it has the same labels and closing words."""
     spans = _spans(earlier)
     if not spans or not text.endswith(closing := earlier.text[spans[-1].end :]):

@@ -1,12 +1,7 @@
 """What the records of a pack were before they were corrected."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TypeVar
-
-R = TypeVar("R")
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +20,7 @@ class History:
         """The history of a record in one of this record's lists."""
         return History(self.records, (*self.path, name, index))
 
-    def earlier(self, kind: type[R]) -> R | None:
+    def earlier[R](self, kind: type[R]) -> R | None:
         """This record as it was, or None if it is new."""
         record = self.records.get(self.path)
         return record if isinstance(record, kind) else None

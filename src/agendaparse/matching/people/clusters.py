@@ -5,8 +5,6 @@ A spelling is a name as one council prints it. Two spellings are merged only wit
 stay separate and are reported. The user's list of councillors adds people whom a spelling may join.
 """
 
-from __future__ import annotations
-
 import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence

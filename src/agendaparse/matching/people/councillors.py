@@ -1,7 +1,5 @@
 """The councillors on the user's list, and which of them a mention may be. `cluster_mentions` chooses among those."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """A mention of a person, and the evidence that two spellings are one person."""
 
-from __future__ import annotations
-
 import datetime as dt
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """How each party voted on one question, and who voted otherwise."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence

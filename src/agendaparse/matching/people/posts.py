@@ -1,7 +1,5 @@
 """Tell from the title or post with which somebody is listed that they may not be a member of the body."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 

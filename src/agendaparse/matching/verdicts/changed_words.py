@@ -1,7 +1,5 @@
 """Pick out the words in which an amended clause differs from the recommendation, for a reader."""
 
-from __future__ import annotations
-
 from agendaparse.matching.verdicts.wording import wording_of
 
 MIN_REPEATED = 0.5  # share of a clause's terms that the decision has, for the rest to be what it changed

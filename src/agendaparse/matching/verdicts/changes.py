@@ -1,7 +1,5 @@
 """Compare a clause with the passages that are about it, and say what their differences amount to."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import chain, groupby, pairwise, product, takewhile

@@ -1,7 +1,5 @@
 """Weigh the evidence on each clause that was recommended under one item."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property

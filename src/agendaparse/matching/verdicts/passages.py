@@ -1,7 +1,5 @@
 """Cut decisions into passages that each decide one thing, and find the clause that each passage is about."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache

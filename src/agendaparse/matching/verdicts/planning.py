@@ -1,7 +1,5 @@
 """Judge a recommendation on an application by its outcome, whatever the reasons given."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """What a verdict is judged from, and what it consists of."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple

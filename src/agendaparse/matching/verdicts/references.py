@@ -1,7 +1,5 @@
 """Read the words that decide on a recommendation without repeating it: "that recommendation (b) be deferred"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -48,8 +46,8 @@ _TURN = regex.compile(  # between two mentions
     | (?P<weak> ,?\ and\ | ,\ )"""
 )
 _EXCEPTED = regex.compile(r"(?i)\b(?:except(?: for)?|exception of|save(?: for)?|other than|apart from|excluding) $")
-_OPENING = rf"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{{1,4}} \)\ | \b (?: and | but | that | resolved | agreed | decided | vote
-                     | {BODY_NOUN} | members | taken | hands | did
+_OPENING = rf"""(?ix) (?: ^ \W* | [,:;]\ | \( \w{{1,4}} \)\ | \b (?: and | but | that | resolved | agreed | decided
+                     | vote | {BODY_NOUN} | members | taken | hands | did
                      | otherwise | unanimously | accordingly | formally | duly | therefore | then ) \  )"""
 _INFINITIVE = rf"(?: (?<! (?: members | {BODY_NOUN} )\ ) to\ )?"
 _APPROVE = r"(?: approv(?:e|es|ed) | agree[sd]?(?:\ (?:to|with))? | (?:accept|adopt|support)(?:s|ed)? | endorse[sd]? )"

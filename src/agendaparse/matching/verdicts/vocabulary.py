@@ -1,7 +1,5 @@
 """The words that matter when a decision is compared with a recommendation, and those that do not."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final, Literal
 

@@ -1,7 +1,5 @@
 """Reduce a clause or a decision to what it says, without its tense, voice, numbering or spelling of figures."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

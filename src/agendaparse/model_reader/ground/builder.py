@@ -4,16 +4,12 @@ These are its `model_fields_set`. `{"mover": "[8] Ash", "seconder": ""}` states 
 seconder. The merge gives every other field the rules' value, if they have one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from agendaparse.model_reader.ground.values import Choice, Grounder
 from agendaparse.model_reader.text import Span
 from agendaparse.models import Record
-
-R = TypeVar("R", bound=Record)
 
 
 class RecordBuilder:
@@ -52,7 +48,7 @@ class RecordBuilder:
         elif choice.span is not None or choice.is_denied:
             self.stated[name] = choice.chosen
 
-    def build(self, kind: type[R]) -> R:
+    def build[R: Record](self, kind: type[R]) -> R:
         """Return the record, and report the fields that the printed words contradict."""
         record = kind(**(self.inferred | self.stated), where=self._ground.where(*self.spans))
         if self.inferred:

@@ -1,7 +1,5 @@
 """Ground declarations of interest. The grammar reads the details that the model does not point at."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

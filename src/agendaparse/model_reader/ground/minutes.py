@@ -1,7 +1,5 @@
 """Ground the attendance and the items of minutes."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field

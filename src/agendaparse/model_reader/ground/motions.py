@@ -1,7 +1,5 @@
 """Ground the motions of a minute, and their votes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse import models

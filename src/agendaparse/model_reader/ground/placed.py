@@ -1,17 +1,13 @@
 """A record with its place in the numbered text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from agendaparse.model_reader.text import NumberedText, Position, Span
 from agendaparse.models import Record
 
-R = TypeVar("R", bound=Record)
 
-
-class Placed(NamedTuple, Generic[R]):
+class Placed[R: Record](NamedTuple):
     """A record, with the first and last position of the text that it was cut from."""
 
     record: R
@@ -33,6 +29,6 @@ def wording_in(text: NumberedText, placed: Placed[Any]) -> range:
     return range(start, start + len(placed.record.text))
 
 
-def placed_at(record: R, spans: Sequence[Span]) -> Placed[R]:
+def placed_at[R: Record](record: R, spans: Sequence[Span]) -> Placed[R]:
     """Place a record from the start of its first span to the end of its last."""
     return Placed(record, min(span.start for span in spans), max(span.end for span in spans))

@@ -4,8 +4,6 @@ A source without pages is shown in artificial ones, which are cut wherever the r
 with the rules, so there a start is found by its quote.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

@@ -1,10 +1,8 @@
 """Ground single values: texts, numbers, names, dates, counts and words from closed lists."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Callable, Iterable
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from agendaparse.document import SourceLine
 from agendaparse.grammar import lazy_regex as regex
@@ -21,7 +19,6 @@ from agendaparse.model_reader.store import StoredAnswer
 from agendaparse.model_reader.text import Location, Position, Span, lines_of, locations_of, words_of
 from agendaparse.models import Diagnostic, Person, Record, Where
 
-T = TypeVar("T")
 Cite = Callable[[Iterable[Location], Iterable[SourceLine]], tuple[Where, ...]]
 
 MAX_NAME_WORDS = 7
@@ -33,7 +30,7 @@ _BRACKETS = regex.compile(r"[()\[\]]")
 _NEGATIONS = ("not", "no", "non", "nid", "heb")
 
 
-class Choice(NamedTuple, Generic[T]):
+class Choice[T](NamedTuple):
     """A word from a closed list, which needs printed words that state it.
 
     Attributes:
@@ -102,7 +99,7 @@ class Grounder:
         found = list(filter(None, spans))
         return self._cite(locations_of(found), lines_of(found))
 
-    def value(self, pointer: str | None, read: Callable[[Span], T | None]) -> tuple[T, Span] | tuple[None, None]:
+    def value[T](self, pointer: str | None, read: Callable[[Span], T | None]) -> tuple[T, Span] | tuple[None, None]:
         """Find a pointer and read its words. Both results are None if there is no pointer or either step fails."""
         if not pointer:
             return None, None
@@ -122,7 +119,7 @@ class Grounder:
         """The text that a pointer selects."""
         return self.value(pointer, lambda span: span)[1]
 
-    def choice(self, chosen: T | None, pointer: str | None, read: Callable[[str], T | None]) -> Choice[T]:
+    def choice[T](self, chosen: T | None, pointer: str | None, read: Callable[[str], T | None]) -> Choice[T]:
         """Check a word from a closed list against the printed words.
 
         Args:

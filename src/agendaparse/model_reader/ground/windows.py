@@ -4,8 +4,6 @@ A decision or motion may start in one window and end in the next. Each answer th
 deny what it was not shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any

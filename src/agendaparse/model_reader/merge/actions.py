@@ -1,7 +1,5 @@
 """Keep the tasks that the rules found in sentences. The model is asked only for the actions that have a cue."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.grammar.actions.repeated_tasks import TaskWording

@@ -3,8 +3,6 @@
 The words may be about something else. An amendment is lost in "the Motion was carried by 8 votes to 6".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any

@@ -3,8 +3,6 @@
 The next answer should give the rest, but may not: those that were stored before version 0.20 were not asked to.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any

@@ -5,8 +5,6 @@ from before version 0.5 never do of narrative, the rules' decisions of that kind
 other decision records is then added. Two records are the same decision if they are cut from the same text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 

@@ -5,17 +5,13 @@ its words another role. If nothing changes, the rules' record is kept whole, wit
 to a record is therefore safe without any change here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from agendaparse import models
 from agendaparse.model_reader.merge.reassigned import Fact, is_printed_alike, without_reassigned
 from agendaparse.model_reader.text import words_of
 from agendaparse.models.common import by_page
-
-R = TypeVar("R", bound=models.Record)
 
 _ASKED: Final[dict[type[models.Record], tuple[str, ...]]] = {
     models.Action: ("text", "owner"),
@@ -47,7 +43,7 @@ _DEPENDS_ON: Final = {
 _EMPTY: Final = (None, ())
 
 
-def merged_record(answered: R, rules: R, elsewhere: Sequence[Fact] = ()) -> R:
+def merged_record[R: models.Record](answered: R, rules: R, elsewhere: Sequence[Fact] = ()) -> R:
     """Return the rules' record, with the values on which the model differs.
 
     `elsewhere` has the values that the answer gives to other records, and that this one cannot share.
@@ -55,7 +51,7 @@ def merged_record(answered: R, rules: R, elsewhere: Sequence[Fact] = ()) -> R:
     return _merged(answered, without_reassigned(rules, answered, elsewhere))
 
 
-def _merged(answered: R, rules: R) -> R:
+def _merged[R: models.Record](answered: R, rules: R) -> R:
     asked = set(_ASKED[type(answered)])
     stated = asked & answered.model_fields_set
     if _has_fuller_result(rules, answered):
@@ -82,7 +78,7 @@ def _differs(value: object, other: object) -> bool:
     return value != other
 
 
-def _has_fuller_result(rules: R, answered: R) -> bool:
+def _has_fuller_result[R: models.Record](rules: R, answered: R) -> bool:
     """Whether the rules read the words that an answer gives as a comment, and more, or read a decision instead."""
     if not (isinstance(rules, models.Application) and isinstance(answered, models.Application)):
         return False

@@ -1,7 +1,5 @@
 """Match the two readers' declarations of one minute, and merge them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.model_reader.merge.fields import merged_record

@@ -1,7 +1,5 @@
 """Build the minutes from the model's headings, with what only the rules read: paragraphs, tables and so on."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any

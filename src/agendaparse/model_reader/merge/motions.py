@@ -1,7 +1,5 @@
 """Match the two readers' motions of one minute, and merge each pair. No value may move to another motion."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from enum import Enum, auto
 from itertools import product

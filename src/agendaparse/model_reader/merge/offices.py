@@ -1,7 +1,5 @@
 """Name the people whom the minutes call only by an office, such as "the Mayor", from the merged attendance."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Add to the model's minutes the headings and formal records that only the rules found, by their place in the text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple

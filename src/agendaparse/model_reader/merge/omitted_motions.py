@@ -1,7 +1,5 @@
 """Add to the motions of a minute the voters and the amendments that an answer omits."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from agendaparse import models

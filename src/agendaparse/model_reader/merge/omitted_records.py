@@ -5,8 +5,6 @@ there are none, it stands for at most one: the first in the same block, or else 
 lists two of five applications leaves the other three, even if it also lists one that the rules missed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

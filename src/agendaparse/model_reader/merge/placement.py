@@ -1,7 +1,5 @@
 """Find the rules' headings and records in the numbered text, so that they can be compared with the model's."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

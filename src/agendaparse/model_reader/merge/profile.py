@@ -1,7 +1,5 @@
 """Make the model's reading obey the profile. The rules have obeyed it, so their values are taken where it applies."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -21,7 +19,6 @@ from agendaparse.model_reader.ground.minutes import ItemDraft, minute_at
 from agendaparse.model_reader.ground.paper import Reading
 from agendaparse.model_reader.merge.omissions import agenda_partners, interleaved, partners_of
 from agendaparse.model_reader.merge.placement import PlacedMinute
-from agendaparse.model_reader.merge.records import Listed
 from agendaparse.model_reader.text import NumberedText
 
 
@@ -64,7 +61,9 @@ def _agenda(ours: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem
     return interleaved(kept, rules, partners, listed)
 
 
-def _people(ours: Sequence[Listed], rules: Sequence[Listed]) -> Sequence[Listed]:
+def _people[Listed: (models.Attendance, models.Member)](
+    ours: Sequence[Listed], rules: Sequence[Listed]
+) -> Sequence[Listed]:
     kept = [record for record in ours if not POSTS.is_added(record.person.name)]
     partners = partners_of(*([record.person.name for record in found] for found in (rules, kept)))
     has_chair = any(record.role == "chair" for record in kept)

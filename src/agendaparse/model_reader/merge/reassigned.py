@@ -4,17 +4,13 @@ The rules read Ash as the mover and Elm as the seconder. The answer has Elm as t
 Elm must not then be both. Likewise, a result that the answer gives to the amendment must not stay on the motion.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from agendaparse import models
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.text import words_of
 from agendaparse.models.overlap import may_overlap
-
-R = TypeVar("R", bound=models.Record)
 
 MIN_SHARE_OF_WORDS = 0.75  # of a text of the rules, which the answer has in another field
 
@@ -68,7 +64,7 @@ def new_facts(answered: models.Record, rules: models.Record | None) -> list[Fact
     return [fact._replace(where=_last_line(fact.where)) if fact.group == "outcome" else fact for fact in new]
 
 
-def without_reassigned(rules: R, answered: R, elsewhere: Sequence[Fact] = ()) -> R:
+def without_reassigned[R: models.Record](rules: R, answered: R, elsewhere: Sequence[Fact] = ()) -> R:
     """Return the rules' record without the values that the answer puts in another field, or in another record.
 
     Args:
@@ -130,7 +126,7 @@ def _is_in_other_record(fact: Fact, new: Fact) -> bool:
     return _is_within(fact.value, new.value) if fact.group == "text" else _is_same(fact.value, new.value)
 
 
-def _without(record: R, gone: Collection[Fact], path: tuple[str, ...] = ()) -> R:
+def _without[R: models.Record](record: R, gone: Collection[Fact], path: tuple[str, ...] = ()) -> R:
     changes: dict[str, Any] = {}
     for name, value in record:
         values = [fact.value for fact in gone if fact.path == (*path, name)]

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from itertools import repeat
 from operator import is_
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, cast
 
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
@@ -41,7 +41,6 @@ from agendaparse.utils.grouping import group_by
 if TYPE_CHECKING:
     from agendaparse.models.pack import AgendaPack
 
-R = TypeVar("R", bound=WithParent)
 
 _SEQUENCES: Final = (tuple, list)
 _LISTS_OF_PACK: Final = ("membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections")
@@ -204,7 +203,9 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
     return origin
 
 
-def _with_origin(record: R, origin: Origin, paper: PaperText | None = None, mentions: Mapping[int, Mentions] = {}) -> R:
+def _with_origin[R: WithParent](
+    record: R, origin: Origin, paper: PaperText | None = None, mentions: Mapping[int, Mentions] = {}
+) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
     own = origin_of(record)
     if own.minute != origin.minute:  # a minute gives that to its records itself
@@ -237,7 +238,7 @@ def _placed_lists(
             inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
             placed = list(map(_with_origin, children, origins, repeat(paper), repeat(mentions)))
-            if not all(map(is_, placed, children)):
+            if not all(map(is_, placed, children, strict=False)):
                 lists[name] = RecordTuple(placed)
     return lists
 
@@ -269,5 +270,5 @@ def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:
 
 
 def _set_if_changed(model: object, name: str, records: Sequence[WithParent]) -> None:
-    if records and not all(map(is_, records, getattr(model, name))):
+    if records and not all(map(is_, records, getattr(model, name), strict=False)):
         object.__setattr__(model, name, RecordTuple(records))

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final, Literal, NamedTuple, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Literal, NamedTuple, Self
 
 from agendaparse.models.common import Model
 from agendaparse.models.methods import deferred
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from agendaparse.models.context.paper_text import LineStarts
     from agendaparse.models.diagnostic import Diagnostic
 
-R = TypeVar("R", bound="WithParent")
 
 WordingSource = Literal["original", "decision"]
 """The other record of a minute that has a motion's wording."""
@@ -165,7 +164,7 @@ def origin_of(record: object) -> Origin:
     return _slot(record, _ORIGIN) or _NO_ORIGIN
 
 
-def set_origin(record: R, origin: Origin) -> R:
+def set_origin[R: "WithParent"](record: R, origin: Origin) -> R:
     """Set the origin of a record, and return the record."""
     object.__setattr__(record, _ORIGIN, origin)
     return record
@@ -197,7 +196,7 @@ def warning_codes(*records: object) -> str:
     return "; ".join(sorted(codes))
 
 
-def in_minute(record: R, minute: ParentMinute | None) -> R:
+def in_minute[R: "WithParent"](record: R, minute: ParentMinute | None) -> R:
     """Put a record, with any vote on it, in a minute. One that is in another is copied, so that it stays there too."""
     if not isinstance(record, WithParent):  # `model_copy` and `model_construct` accept any value
         return record  # type: ignore[unreachable]

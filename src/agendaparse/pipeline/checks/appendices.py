@@ -4,8 +4,6 @@ A list that is longer than the appendices found is not enough, because a pack of
 inside an appendix must also look like the start of another.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, pairwise, takewhile
 from typing import NamedTuple

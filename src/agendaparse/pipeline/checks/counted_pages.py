@@ -1,7 +1,5 @@
 """Finds missing, repeated and misplaced pages in papers whose pages are numbered like "2 of 3"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

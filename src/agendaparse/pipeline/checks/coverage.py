@@ -3,8 +3,6 @@
 The check compares text, not citations: a record may cite a block and still leave most of its words out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from functools import cached_property, lru_cache

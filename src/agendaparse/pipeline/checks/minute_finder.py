@@ -1,7 +1,5 @@
 """Find the minute of a diagnostic whose check reads the printed text, and not the items."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property

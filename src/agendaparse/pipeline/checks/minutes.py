@@ -1,7 +1,5 @@
 """Consistency checks of minutes: gaps in the numbering, people both present and absent, and the checks of votes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise

@@ -1,7 +1,5 @@
 """`Quality` for a pack and its sections, from their diagnostics and coverage."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section

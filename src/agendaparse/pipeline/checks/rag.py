@@ -1,7 +1,5 @@
 """Compare the rows of RAG tables with their printed totals."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import get_args
 

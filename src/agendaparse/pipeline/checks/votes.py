@@ -1,7 +1,5 @@
 """Checks of each vote against itself: counts against names, names across sides, and the outcome against the counts."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from itertools import dropwhile, islice, takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -26,7 +27,6 @@ from agendaparse.matching.appendix_titles import AppendixTop, describes, is_only
 from agendaparse.matching.papers import label_in, listed_appendix, subject_of
 from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
-from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper
 from agendaparse.split.assignment import Listing
 from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_enclosed_letter, is_standing_notice

@@ -1,7 +1,5 @@
 """The steps that decide the kinds of a pack's papers, in order."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Recognise the papers of a pack that come from another meeting. They are of kind `other`, and give no records."""
 
-from __future__ import annotations
-
 from itertools import islice
 
 from agendaparse.grammar import lazy_regex as regex

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING
 
@@ -42,7 +43,6 @@ from agendaparse.pipeline.classify.report_evidence import (
     is_officer_report,
     may_have_report_structure,
 )
-from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper
 from agendaparse.split.pages.first_pages import (
     has_report_title_block,

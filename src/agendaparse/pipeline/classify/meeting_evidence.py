@@ -1,7 +1,5 @@
 """Tell the papers of a meeting from newsletters, posters and forms, which also have a council, a date and a hall."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice, takewhile
 

@@ -1,16 +1,12 @@
 """Merge the meeting and agenda of several files: the current front sheet leads, and the others fill its gaps."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
-from typing import Literal, TypeVar
+from typing import Literal
 
 from agendaparse.grammar.text import fold
 from agendaparse.matching.items import Item
 from agendaparse.models import AgendaItem, AgendaPack, Application, Diagnostic, Evidence, Meeting, Where
 from agendaparse.models.common import Model
-
-R = TypeVar("R", bound=Model)
 
 # Fields in which the files of one meeting can differ without contradicting each other.
 _MAY_DIFFER = frozenset(
@@ -60,7 +56,7 @@ def _applications(entries: Sequence[AgendaItem], supplementary: Container[Eviden
     return tuple(applications)
 
 
-def _fill_gaps(lead: R, other: R, name: str, may_differ: frozenset[str], diagnostics: list[Diagnostic]) -> R:
+def _fill_gaps[R: Model](lead: R, other: R, name: str, may_differ: frozenset[str], diagnostics: list[Diagnostic]) -> R:
     """Fill a record's empty fields from another. On a conflict, keep the first value and add a diagnostic."""
     changed: dict[str, object] = {}
     for field, value in other.__dict__.items():

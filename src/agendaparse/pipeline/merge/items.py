@@ -1,10 +1,7 @@
 """Assign the papers of a meeting that were published as separate files to their agenda items."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.items import Item, Match
@@ -13,8 +10,6 @@ from agendaparse.matching.papers import MeetingName, appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, Section
 from agendaparse.models.attachments import as_appendix
-
-R = TypeVar("R", Minutes, Report, RagTable, Section)
 
 
 def assign_items(files: Sequence[MeetingFile], meeting: Meeting | None) -> tuple[list[Item], list[MeetingFile]]:
@@ -45,7 +40,7 @@ def _assigned(pack: AgendaPack, found: FileMatches) -> AgendaPack:
     return pack.model_copy(update=update)
 
 
-def _with_item(record: R, match: Match | None) -> R:
+def _with_item[R: (Minutes, Report, RagTable, Section)](record: R, match: Match | None) -> R:
     if match is None or not (match.item.number or match.item.other_numbers):
         return record
     update: dict[str, object] = {"agenda_item": match.item.number}

@@ -1,7 +1,5 @@
 """Parse a saved e-mail as a pack of several files."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError

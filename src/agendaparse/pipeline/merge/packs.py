@@ -1,7 +1,5 @@
 """Merge the packs of one meeting into one."""
 
-from __future__ import annotations
-
 import datetime as dt
 import hashlib
 from collections.abc import Iterator, Sequence

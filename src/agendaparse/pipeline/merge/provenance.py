@@ -1,15 +1,11 @@
 """Record in all evidence which file it came from."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
-from typing import TypeVar, cast
+from typing import cast
 
 from pydantic import BaseModel
 
 from agendaparse.models import AgendaPack, Where
-
-M = TypeVar("M", bound=BaseModel)
 
 
 def file_names(packs: Sequence[AgendaPack]) -> list[str]:
@@ -26,12 +22,12 @@ def unique_names(given: Sequence[str | None]) -> list[str]:
     return names
 
 
-def from_file(model: M, name: str) -> M:
+def from_file[M: BaseModel](model: M, name: str) -> M:
     """Return a copy of the model with `file` set on all its evidence."""
     return map_evidence(model, lambda place: place.model_copy(update={"file": name}))
 
 
-def map_evidence(model: M, transform: Callable[[Where], Where]) -> M:
+def map_evidence[M: BaseModel](model: M, transform: Callable[[Where], Where]) -> M:
     """Return a copy of the model with `transform` applied to every `Where` in it."""
     if isinstance(model, Where):
         return cast("M", transform(model))

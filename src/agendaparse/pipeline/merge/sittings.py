@@ -1,7 +1,5 @@
 """Refuse the agendas of two meetings, or keep their files apart. A pack has the item numbers of only one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 

@@ -1,7 +1,5 @@
 """Turn a reprint back into a source without pages, whose blocks cite the printed lines as their source lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate

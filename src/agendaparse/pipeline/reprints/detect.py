@@ -1,7 +1,5 @@
 """Recognise a reprint by its markup, or by the furniture of other pages in its running text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Undo the page breaks of a typeset reprint, so that only those of the old pages are left."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import pairwise

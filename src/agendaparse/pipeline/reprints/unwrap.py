@@ -1,7 +1,5 @@
 """Restore the lines of a text file that a program wrapped at the margin and drew one by one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, chain, pairwise
 from statistics import median

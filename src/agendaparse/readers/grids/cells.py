@@ -1,7 +1,5 @@
 """The cells of a table that another library has read, and the text of each value."""
 
-from __future__ import annotations
-
 import datetime as dt
 import numbers
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Decide which tables of another library continue an earlier one without its header. All others stay apart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import combinations, dropwhile, islice
@@ -148,7 +146,7 @@ class _Columns:
             return 2 * len(misfits) < len(columns)
         if needs_status or len(misfits) > MAX_MISFITS * len(columns):
             return False
-        return any(map(_are_alike, self._texts, columns))
+        return any(map(_are_alike, self._texts, columns, strict=False))
 
     def distance_to(self, part: Sequence[Row]) -> int:
         """How many columns hold another kind of text in a part, or are empty in only one of the two."""

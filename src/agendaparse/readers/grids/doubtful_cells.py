@@ -3,8 +3,6 @@
 pdfplumber gives None for a cell that is covered from above or from the left, and a caller gives it for an empty one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The header and body of a frame, without the names that pandas, polars or PyMuPDF made up."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from itertools import pairwise

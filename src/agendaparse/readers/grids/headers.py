@@ -1,7 +1,5 @@
 """Find the header of a table that another library has read, and the titles and labels above it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Write the tables of another library as a web page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 from itertools import product

@@ -8,8 +8,6 @@ pdfplumber starts a row and a column at every edge, also at those of the shading
 This is one row of two cells.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from itertools import accumulate
 

@@ -1,7 +1,5 @@
 """Recognise the tables of other libraries, and read their values with the cells that merged ones cover."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence, ValuesView
 from itertools import pairwise
 from typing import Any, Protocol

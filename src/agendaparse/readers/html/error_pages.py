@@ -1,7 +1,5 @@
 """Recognise a web server's error page that was saved under the name of a paper."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 

@@ -1,7 +1,5 @@
 """Join the styled spans of an HTML paragraph or cell into a block."""
 
-from __future__ import annotations
-
 import html
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

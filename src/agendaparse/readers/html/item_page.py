@@ -4,8 +4,6 @@ The page has the item's title as its subtitle, a link "Meeting of Cabinet, Wedne
 45.)", and then the same text as a row of the meeting's item table.
 """
 
-from __future__ import annotations
-
 from lxml.html import HtmlElement
 from lxml.html import builder as build
 

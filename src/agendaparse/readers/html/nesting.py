@@ -4,8 +4,6 @@ An editor that writes `<font>` before each paragraph and never closes it puts ea
 parser stops at some depth, and the rest of the page would be lost.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from agendaparse.grammar import lazy_regex as regex

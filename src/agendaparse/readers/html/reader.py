@@ -1,7 +1,5 @@
 """Read a web page or other HTML into a `Document`."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from lxml import etree
@@ -129,7 +127,7 @@ def _parsed(text: str) -> lxml_html.HtmlElement | None:
     parser = lxml_html.HTMLParser(remove_pis=True, recover=True, no_network=True)
     try:
         return lxml_html.document_fromstring(text, parser=parser)
-    except (etree.ParserError, etree.XMLSyntaxError, ValueError):
+    except etree.ParserError, etree.XMLSyntaxError, ValueError:
         return None
 
 

@@ -10,7 +10,7 @@ import math
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from cssselect2 import ElementWrapper, Matcher, SelectorError, compile_selector_list
 
@@ -26,8 +26,6 @@ SELECTOR_CHARS_PER_STEP = 200  # a longer selector takes longer to look at an el
 
 # It is compiled to Python, which limits brackets. "[*|name]" is not implemented.
 _UNSUPPORTED = (SelectorError, SyntaxError, NotImplementedError)
-
-Declaration = TypeVar("Declaration")
 
 
 class _TooSlowError(Exception):
@@ -98,7 +96,7 @@ class _CountingWrapper(ElementWrapper):  # type: ignore[misc]
             yield sibling
 
 
-class Selectors(Generic[Declaration]):
+class Selectors[Declaration]:
     """The rules of a page, by their selectors. `root` is the top of the tree in which they can be matched."""
 
     def __init__(self, root: HtmlElement) -> None:

@@ -1,7 +1,5 @@
 """Web pages as bytes: their declared character set, and pages saved as one MIME message (.mhtml, .mht)."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from email import message_from_bytes

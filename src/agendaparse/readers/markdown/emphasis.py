@@ -1,7 +1,5 @@
 """Read the emphasis that converters write span by span, which CommonMark rejects: `**2.**Budget`, `*‘**I move*`."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _ASTERISKS = regex.compile(r"(?<!\\)(\*+)")

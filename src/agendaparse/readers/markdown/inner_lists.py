@@ -1,7 +1,5 @@
 """Keep the inner lists that people type and Markdown does not know: lettered, or indented by only two spaces."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from agendaparse.grammar import lazy_regex as regex

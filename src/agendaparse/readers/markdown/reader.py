@@ -5,8 +5,6 @@ tabs, pipe tables without a header or with rules in the middle, cells broken ove
 contain empty lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache

@@ -5,8 +5,6 @@ the line after a table that starts at `at`, or `at` if none does. `*_rows` retur
 is a header. Tables with tabs are found by `readers.tab_tables`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

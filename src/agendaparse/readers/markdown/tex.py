@@ -1,7 +1,5 @@
 r"""Restore the ordinals, sums and footnote marks that converters mistake for formulas: `$1^{\text{st}}$`."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 
 _FORMULA = regex.compile(

@@ -4,8 +4,6 @@ A publishing system shows both in one table (`rows`), and attendance in others (
 blocks in the order in which the two papers would be printed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@ A printed page may still have its table of items. Otherwise the rows are found f
 numbers too, so dynamic programming chooses the series that counts upwards and best fits the template's words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate, pairwise

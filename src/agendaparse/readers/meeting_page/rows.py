@@ -4,8 +4,6 @@ The parts are separated by the labels that the publishing system prints ("Decisi
 and to other pages are dropped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

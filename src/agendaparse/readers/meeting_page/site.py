@@ -1,7 +1,5 @@
 """Separate a pasted or printed meeting page from the site around it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Item

@@ -1,7 +1,5 @@
 """The fixed words that a publishing system puts around the clerk's text on a meeting page."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import islice
 

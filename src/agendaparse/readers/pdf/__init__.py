@@ -4,8 +4,6 @@ PDFium reads what is drawn (`scanner`), pikepdf reads the structure tree (`tagtr
 the pages on which PDFium finds no usable text. Each page is opened once and closed straight away.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Container, Iterator, Sequence
 from typing import Literal

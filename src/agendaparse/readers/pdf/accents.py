@@ -3,8 +3,6 @@
 TeX and some report generators print "â" as a circumflex placed over an "a". Read in drawing order that is "Siˆan".
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable

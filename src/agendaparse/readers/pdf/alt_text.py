@@ -1,7 +1,5 @@
 """Attach the alternative texts of the structure tree to images and drawings, and list small images as drawings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Box, Image, Page, Shape, Tag

@@ -3,8 +3,6 @@
 They are not in the page's content. They are added as runs and rules, so that layout treats them as printed.
 """
 
-from __future__ import annotations
-
 import ctypes
 import re
 from collections.abc import Callable, Container, Iterator

@@ -4,8 +4,6 @@ pypdfium2 declares handles as typed pointers, which costs an object for each of 
 handles and output parameters are integers, and a null handle is None.
 """
 
-from __future__ import annotations
-
 import ctypes
 from collections.abc import Callable
 from ctypes import c_float, c_int, c_uint

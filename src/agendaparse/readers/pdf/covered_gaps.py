@@ -1,7 +1,5 @@
 """Close the gaps that covered words leave in their lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from agendaparse.document import Box, Page

@@ -1,7 +1,5 @@
 """Open a PDF for pictures of its pages that hide whatever a viewer hides, and whatever is marked for redaction."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager, suppress
 

@@ -5,8 +5,6 @@ each draw the next twice is 2 kB in the file, and 67 million objects in PDFium. 
 are added for each use. A step is a token or a character, and costs PDFium about a microsecond.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Only the reader knows where each character is. Layout then finds which of the pi
 Tolerances are in ems (multiples of the font size).
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Repair characters that are drawn correctly but decoded wrongly, because a font's Unicode map is wrong or missing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Read the entries of a PDF's dictionaries. In a damaged file, any of them may be missing or of the wrong type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 To count the steps takes a fifth of the time of a parse, so that is left for the few pages whose estimate is high.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from math import inf

@@ -1,7 +1,5 @@
 """Use pdfplumber for the text of pages that PDFium cannot load or whose characters it cannot decode."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator
 from contextlib import closing, suppress
 from dataclasses import replace

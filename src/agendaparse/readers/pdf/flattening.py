@@ -1,7 +1,5 @@
 """Turn annotations into content. PDFium gives the text of content only, and draws form fields over all else."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 

@@ -3,8 +3,6 @@
 Weight and slope come from the PostScript name, because PDFium reports a weight of 400 for many bold fonts.
 """
 
-from __future__ import annotations
-
 import ctypes
 import struct
 from functools import lru_cache

@@ -4,8 +4,6 @@ Tolerances are in ems (multiples of the font size). `characters` are those of th
 space to the page as displayed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 PDFium reports a placeholder for their fill, so they are rendered and the colour is taken from the pixels.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import pypdfium2.raw as c

@@ -1,7 +1,5 @@
 """Check each page before PDFium or pdfplumber opens it. Neither limits what it unpacks or draws."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, nullcontext, suppress
 from io import BytesIO

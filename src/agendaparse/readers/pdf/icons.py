@@ -1,7 +1,5 @@
 """The colour and outline of small raster images, such as the discs, ticks and arrows that show a status."""
 
-from __future__ import annotations
-
 import ctypes
 
 import pypdfium2.raw as c

@@ -3,8 +3,6 @@
 pikepdf's parser makes an object of every number, which takes seconds and hundreds of megabytes for a large map.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

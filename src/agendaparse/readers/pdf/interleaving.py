@@ -4,8 +4,6 @@ A producer may draw a line with holes for the characters that its font lacks, an
 "Yes ☐ No ☒" is stored as "Yes No" and "☐ ☒".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, pairwise

@@ -1,7 +1,5 @@
 """Layers (optional content groups) that are switched off, so that their content is neither shown nor printed."""
 
-from __future__ import annotations
-
 import ctypes
 from typing import Any
 

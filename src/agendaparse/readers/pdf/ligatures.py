@@ -5,8 +5,6 @@ Calibri joins "ti", "tt", "ft" and "tf", and many producers map these glyphs to 
 letters that make a known word fragment, and the winner also repairs the words that gave no vote, such as names.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ A printer driver that flattens transparency paints a part of the page again, ove
 changes no pixel, and yet anyone can read it. A photograph or a picture of other words lacks the shapes of its letters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import groupby, product
 from statistics import correlation, fmean

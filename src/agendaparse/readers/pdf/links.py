@@ -1,7 +1,5 @@
 """The hyperlinks of a page."""
 
-from __future__ import annotations
-
 import ctypes
 from collections.abc import Iterable, Iterator
 

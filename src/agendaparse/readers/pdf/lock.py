@@ -1,7 +1,5 @@
 """The one lock around PDFium, which crashes if two threads use it at once, even on different documents."""
 
-from __future__ import annotations
-
 import ctypes
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The pixels of a rendered region that tell what a reader sees: where it differs from another, or has strokes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 

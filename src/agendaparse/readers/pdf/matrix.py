@@ -1,7 +1,5 @@
 """Affine matrices as PDF writes them: (x, y) becomes (ax + cy + e, bx + dy + f)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import pypdfium2.raw as c

@@ -1,7 +1,5 @@
 """The geometry and colour of one page object, through buffers that are allocated once for a document."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Keep one text layer of a scan that was recognised more than once."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, product
 

@@ -1,7 +1,5 @@
 """Open a PDF in both libraries: PDFium reads what is drawn, and pikepdf (qpdf) the structure and repairs damage."""
 
-from __future__ import annotations
-
 import ctypes
 import sys
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ The labels of a plan are often outlines, each followed by an invisible copy for 
 text whose ink is those shapes, so a cover hides it as it hides any other.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A printer driver may outline only one font or one pasted table. It draws the let
 text is a row of small filled shapes, each just after the one before.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 

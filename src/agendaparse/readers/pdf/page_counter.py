@@ -1,7 +1,5 @@
 """Count the pages of a PDF that have been read, for a progress callback."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 from typing import Literal

@@ -1,7 +1,5 @@
 """Open a PDF in both libraries, and read what its pages draw. That is all that saving or picturing a page needs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from typing import NamedTuple

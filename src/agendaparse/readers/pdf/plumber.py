@@ -4,8 +4,6 @@ It is independent of PDFium, so it serves to test that engine and to read files 
 see the text rendering mode, clipping paths or the marked-content id of a form XObject.
 """
 
-from __future__ import annotations
-
 import logging
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence

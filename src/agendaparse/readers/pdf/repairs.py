@@ -1,7 +1,5 @@
 """Choose the file that PDFium and pdfplumber read: the original, or a copy without what would hang or mislead them."""
 
-from __future__ import annotations
-
 import warnings
 from io import BytesIO
 

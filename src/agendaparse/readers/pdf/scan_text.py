@@ -3,8 +3,6 @@
 Lengths are in ems (multiples of the font size).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from itertools import pairwise

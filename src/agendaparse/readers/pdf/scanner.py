@@ -4,8 +4,6 @@ PDFium keeps text objects as the producer wrote them, usually a whole phrase eac
 walking characters.
 """
 
-from __future__ import annotations
-
 import ctypes
 from collections import deque
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """A quick look at a PDF, without layout or OCR, to decide how much of it must be read."""
 
-from __future__ import annotations
-
 import math
 from contextlib import closing
 from itertools import islice

@@ -8,8 +8,6 @@ the pen stops after one character to where it starts the next. A space that the 
 All tolerances are in ems (multiples of the font size) unless they say otherwise.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise

@@ -3,8 +3,6 @@
 PDFium inflates streams of up to a gigabyte into memory, and silently stops at the point where a stream is damaged.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator
 from contextlib import suppress

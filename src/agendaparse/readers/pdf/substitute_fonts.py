@@ -4,8 +4,6 @@ They have a variable weight and width, and all documents in the process share th
 character that it draws, and then measures the characters of the next page in whatever shape the last one left.
 """
 
-from __future__ import annotations
-
 import pypdfium2.raw as c
 
 # One letter in each. These stems give the weights that they have in a new process, and a width of 0 their own width.

@@ -4,8 +4,6 @@ A word processor draws a footnote mark small and high, so layout finds it from i
 the font's own superscript glyph instead. Only the ink is raised then, and "38" with footnote 1 would read 381.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Find the text that may be invisible, from what is painted at its place. Most pages have none."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """Read the structure tree. PDFium's own interface to it drops empty cells, which shifts the columns of a table."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 PDFium's own function for the text of an object walks all characters of the page, which is quadratic on dense pages.
 """
 
-from __future__ import annotations
-
 import ctypes
 import re
 from bisect import bisect_left

@@ -5,11 +5,8 @@ so thirty nodes that each list the next twice are a billion to them. So does pik
 therefore cannot measure a tree.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable
 from math import inf
-from typing import Generic, TypeVar
 
 from pikepdf import Array, Dictionary, Object, Stream
 
@@ -17,10 +14,8 @@ MAX_DEPTH = 200
 
 _CONTAINERS = (Dictionary, Array, Stream)
 
-Node = TypeVar("Node")
 
-
-class TreeWalk(Generic[Node]):
+class TreeWalk[Node]:
     """Visits each node once, depth first, however many trees or parents list it."""
 
     def __init__(self, visit: Callable[[Node], Iterable[Node]], identify: Callable[[Node], Hashable | None]) -> None:

@@ -5,8 +5,6 @@ multiples of the font's own space. Measuring every gap is slow, so it is done on
 status apart, or the dates of a work plan.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

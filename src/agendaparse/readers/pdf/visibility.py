@@ -5,8 +5,6 @@ still seen if the finished page has its `likeness` at its place. Only the region
 most pages never are.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace

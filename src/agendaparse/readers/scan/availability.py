@@ -1,7 +1,5 @@
 """Check whether OCR is installed."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 
 from agendaparse.utils.extras import install_command

@@ -1,7 +1,5 @@
 """Find the round or square bullets before lines, which OCR engines skip or read as letters."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from statistics import median
 from typing import NamedTuple

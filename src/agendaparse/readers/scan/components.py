@@ -1,7 +1,5 @@
 """The connected components of ink on a page: letters, dots and drawings."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from statistics import median

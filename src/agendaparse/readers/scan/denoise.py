@@ -1,7 +1,5 @@
 """Remove scanner noise and specks of dust from an image."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 

@@ -4,8 +4,6 @@ Engines read the raised suffix of a day as quotes or digits, so that "1st" becom
 Lengths are in heights of a digit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import numpy as np

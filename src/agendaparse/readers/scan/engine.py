@@ -1,7 +1,5 @@
 """The interface of an OCR engine."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal, Protocol
 

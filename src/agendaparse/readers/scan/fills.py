@@ -1,7 +1,5 @@
 """Find the coloured areas of an image, and turn the text on them dark on white."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import cv2

@@ -5,8 +5,6 @@ text, even of handwriting, is in small pieces on an even background. That of a m
 and a photograph has no even background.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

@@ -1,7 +1,5 @@
 """Render a page with PDFium, detect its skew and orientation, and straighten it."""
 
-from __future__ import annotations
-
 from contextlib import closing, suppress
 
 import cv2
@@ -91,8 +89,7 @@ def _best_projection(
 
     def score(skew: float) -> float:
         heights = across - along * np.tan(np.radians(skew))
-        heights = (heights - heights.min()).astype(np.int64)
-        counts = np.bincount(heights)
+        counts = np.bincount((heights - heights.min()).astype(np.int64))
         return float((counts[:-1] + counts[1:]).astype(np.float64) ** 2 @ np.ones(max(len(counts) - 1, 0)))
 
     best = 0.0

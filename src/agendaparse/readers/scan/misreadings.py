@@ -4,8 +4,6 @@ Copiers confuse characters that look alike. There are three tests: a word looks 
 differently, a sum is not well formed, or a character is out of place among its neighbours.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """What is reported about recognised text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

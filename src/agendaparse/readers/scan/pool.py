@@ -3,24 +3,18 @@
 The engine runs in its own processes, so threads are enough to keep all processors busy.
 """
 
-from __future__ import annotations
-
 import os
 from collections import deque
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from itertools import islice
-from typing import TypeVar
 
 from agendaparse.runtime.deadline import WAIT_SECONDS, checkpoint
 from agendaparse.runtime.ocr_monitor import ImageKind, OcrMonitor, OcrProgress, current_monitor
 from agendaparse.runtime.workers import WorkerPool
 
-T = TypeVar("T")
-R = TypeVar("R")
 
-
-def read_in_parallel(
+def read_in_parallel[T, R](
     images: Sequence[T],
     kind: ImageKind,
     start: Callable[[T, WorkerPool], Future[R] | None],
@@ -55,7 +49,7 @@ def read_in_parallel(
     return ()
 
 
-def _completes_in_time(future: Future[R], monitor: OcrMonitor) -> bool:
+def _completes_in_time[R](future: Future[R], monitor: OcrMonitor) -> bool:
     while not wait([future], WAIT_SECONDS).done:
         checkpoint()
         if monitor.is_out_of_time():

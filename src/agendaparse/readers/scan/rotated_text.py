@@ -1,7 +1,5 @@
 """Read vertical text on an upright page: stamps in the margins of landscape pages, and the titles of chart axes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from statistics import fmean
 

@@ -1,7 +1,5 @@
 """Find the rules in the image of a page, and the table cells that they enclose."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

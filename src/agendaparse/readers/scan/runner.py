@@ -1,7 +1,5 @@
 """Run OCR on the scanned pages and pasted pictures of a PDF, and put what it reads into the pages."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import Future

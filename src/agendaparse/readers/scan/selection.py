@@ -1,7 +1,5 @@
 """Decide which pages need OCR: those without text, and those whose text is unusable."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 

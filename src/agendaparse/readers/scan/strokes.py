@@ -1,7 +1,5 @@
 """Correct words of one stroke by their ink. Engines read a lone 1 or I as a bar, and a dash as a tilde."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 Every system packages the command. Bindings would tie us to one version of the library and hold Python's global lock.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Recognised words, with their positions in the image."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from statistics import fmean

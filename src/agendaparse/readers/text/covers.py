@@ -3,8 +3,6 @@
 It was printed in large type, so its lines are short, and a cover has no prose to show where the margin is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

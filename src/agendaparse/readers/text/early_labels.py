@@ -4,8 +4,6 @@
 text. `with_early_numbers_moved` needs the whole text, to see how its other titles look.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise, takewhile
 

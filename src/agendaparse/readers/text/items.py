@@ -1,7 +1,5 @@
 """The styles of plain text, and the blocks and tables that are made from it without the grid."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Cell, Style, Table

@@ -3,8 +3,6 @@
 A bare page number would otherwise become the number of a title. Layout later finds them in the margins.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

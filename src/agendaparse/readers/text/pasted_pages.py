@@ -4,8 +4,6 @@ A browser writes each paragraph on one line, with an empty line after it. The po
 without their bullets, and the cells of a table are separated by tabs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby

@@ -4,8 +4,6 @@ Its paragraphs end at line ends and not at empty lines, so a Markdown parser wou
 is read as plain text instead.
 """
 
-from __future__ import annotations
-
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
@@ -68,7 +66,7 @@ def _aligned_rows(rows: list[list[str]]) -> list[str]:
     """Write the cells of a table in columns. A converter pads them, but somebody who types a table does not."""
     if len(set(map(len, rows))) == 1:
         widths = [min(max(map(len, column)), MAX_PADDED_CHARS) for column in zip(*rows, strict=True)]
-        rows = [list(map(str.ljust, row, widths)) for row in rows]
+        rows = [list(map(str.ljust, row, widths, strict=False)) for row in rows]
     return ["   ".join(row).replace("\\|", "|").rstrip() for row in rows]
 
 

@@ -4,8 +4,6 @@ The length of a line shows little there. What the wording leaves open is decided
 comments " / " marks a line break.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from itertools import pairwise

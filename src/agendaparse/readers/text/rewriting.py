@@ -1,7 +1,5 @@
 """Apply the repairs that replace a few consecutive lines of a text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Repair the spaces between words, which the text of a PDF may have as tabs or as line breaks."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.text import fold, folded_words

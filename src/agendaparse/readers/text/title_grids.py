@@ -4,8 +4,6 @@ An author types a tab or a bar between a label and its value. A PDF library lose
 before their values. In these comments " / " marks a line break.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby, islice
 

@@ -4,8 +4,6 @@ Layout finds a table by its aligned numbers. Without one it reads the cells as s
 pages then has no positions to show which of them shared a line.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 
@@ -56,7 +54,7 @@ def _in_columns(lines: Sequence[str]) -> list[str]:
     """Set lines that have equally many tabs in columns, each as wide as its longest cell."""
     rows = [line.split("\t") for line in lines]
     widths = [min(max(map(len, cells)), MAX_COLUMN_CHARS) for cells in zip(*rows, strict=True)]
-    return [(" " * COLUMN_GAP_CHARS).join(map(str.ljust, row, widths)) for row in rows]
+    return [(" " * COLUMN_GAP_CHARS).join(map(str.ljust, row, widths, strict=False)) for row in rows]
 
 
 def _line_up(lines: Sequence[str]) -> bool:

@@ -4,8 +4,6 @@ A shape is placed from the top of its paragraph. Our lines break only roughly wh
 words it hides, and the whole paragraph counts as covered.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

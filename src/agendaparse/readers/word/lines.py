@@ -4,8 +4,6 @@ A Word file stores formatting, not positions. Layout needs positions for tab col
 is typeset here with the character widths of common fonts.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence

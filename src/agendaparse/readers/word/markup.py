@@ -46,7 +46,7 @@ def parse_number(text: str | None, limit: int = 100_000) -> int | None:
     """Parse a whole number and clamp it to ±`limit`; None if the text is not a number."""
     try:
         return None if text is None else max(-limit, min(limit, int(float(text))))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -1,7 +1,5 @@
 """Fill pages with strips, and link each run to its element of the structure tree."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Page, Tag

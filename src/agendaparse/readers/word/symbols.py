@@ -1,7 +1,5 @@
 """Characters of symbol fonts, which Word stores by their code in the font and not as Unicode."""
 
-from __future__ import annotations
-
 _PRIVATE = 0xF000  # Word adds this to the code of a character in a symbol font
 
 _LATIN = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"

@@ -4,8 +4,6 @@ A cover, a membership list and pages of guidance often come before the list. Jud
 or like nothing, so the list decides: everything up to it is one front sheet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice, takewhile
 

@@ -1,7 +1,5 @@
 """Recognise the top of a report on an application: its number and its details."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Evidence that a page continues the page before it, or was produced separately: numbering, sentences, typography."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from itertools import islice

@@ -1,7 +1,5 @@
 """The features from which the kind of a paper is predicted: its cue phrases and the shape of its text."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from math import log1p

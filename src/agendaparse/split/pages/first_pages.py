@@ -1,7 +1,5 @@
 """Recognise what starts a page: a title block, a minutes heading, an appendix label, an agenda item."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, takewhile, zip_longest

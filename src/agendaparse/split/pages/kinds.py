@@ -1,7 +1,5 @@
 """Predict the kind of a paper by multinomial logistic regression over its features."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from functools import cache
@@ -48,7 +46,10 @@ def feature_contributions(
 
 def ranked(values: Mapping[str, float], model: Mapping[str, Mapping[str, float]]) -> list[tuple[SectionKind, float]]:
     """Apply a model's weights and the softmax to feature values, and sort the kinds by probability."""
-    scores = {kind: sum(map(mul, values.values(), map(row.get, values, repeat(0.0)))) for kind, row in model.items()}
+    scores = {
+        kind: sum(map(mul, values.values(), map(row.get, values, repeat(0.0)), strict=False))
+        for kind, row in model.items()
+    }
     highest = max(scores.values())
     odds = {kind: exp(score - highest) for kind, score in scores.items()}
     total = sum(odds.values())

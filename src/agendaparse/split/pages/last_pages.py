@@ -1,7 +1,5 @@
 """Recognise the end of a paper, and the short pages that may follow it."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex

@@ -1,7 +1,5 @@
 """Find the title of an agenda or of minutes: the line at the top that names the paper, the meeting or its body."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import chain, islice, pairwise
 

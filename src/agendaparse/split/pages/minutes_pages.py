@@ -4,8 +4,6 @@ Minutes may have a cover and a table of contents, and may quote reports and sche
 look like other papers, so the title and the close of the meeting decide: everything between them is one paper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import PageLayout

@@ -1,7 +1,5 @@
 """Recognise the papers that have a report's labels or recommend something, but are not reports."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import PageLayout

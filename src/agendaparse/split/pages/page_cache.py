@@ -1,18 +1,14 @@
 """Cache a function's result on the page that it describes. Pages are examined before the split and again during it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import wraps
-from typing import TypeVar, cast
+from typing import cast
 
 from agendaparse.document import PageLayout
 from agendaparse.grammar.vocabulary import active
 
-T = TypeVar("T")
 
-
-def cached_on_page(function: Callable[[PageLayout], T]) -> Callable[[PageLayout], T]:
+def cached_on_page[T](function: Callable[[PageLayout], T]) -> Callable[[PageLayout], T]:
     """Call a function at most once for each page and vocabulary."""
 
     @wraps(function)

@@ -4,8 +4,6 @@ An agenda or minutes are named by their meeting, so the title must mention it. A
 so the title is the best heading that is not something else, such as a label or an address.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import islice, pairwise, takewhile
 

@@ -4,8 +4,6 @@ The agenda cannot be labelled until the end of the front sheet is known, and the
 a short pack. So this reads only the main items. `split/contents.py` has the labelled agenda, with its sub-items.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from typing import NamedTuple
 

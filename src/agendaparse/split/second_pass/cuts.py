@@ -1,7 +1,5 @@
 """One paper cannot be two things: the rules by which a heading starts a paper that the first pass missed."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from agendaparse.grammar.paper_lines import Feature

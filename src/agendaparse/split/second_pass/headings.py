@@ -1,7 +1,5 @@
 """Find the title blocks of short papers by their marks. `cuts` decides which of them start a paper."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table

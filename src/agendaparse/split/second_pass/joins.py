@@ -1,7 +1,5 @@
 """A paper has not ended if it goes on further down: the rules by which a start is only quoted or enclosed."""
 
-from __future__ import annotations
-
 import datetime as dt
 
 from agendaparse.grammar.paper_lines import Feature, Features, dates_in

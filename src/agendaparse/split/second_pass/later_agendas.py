@@ -1,7 +1,5 @@
 """Find the front sheets of other meetings after the first agenda. Each is attached, or starts another pack."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator
 

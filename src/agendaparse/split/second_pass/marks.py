@@ -4,8 +4,6 @@ The rules of the split ask questions such as "is there a recommendation between 
 The index answers them without reading the lines again. `grammar/paper_marks.py` defines the marks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 

@@ -1,7 +1,5 @@
 """Follow each series of numbers through a document, past whatever stands between two of them."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

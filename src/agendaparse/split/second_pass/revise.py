@@ -1,7 +1,5 @@
 """Go through the starts of the first pass and the marked headings in order, and apply the rules to each."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The Arrow schemas of the tables. The definitions themselves need no pyarrow."""
 
-from __future__ import annotations
-
 from typing import Final
 
 import pyarrow as pa

@@ -1,7 +1,5 @@
 """Attendance printed in columns: names beside names, posts beside names, labels in the margin."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Run

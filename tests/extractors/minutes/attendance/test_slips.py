@@ -79,7 +79,7 @@ def slips(style, seed):
         names = zip(chance.sample(GIVEN, len(surnames)), surnames, strict=True)
         entries = [form.format(given=given, initial=given[0], surname=surname) for given, surname in names]
         gaps = [lead, *[", "] * (len(entries) - 2), chance.choice([", ", " and "])]
-        clean = "".join(map(str.__add__, gaps, entries))
+        clean = "".join(map(str.__add__, gaps, entries, strict=False))
         at = chance.randrange(1, len(entries))
         if slip in SEPARATORS:
             gaps[at], touched = slip, surnames[at - 1 : at + 1]
@@ -87,7 +87,7 @@ def slips(style, seed):
             gaps[0], entries[0], touched = lead.strip(), entries[0].replace(" ", "", not lead), surnames[:1]
         else:
             entries[at], touched = slip.format(entries[at]), [surnames[at]]
-        yield clean, "".join(map(str.__add__, gaps, entries)), touched
+        yield clean, "".join(map(str.__add__, gaps, entries, strict=False)), touched
 
 
 @pytest.mark.extended
@@ -118,7 +118,7 @@ LINE_READERS = {
 @pytest.mark.parametrize("reader", LINE_READERS)
 def test_the_other_lines_of_a_list_do_not_change(reader, form):
     read, chance = LINE_READERS[reader], random.Random(f"{reader} {form}")
-    lines = list(map(form.format, GIVEN, SURNAMES))[:6]
+    lines = list(map(form.format, GIVEN, SURNAMES, strict=False))[:6]
     before = read("\n".join(lines))
     assert len(before) == len(lines)
     for slip in [*ENTRIES, "{} (Clerk to the hall trust", "Cllr Tom Mayor", "Tom Mayor"]:

@@ -1,7 +1,5 @@
 """The owners of actions, printed at the right margin without a table."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse.document import Block, RoleName

@@ -1,7 +1,5 @@
 """A property test: write a random debate in varied wording, and read the same debate back."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from random import Random
 

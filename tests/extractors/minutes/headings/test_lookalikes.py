@@ -1,7 +1,5 @@
 """Outlines that look like other lists, but are the items."""
 
-from __future__ import annotations
-
 import pytest
 
 import agendaparse

@@ -1,7 +1,5 @@
 """The items of minutes that are a few lines in one font."""
 
-from __future__ import annotations
-
 import pytest
 
 from agendaparse import parse_text

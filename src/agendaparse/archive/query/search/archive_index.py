@@ -4,8 +4,6 @@ The index has words and row ids but no text, which makes it less than half as la
 is read from the Parquet files. The index is only a cache: if it is deleted, the next search rebuilds it.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable, Collection
 from typing import Final

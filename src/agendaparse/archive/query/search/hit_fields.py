@@ -1,7 +1,5 @@
 """Work out the fields of hits. A common word has thousands of hits, and most of them are never read."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Search an archive, or the part of it that passes some filters."""
 
-from __future__ import annotations
-
 import datetime as dt
 import sqlite3
 from collections import defaultdict

@@ -3,8 +3,6 @@
 Only the rows of `paragraphs` are built. The other tables of an archive, and their links, take several times as long.
 """
 
-from __future__ import annotations
-
 import sqlite3
 import weakref
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """What the SQLite FTS5 index holds for each text: its words, its weight, and what identifies its repeats."""
 
-from __future__ import annotations
-
 import re
 import sqlite3
 import zlib

@@ -1,7 +1,5 @@
 """Run a search: rank the matches, list each passage once, and add near matches if there is room."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections import Counter

@@ -1,7 +1,5 @@
 """Which papers a search covers, and the meeting under which each is listed."""
 
-from __future__ import annotations
-
 import datetime as dt
 import sqlite3
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Choose the part of a text that best shows the words of a query, and the page and box that it is printed in."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """The other ways to print a sum of money, a financial year or a section of an Act."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex

@@ -5,8 +5,6 @@ each kind of query by a prefix: `park_` is any inflection, and `park__` is the w
 written as money has the ending `£`. A change here needs a new version in `index_file`.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator

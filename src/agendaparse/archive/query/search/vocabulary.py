@@ -1,7 +1,5 @@
 """The words of an archive, which supply compounds, the completions of a prefix and close spellings."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterable, Sequence
 from typing import Final

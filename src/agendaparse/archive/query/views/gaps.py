@@ -1,7 +1,5 @@
 """The diagnostics which say that part of a paper was not read."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from agendaparse.archive.filters import is_in

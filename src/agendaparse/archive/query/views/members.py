@@ -1,7 +1,5 @@
 """The views `member_votes` and `attendance_rates`."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final

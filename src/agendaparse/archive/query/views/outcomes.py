@@ -1,7 +1,5 @@
 """What became of each item."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.archive.query.decisions import is_business

@@ -1,7 +1,5 @@
 """The view `payments`."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The view `plan_outcomes`: the entries of work plans, matched to the items that meetings took."""
 
-from __future__ import annotations
-
 import datetime as dt
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence

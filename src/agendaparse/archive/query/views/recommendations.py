@@ -1,7 +1,5 @@
 """The view `recommendation_outcomes`: each clause that was recommended, with the meeting's verdict on it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final

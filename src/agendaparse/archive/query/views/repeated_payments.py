@@ -1,7 +1,5 @@
 """Find the payments that are listed again outside their own meeting, as in the list for a year."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

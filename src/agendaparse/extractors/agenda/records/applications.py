@@ -1,7 +1,5 @@
 """Give each agenda item the planning and licensing applications that it lists."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby

@@ -4,8 +4,6 @@ Bullets keep a mark, as in minutes. Other entries and the rows of a table are jo
 wrapped is joined with a space. In these comments " / " marks a line break.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Build agenda items from a labelled agenda: description, contacts, group and exemption."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby
@@ -61,7 +59,7 @@ def _items(agenda: Agenda, ctx: Context) -> dict[int, AgendaItem]:
         None if isinstance(listed, Block) else ctx.guarded(_read_details, listed, margin, ctx, about=listed.blocks)
         for listed in outline
     ]
-    business = list(map(_as_business, outline, details))
+    business = list(map(_as_business, outline, details, strict=False))
     exempt = find_exempt(business)
     found: dict[int, AgendaItem] = {}
     group: str | None = None

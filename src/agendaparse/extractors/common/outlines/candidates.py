@@ -1,7 +1,5 @@
 """A block read as a heading: the unit of every outline, whether of an agenda, of minutes or of a report."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

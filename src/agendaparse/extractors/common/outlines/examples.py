@@ -3,8 +3,6 @@
 Unlike the outlines of `propose_by_style`, these need no emphasis.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Apply the headings that a profile lists or ignores to the items that were chosen, in an agenda or in minutes."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

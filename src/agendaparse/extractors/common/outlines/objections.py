@@ -4,8 +4,6 @@ The score only ranks outlines, and one of them always comes first. If the real h
 a list of letters received, the initials in an action column or the fields of a form.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

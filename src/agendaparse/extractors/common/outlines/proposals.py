@@ -1,7 +1,5 @@
 """Propose outlines from a paper's own styles: one for each group of blocks that are styled alike."""
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence

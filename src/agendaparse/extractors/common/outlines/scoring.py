@@ -1,7 +1,5 @@
 """Score an outline as a whole."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Callable, Sequence

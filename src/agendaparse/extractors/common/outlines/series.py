@@ -5,8 +5,6 @@ form. A paper also holds several series, such as its items and the clauses under
 pair of lines has a weight for how well the second continues the first, and dynamic programming finds the best chain.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The style of a block, and whether that differs from the body text of its paper."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 from itertools import compress

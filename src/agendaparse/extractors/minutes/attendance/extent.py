@@ -1,7 +1,5 @@
 """Which blocks at the top of minutes belong to an attendance list, so that no name is taken for a heading."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

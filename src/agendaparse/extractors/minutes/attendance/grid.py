@@ -1,7 +1,5 @@
 """The rows under one label read as a grid: wrapped cells are joined, and each name gets the post printed beside it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """What each line of an attendance block is: a label, names, a heading or a sentence."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import zip_longest

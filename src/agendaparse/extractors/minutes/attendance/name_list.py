@@ -1,7 +1,5 @@
 """The names under one label, and the status that each person gets from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

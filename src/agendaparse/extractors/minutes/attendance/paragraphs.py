@@ -1,7 +1,5 @@
 """The attendance block read as running text, by the paragraphs that layout found."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 

@@ -5,8 +5,6 @@ by table cells, and by the paragraphs that layout found. The others regroup the 
 (`score`), and a close rival that gives somebody another status is reported.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import dropwhile

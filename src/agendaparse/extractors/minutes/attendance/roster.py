@@ -1,7 +1,5 @@
 """The roster: everybody whose attendance the minutes record, with statements about one person merged."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal

@@ -1,7 +1,5 @@
 """How well a roster accounts for the names and labels in an attendance block, and how plausible its statuses are."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence, Set
 from itertools import pairwise
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The rows of an attendance block divided among its labels."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Sentences that record attendance: "Apologies were received from ...", "Cllr Ash attended as substitute for ..."."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import dropwhile
 

@@ -3,8 +3,6 @@
 Layout joins lines into paragraphs and may join a column of names or labels wrongly. The rows here ignore paragraphs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise

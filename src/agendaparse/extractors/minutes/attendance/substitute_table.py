@@ -1,7 +1,5 @@
 """Two columns of absent members and their substitutes, headed like "Ordinary Member" and "Reserve Member"."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Table

@@ -4,8 +4,6 @@
 with a place. Both are taken as printed unless the minutes use the word in the other way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The owners of actions, printed at the right margin without a table."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 
 from agendaparse.document import Block, Line, RoleName

@@ -1,7 +1,5 @@
 """Read the actions in a table of a minute that has a column of tasks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -147,7 +145,7 @@ def _columns_by_content(rows: Sequence[Sequence[Cell]]) -> list[_Column]:
             kinds.append("owner")
         else:
             kinds.append(None)
-    return list(map(_Column, kinds, rows[0])) if kinds.count("owner") == 1 else []
+    return list(map(_Column, kinds, rows[0], strict=False)) if kinds.count("owner") == 1 else []
 
 
 def _has_owners(columns: Sequence[_Column]) -> bool:

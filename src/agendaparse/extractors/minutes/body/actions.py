@@ -1,7 +1,5 @@
 """Find the actions of a minute: beside an action column, and after or under an "Action" label."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 

@@ -3,8 +3,6 @@
 Layout leaves such a letter in the text, because by itself it may be an article or an initial.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from string import ascii_lowercase, ascii_uppercase

@@ -1,7 +1,5 @@
 """The clauses of a decision, whether each has a block of its own or they run on in one paragraph."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Find the decisions of a minute: each cue, and the blocks that its text runs over."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field, replace
 from functools import cached_property

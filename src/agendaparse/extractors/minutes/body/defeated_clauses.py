@@ -11,8 +11,6 @@ number may be that of the report, whose other recommendations were then renumber
 `pipeline/checks/completeness/defeats.py` warns.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -5,8 +5,6 @@ lines make the head of one motion. Its wording is the text below the head, up to
 The movers may also be the heading of the minute, or be named in a sentence below the caption and the wording.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Group the blocks of a minute into paragraphs. Lists and lettered clauses belong to the paragraph above them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from statistics import median_high

@@ -1,7 +1,5 @@
 """Quotations that run over several blocks. Their text is moved or cited, so nothing in it is a decision."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Keep one wording of a task that a minute gives several times: as a request, a promise and a resolution."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

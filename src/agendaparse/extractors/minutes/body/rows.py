@@ -3,8 +3,6 @@
 In these comments " / " marks the end of a row.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest

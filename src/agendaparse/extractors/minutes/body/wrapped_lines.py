@@ -4,8 +4,6 @@ Some typists end each line by hand, so that the file calls every line a paragrap
 found, when a line without a full stop can no longer be a title.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from statistics import median

@@ -7,8 +7,6 @@
 `elections` help the machine. `consistency` checks its results, and those of applications, against the whole minute.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Whether a result or a resolution agrees with what is known about a question."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.minutes.debate.elections import (

@@ -1,7 +1,5 @@
 """Give each wording that is printed apart from its movers to the question that it belongs to."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 

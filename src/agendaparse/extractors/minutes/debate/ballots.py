@@ -1,7 +1,5 @@
 """Join the statements about one vote: "The amendment was put", "For (6) ...", "Amendment lost" are one ballot."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise

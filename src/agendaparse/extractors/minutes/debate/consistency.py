@@ -1,7 +1,5 @@
 """Check the results that the rules inferred against all that a minute prints. An uncertain result is removed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

@@ -1,7 +1,5 @@
 """Read a vote between candidates as a division, in which each candidate has a side."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

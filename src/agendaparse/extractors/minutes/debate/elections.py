@@ -1,7 +1,5 @@
 """Decide between rival nominations: by their votes, and by who is then declared or resolved to be elected."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """The events of a debate, and the question that they are about."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block

@@ -5,8 +5,6 @@ A vote is on the question that the minutes name, or else on the topmost one that
 so no event requires an earlier one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import reduce

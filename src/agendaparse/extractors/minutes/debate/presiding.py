@@ -1,7 +1,5 @@
 """Who is in the chair at each point of a meeting, and so whom the minutes mean by "the Chairman"."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Turn the blocks of a minute into the events of its debate. Nothing here decides which question a vote is on."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

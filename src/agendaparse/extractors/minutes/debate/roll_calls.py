@@ -1,7 +1,5 @@
 """Recorded votes and divisions: the sides, with their names in the same line, in the lines below or in columns."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 

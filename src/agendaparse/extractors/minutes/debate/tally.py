@@ -1,7 +1,5 @@
 """The votes on one question: the count and the names of each side, with the blocks or cells that they come from."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 

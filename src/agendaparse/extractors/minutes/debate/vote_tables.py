@@ -1,7 +1,5 @@
 """Tables of votes: a column or a row for each side, with names in the cells or marks beside the names."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 

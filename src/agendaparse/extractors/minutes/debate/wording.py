@@ -1,7 +1,5 @@
 """The wording of a motion, where it is printed below the movers or in the statement before them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from dataclasses import replace
 from itertools import takewhile

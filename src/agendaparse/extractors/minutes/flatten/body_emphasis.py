@@ -1,7 +1,5 @@
 """Remove emphasis that most of a paper's text has, because it distinguishes nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from agendaparse.document import Block

@@ -1,7 +1,5 @@
 """Tell a table of data from one that lays out the minutes. Both may have a number at the start of each row."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

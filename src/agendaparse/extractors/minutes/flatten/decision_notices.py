@@ -1,7 +1,5 @@
 """Decision notices set as tables: a form of labelled rows for each item, or tables with a row for each item."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Split the paragraphs of typed minutes that only a line break separates."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

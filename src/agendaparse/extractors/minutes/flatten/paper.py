@@ -1,7 +1,5 @@
 """Flatten minutes into a list of blocks: layout tables cell by cell, numbers and actions attached to their text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile

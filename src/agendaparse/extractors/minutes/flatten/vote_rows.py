@@ -3,8 +3,6 @@
 A lone number is otherwise taken for the label of the text after it, so that "FOR 11 / AGAINST 0" gives "11 AGAINST".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile

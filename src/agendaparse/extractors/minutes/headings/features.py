@@ -5,8 +5,6 @@ the first pass. `context_features` gives those that the second pass adds, which 
 headings of the first. After a change here, `make train` must fit the weights again.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict

@@ -1,7 +1,5 @@
 """Drop the chosen headings that the numbers or the decisions of the items show to be inside a minute."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from functools import partial

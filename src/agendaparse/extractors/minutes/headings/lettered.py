@@ -11,8 +11,6 @@
 One lettered line says little by itself, so the letters of a minute are judged together: all are sub-items, or none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

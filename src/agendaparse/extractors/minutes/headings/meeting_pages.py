@@ -1,7 +1,5 @@
 """The items of a saved meeting page, whose markup says which blocks are their headings."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import zip_longest
 

@@ -3,8 +3,6 @@
 Each council has its own form. In all of them one integer counts up while the others stay the same.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

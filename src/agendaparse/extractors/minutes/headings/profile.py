@@ -1,7 +1,5 @@
 """What a profile says about the headings of minutes. Examples are evidence, and listed headings are constraints."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from itertools import count, takewhile

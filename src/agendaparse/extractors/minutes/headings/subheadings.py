@@ -1,7 +1,5 @@
 """Emphasised or numbered text inside a minute that must not be mistaken for the heading of an item."""
 
-from __future__ import annotations
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions.cues import opening_cue
 from agendaparse.grammar.reports.labels import label_field

@@ -1,7 +1,5 @@
 """How a block of minutes is emphasised, and where its title ends when text runs on in the same paragraph."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS

@@ -1,7 +1,5 @@
 """The fitted weights that score headings: gradient-boosted trees for each of two passes, and the log-odds of words."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """Build the model of a set of minutes from its structure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Block

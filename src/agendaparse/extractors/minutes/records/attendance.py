@@ -1,7 +1,5 @@
 """Attendance and declarations of interest as models."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from agendaparse.extractors.common.context import Context

@@ -1,7 +1,5 @@
 """The closing words of minutes: when the meeting ended, and when the next one is."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass

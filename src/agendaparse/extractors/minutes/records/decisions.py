@@ -1,7 +1,5 @@
 """Build the `Resolution` models of a minute: the kind of each, whom it recommends to, and its clauses."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document.texts import sources_of

@@ -1,7 +1,5 @@
 """Build the `Motion` models of a minute from its debate."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.document import Block

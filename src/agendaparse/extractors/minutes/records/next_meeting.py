@@ -1,7 +1,5 @@
 """Choose the date of a body's own next meeting, among the other dates at the end of its minutes."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto

@@ -1,7 +1,5 @@
 """People of the minutes as `Person` models."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from agendaparse.extractors.common.context import Citable, Context

@@ -1,7 +1,5 @@
 """Complete a declaration from the minute of its business: "Having declared an interest, Cllr Ash left the room"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar.attendance.declarations import find_statements

@@ -3,8 +3,6 @@
 Each decision is recorded once. A cue is preferred to a sentence, and a sentence that says what was decided to a motion.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from dataclasses import replace
 
@@ -41,7 +39,7 @@ def all_decisions(item: OutlineItem) -> list[Decision]:
         found = [decision for decision in found if decision.basis == "cue" or _is_own(decision, item)]
     titled = (with_title(decision, item) for decision in sorted(found, key=position) if not decision.is_ignored)
     kept = [_with_bullets(decision, item) for decision in titled if not decision.is_ignored]
-    return list(map(with_subject, kept, [None, *kept]))
+    return list(map(with_subject, kept, [None, *kept], strict=False))
 
 
 def _is_own(decision: Decision, item: OutlineItem) -> bool:

@@ -1,7 +1,5 @@
 """Where a decision starts, when its own words do not say all of it."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

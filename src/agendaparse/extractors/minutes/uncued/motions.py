@@ -1,7 +1,5 @@
 """The decisions that a minute records only as carried motions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The decisions that a minute records in sentences of its narrative."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, RoleName

@@ -1,7 +1,5 @@
 """The parts of a minute that belong to a formal resolution, and so hold no decision of their own."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.false_cues import is_prominent

@@ -1,7 +1,5 @@
 """Make RAG tables of cards, with a row for each card and a column for each label."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, groupby

@@ -1,7 +1,5 @@
 """Signs of cards in the text of a paper. Most papers have none, and need not import the rules for them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """A field is a value with its label. Whatever a card is made of is read as fields."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The labelled values in a table that is part of a card. A label is beside its value, above it, or in its cell."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -82,7 +80,9 @@ class FormReader:
 
     def fields(self, table: Table) -> Iterator[Field]:
         """The fields of a table. A list of rows under a header has none."""
-        rows = join_consecutive(filter(None, table.rows), _is_rest_of_row, lambda a, b: list(map(join_cells, a, b)))
+        rows = join_consecutive(
+            filter(None, table.rows), _is_rest_of_row, lambda a, b: list(map(join_cells, a, b, strict=False))
+        )
         is_plain = is_plain_form(table)
         start = 0
         while start < len(rows):

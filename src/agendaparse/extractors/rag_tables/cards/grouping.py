@@ -1,7 +1,5 @@
 """Find cards by their repetition: a name and a rating alternate, however tables and pages divide them."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence

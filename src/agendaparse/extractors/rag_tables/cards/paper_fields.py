@@ -1,7 +1,5 @@
 """The fields of a whole paper in reading order. Each table and paragraph goes to one reader."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice

@@ -1,7 +1,5 @@
 """The paragraphs of a paper as vertical stacks of cells, so that tiles side by side can be read one at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import reduce

@@ -4,8 +4,6 @@ A tile is one indicator on a dashboard, with its title, its figure and its targe
 of paragraphs on a page (`stacks`). A passage is the part of a stack from one title to the next, and may become a card.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Build the model of a report from its labelled structure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 

@@ -1,7 +1,5 @@
 """Build the contact officers of a report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from string import digits

@@ -1,7 +1,5 @@
 """Find who a report is by."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.extractors.reports.sections import LabelledValue, Segmentation

@@ -1,7 +1,5 @@
 """Find whether a report marks itself exempt or public."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

@@ -1,7 +1,5 @@
 """Find where the title block of a report ends."""
 
-from __future__ import annotations
-
 from agendaparse.document import Block, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, run_in_kind, section_kind_of
 from agendaparse.grammar.line_breaks import ends_mid_phrase

@@ -1,7 +1,5 @@
 """Read the fields of a title block from its labelled values and unlabelled lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain

@@ -1,7 +1,5 @@
 """The printed lines of a title block, cut at wide gaps, without the paragraphs and tables that layout made of them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

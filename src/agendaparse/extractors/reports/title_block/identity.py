@@ -1,7 +1,5 @@
 """Read the title, committee and date of a report."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

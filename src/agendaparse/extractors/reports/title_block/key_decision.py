@@ -1,7 +1,5 @@
 """Find whether a report is on a key decision."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Table

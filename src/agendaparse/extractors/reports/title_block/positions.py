@@ -5,8 +5,6 @@ known in advance, because values look like labels too ("Key", "For Decision"). S
 have is tried, and the caller compares the results.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import reduce

@@ -1,7 +1,5 @@
 """Propose several readings of a title block, score each as a whole, and keep the best."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Name a report on an application. Most are forms without a title, where the likeliest line is a label or a heading."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

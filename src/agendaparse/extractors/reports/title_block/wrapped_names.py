@@ -1,7 +1,5 @@
 """Join the name of a committee that is printed on two widely spaced lines."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

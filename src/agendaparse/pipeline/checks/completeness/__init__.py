@@ -4,8 +4,6 @@ These checks use only the finished pack. Their patterns are deliberately broader
 look for the wording of a fact, and report it if no record accounts for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from agendaparse.models import AgendaPack, Diagnostic

@@ -1,7 +1,5 @@
 """Check that a table, column or list of actions in minutes gave actions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Check that a report on applications gives each of them, with its site."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 

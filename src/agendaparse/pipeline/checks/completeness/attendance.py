@@ -1,7 +1,5 @@
 """Checks of the attendance against the text of the minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 

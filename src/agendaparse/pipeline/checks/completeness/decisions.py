@@ -1,7 +1,5 @@
 """Checks of each minute's decisions, declarations and applications against its wording."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence, Set
 from itertools import pairwise, zip_longest
 from textwrap import shorten

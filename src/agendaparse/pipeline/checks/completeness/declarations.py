@@ -1,7 +1,5 @@
 """Check that a record explains each member who is named in an item about interests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from agendaparse.grammar.attendance.declarations import Force, find_statements

@@ -1,7 +1,5 @@
 """The check that a decision has no clause which its minute says was defeated."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar.decisions.clauses import labels_in

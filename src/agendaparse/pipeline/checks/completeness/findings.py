@@ -1,7 +1,5 @@
 """The diagnostics that several checks report, worded in one place."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from agendaparse.diagnostics import Severity

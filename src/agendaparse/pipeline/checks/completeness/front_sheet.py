@@ -1,7 +1,5 @@
 """Checks of the meeting, the membership and the agenda against the text of the front sheet."""
 
-from __future__ import annotations
-
 import datetime as dt
 from collections.abc import Iterator
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Blocks that are printed like the headings of items, but did not become items."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from statistics import mode

@@ -1,7 +1,5 @@
 """Check that each entry of a list of planning applications in minutes gave a record."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 

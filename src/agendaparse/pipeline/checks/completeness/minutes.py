@@ -1,7 +1,5 @@
 """Checks of the heading and the items of minutes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

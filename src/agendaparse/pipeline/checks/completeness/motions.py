@@ -1,7 +1,5 @@
 """Checks of each minute's motions and votes against its wording."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import pairwise

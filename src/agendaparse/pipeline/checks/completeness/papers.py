@@ -1,7 +1,5 @@
 """Checks of the split into papers, and of how much of each paper the records hold."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 

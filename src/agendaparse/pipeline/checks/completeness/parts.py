@@ -1,7 +1,5 @@
 """Report text that has the marks of a part and is in no record of that part."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from agendaparse.grammar import lazy_regex as regex

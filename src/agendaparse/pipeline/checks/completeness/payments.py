@@ -4,8 +4,6 @@ Every amount under a heading about payments must be accounted for: as a payment,
 words that make it something else, such as a receipt, a balance or a sum that was refused.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice

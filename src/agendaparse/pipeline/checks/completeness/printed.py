@@ -1,10 +1,7 @@
 """The printed text of a record's paper, in the forms that the checks compare."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
@@ -14,7 +11,6 @@ from agendaparse.models import Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.navigation import section_at
 from agendaparse.utils.grouping import group_pairs
 
-Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]
 
 
@@ -43,7 +39,9 @@ def first_line_with(pattern: regex.Pattern[str], lines: Iterable[str]) -> str | 
     return next(filter(pattern.search, lines), None)
 
 
-def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:
+def with_blocks[Record: (Minutes, Report)](
+    records: Sequence[Record], sections: Iterable[Section], kind: str
+) -> Iterator[tuple[Record, Blocks]]:
     """Pair each record with the blocks of its paper, or with none if the paper cannot be identified."""
     papers = [section for section in sections if section.kind == kind]
     if len(papers) == len(records):

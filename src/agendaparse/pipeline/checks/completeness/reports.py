@@ -1,7 +1,5 @@
 """Checks of a report's title block, recommendations and contacts against its text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise, permutations
 from string import ascii_lowercase

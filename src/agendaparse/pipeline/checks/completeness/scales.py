@@ -1,7 +1,5 @@
 """Checks that the scale of each column of money is known."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar.numbers.amounts import read_amount

@@ -1,7 +1,5 @@
 """The check that a decision or recommendation has the next clause of its series."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Checks of the fields of RAG tables and work plans. `checks.statuses` looks for lost RAG rows."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

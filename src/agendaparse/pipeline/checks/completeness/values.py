@@ -1,7 +1,5 @@
 """Tests of whether a value can be what its field says: the name of a person or a body, a title, or a decision."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.grammar import lazy_regex as regex

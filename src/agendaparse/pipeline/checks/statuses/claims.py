@@ -1,7 +1,5 @@
 """Which RAG row accounts for each printed line, judged only by what the rows cite and say."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise

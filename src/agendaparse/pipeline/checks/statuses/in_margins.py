@@ -1,7 +1,5 @@
 """Find the coloured icons that rate a paragraph outside any table."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from agendaparse.document import Block, PageLayout, Shape

@@ -1,7 +1,5 @@
 """Find the status words, fills and icons in the rows of any table, without deciding what its columns are for."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

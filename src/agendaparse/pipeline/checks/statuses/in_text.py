@@ -1,7 +1,5 @@
 """Find the statuses in headings, labelled lines and sentences."""
 
-from __future__ import annotations
-
 import re
 
 from agendaparse.document import Block, Cell

@@ -1,7 +1,5 @@
 """Decide which statuses outside the RAG rows are lost ratings, and not keys, names or decoration."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """What the check of statuses knows about a paper: its lines, and the statuses that each prints."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
