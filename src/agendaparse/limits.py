@@ -33,6 +33,7 @@ MAX_TAGS: Final = 4_000_000
 MAX_TABLE_CELLS: Final = 200_000
 MAX_LINE_BARS: Final = 10_000
 MAX_SELECTOR_STEPS: Final = 200_000  # looks at an element by one CSS selector. Both limits grow with the page
+MAX_SELECTOR_DEPTH: Final = 12  # descendant and sibling combinators, and uses of `:has()`, in a row
 MAX_STYLE_STEPS: Final = 5_000_000  # the same for all selectors, plus the declarations that they give
 MAX_MIME_PARTS: Final = 5_000
 MAX_MIME_DEPTH: Final = 20

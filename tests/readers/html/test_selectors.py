@@ -85,3 +85,25 @@ def test_a_page_that_takes_too_many_steps_is_refused(rules, monkeypatch):
     assert texts("body p { color: red }", FLAT)
     with pytest.raises(TooLargeError, match="CSS selectors"):
         texts(rules, FLAT)
+
+
+@pytest.mark.parametrize(
+    ("selector", "hides"),
+    [
+        (f"{'div ' * 12}b", True),
+        (f"{'div ' * 13}b", False),
+        (f"{'div > ' * 30}p > b", True),
+        (f":is({'div p, ' * 30}p) b", True),
+        (f":is({'div ' * 12}p) b", False),
+        (f"{':has(' * 12}b{')' * 12} b", False),
+    ],
+    ids=lambda value: str(value)[:40],
+)
+def test_a_selector_is_compiled_only_up_to_a_depth(selector, hides):
+    assert ("The was let." in texts(f"{selector} {{ display: none }}", DEEP)) is hides
+
+
+def test_compiling_a_deep_selector_counts_as_steps(monkeypatch):
+    monkeypatch.setattr(limits, "MAX_STYLE_STEPS", 10_000)
+    with pytest.raises(TooLargeError):
+        items(f"{'p ' * 10}i {{ display: none }}", "")

@@ -10,8 +10,10 @@ import math
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
+import tinycss2
 from cssselect2 import ElementWrapper, Matcher, SelectorError, compile_selector_list
 
 from agendaparse import limits
@@ -20,9 +22,11 @@ from agendaparse.runtime.deadline import checkpoint
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
+    from tinycss2.ast import Node
 
 ELEMENTS_PER_ALLOWANCE = 10_000  # for so many elements, a page gets the steps of its limits once more
 SELECTOR_CHARS_PER_STEP = 200  # a longer selector takes longer to look at an element, and counts as several
+STEPS_TO_COMPILE = 20  # a selector without searches; Python takes twice as long for each that is inside another
 
 # It is compiled to Python, which limits brackets. "[*|name]" is not implemented.
 _UNSUPPORTED = (SelectorError, SyntaxError, NotImplementedError)
@@ -106,7 +110,15 @@ class Selectors[Declaration]:
         self._too_slow: set[str] = set()
 
     def add(self, selector: str, declarations: list[Declaration]) -> None:
-        """Add a rule, unless cssselect2 cannot read its selector."""
+        """Add a rule, unless its selector is too deep, or cssselect2 cannot read it.
+
+        Raises:
+            TooLargeError: The page has taken too many steps.
+        """
+        depth = _search_depth(tinycss2.parse_component_value_list(selector, skip_comments=True))
+        if depth > limits.MAX_SELECTOR_DEPTH:
+            return
+        self.root.steps.add(STEPS_TO_COMPILE * 2**depth * _weight(selector))
         with suppress(*_UNSUPPORTED):
             compiled = compile_selector_list(selector)[0]
             compiled.test = self._bounded(compiled.test, selector)
@@ -128,7 +140,7 @@ class Selectors[Declaration]:
     def _bounded(self, test: Callable[[ElementWrapper], bool], selector: str) -> Callable[[ElementWrapper], bool]:
         """A test that gives up when it runs out of steps. The element may then match."""
         steps = self.root.steps
-        weight = 1 + len(selector) // SELECTOR_CHARS_PER_STEP
+        weight = _weight(selector)
         left = steps.for_each_selector
 
         def may_match(node: ElementWrapper) -> bool:
@@ -146,3 +158,24 @@ class Selectors[Declaration]:
                 steps.add(weight * (1 + taken))
 
         return may_match
+
+
+def _weight(selector: str) -> int:
+    return 1 + len(selector) // SELECTOR_CHARS_PER_STEP
+
+
+def _search_depth(tokens: Sequence[Node]) -> int:
+    """How many searches of ancestors, siblings or descendants a list of selectors may have inside each other."""
+    selectors = (list(own) for is_comma, own in groupby(tokens, key=lambda token: token == ",") if not is_comma)
+    return max(map(_search_depth_of_one, selectors), default=0)
+
+
+def _search_depth_of_one(tokens: Sequence[Node]) -> int:
+    runs = [(is_joint, list(run)) for is_joint, run in groupby(tokens, key=_is_in_combinator)]
+    searches = sum(is_joint and ">" not in run and "+" not in run for is_joint, run in runs[1:-1])
+    functions = (token for token in tokens if token.type == "function")
+    return searches + max((_search_depth(one.arguments) + (one.lower_name == "has") for one in functions), default=0)
+
+
+def _is_in_combinator(token: Node) -> bool:
+    return token.type == "whitespace" or token in (">", "+", "~")
