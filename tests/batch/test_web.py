@@ -372,7 +372,7 @@ def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch,
     [
         ("attachment; filename=Parks minutes.pdf", "Parks minutes.pdf"),
         ("inline; filename*=UTF-8''M%C3%B4r.pdf; filename=\"Mor.pdf\"", "Môr.pdf"),
-        ("attachment; filename*=UTF-8''a.pdf; filename*0=a.pdf", "get"),
+        ("attachment; filename*=UTF-8''a.pdf; filename*0=a.pdf", "a.pdf"),
     ],
 )
 def test_names_and_long_headers(server, disposition, name):

@@ -168,10 +168,7 @@ def _file_name(disposition: str) -> str | None:
     """The suggested name. Unlike aiohttp's parser, the one for e-mail accepts spaces in a name without quotes."""
     headers = Message()
     headers["Content-Disposition"] = disposition
-    try:
-        names = [value for key, value in headers.get_params([], "Content-Disposition") if key == "filename"]
-    except TypeError:  # it cannot sort a name that is both whole and in numbered parts
-        return None
+    names = [value for key, value in headers.get_params([], "Content-Disposition") if key == "filename"]
     return collapse_rfc2231_value(names[-1]) if names else None  # an encoded name comes after the plain one
 
 
