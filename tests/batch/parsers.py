@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 import agendaparse
-from agendaparse import errors, models
+from agendaparse import models, url_secrets
 from agendaparse.readers.source import open_source
 
 
 def keeping_logins(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
     """Parse, and leave the logins in URLs from now on, as earlier releases did."""
-    errors._LOGIN = re.compile("(?!)")
+    url_secrets._LOGIN = re.compile("(?!)")
     return agendaparse.parse(source, **options)
 
 

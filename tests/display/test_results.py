@@ -4,6 +4,7 @@ import dataclasses
 import inspect
 import pickle
 import re
+from annotationlib import Format, get_annotations
 from collections.abc import Mapping
 from functools import cached_property
 from pathlib import Path
@@ -97,7 +98,7 @@ def test_the_walk_reaches_every_exported_class_and_every_return_type(results):
     kinds = {type(result) for result in results}
     methods = [member for kind in kinds for name, member in vars(kind).items() if not name.startswith("_")]
     for function in filter(inspect.isfunction, (*exported, *methods)):
-        wanted.update(re.findall(r"(?<![.\w])[A-Z]\w+", function.__annotations__["return"]))
+        wanted.update(re.findall(r"(?<![.\w])[A-Z]\w+", get_annotations(function, format=Format.STRING)["return"]))
     of_other_libraries = {"Any", "Axes", "Image", "Iterator", "None", "Path", "AbstractContextManager"}
     reached = {kind.__name__ for kind in kinds} | {"AttendanceStatus", "RagStatus"}  # these two are strings
     type_variables = {"R_co"}
