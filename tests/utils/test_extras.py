@@ -40,7 +40,7 @@ def test_the_pandas_extra_is_enough_for_the_frames_of_a_pack():
 
 @pytest.mark.parametrize(
     ("python", "machine", "required"),
-    [("3.11", "x86_64", True), ("3.14", "AMD64", True), ("3.15", "x86_64", False), ("3.12", "riscv64", False)],
+    [("3.14", "x86_64", True), ("3.14", "AMD64", True), ("3.15", "x86_64", True), ("3.14", "riscv64", False)],
 )
 def test_pystemmer_is_required_only_where_it_has_wheels(python, machine, required):
     (stemmer,) = [Requirement(line) for line in PROJECT["optional-dependencies"]["archive"] if "pystemmer" in line]
@@ -66,7 +66,7 @@ def test_a_missing_extra_has_both_released_classes(released, monkeypatch):
 
 
 def test_the_command_is_quoted_for_any_shell():
-    assert install_command("ocr") == 'pip install "numpy>=2" "opencv-python-headless>=4.11"'
+    assert install_command("ocr") == 'pip install "numpy>=2.6" "opencv-python-headless>=5"'
 
 
 def test_no_message_installs_agendaparse_by_name():
