@@ -15,6 +15,7 @@ from agendaparse.archive.query.search.terms import Query, Term, parse_query
 from agendaparse.archive.query.search.tokens import any_form, find_words, is_irregular_verb
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
 from agendaparse.errors import UsageError
+from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.definitions.text_tables import TEXT_KINDS
 from agendaparse.utils.advice import warn_caller
 
@@ -44,6 +45,7 @@ class Search:
         self._vocabulary = Vocabulary(scope.db)
         self._query = parse_query(words, self._vocabulary)
 
+    @collector_paused()
     def results(self, limit: float | None, *, near: bool) -> SearchResults:
         """Return the best matches and, with `near`, near matches."""
         room = FEW_MATCHES if limit is None else limit
