@@ -1,7 +1,11 @@
 """Words stay if the finished page shows them, whichever object draws their letters."""
 
+from io import BytesIO
+
+import pikepdf
 import pypdfium2
 import pytest
+from pikepdf import Name
 from PIL import Image, ImageDraw, ImageOps
 
 import agendaparse
@@ -45,6 +49,23 @@ def test_words_stay_with_a_picture_of_themselves(case):
 STEM = "{0} 700 m {1} 700 l {1} 707.2 l {0} 707.2 l {0} 704 {0} 702 {0} 700 c "
 OUTLINES = "".join(STEM.format(x, x + 1) for x in (100.9, 103.7, 106.5)) + "f "  # of "III"
 BODY = text(SENTENCE, y=500)
+
+
+@pytest.mark.parametrize("height", [2, 5])
+@pytest.mark.parametrize(
+    ("picture", "result"), [(OWN, (SENTENCE, False)), (with_name_replaced(""), (WITHOUT_NAME, True))]
+)
+def test_a_picture_in_bands_shows_what_a_whole_one_does(height, picture, result):
+    with pikepdf.open(BytesIO(pdf_of(LINE))) as pdf:
+        page = pdf.pages[0]
+        for top in range(0, 30, height):
+            band = picture.crop((0, SCALE * top, picture.width, SCALE * (top + height)))
+            image = pdf.make_stream(band.tobytes(), Subtype=Name.Image, ColorSpace=Name.DeviceRGB, BitsPerComponent=8)
+            image.Width, image.Height = band.size
+            name = page.add_resource(image, Name.XObject)
+            page.contents_add(f" q 200 0 0 {height} 90 {720 - top - height} cm {name} Do Q ".encode())
+        pdf.save(file := BytesIO())
+    assert words_of(file.getvalue()) == result
 
 
 def test_words_stay_under_their_own_outlines():

@@ -353,7 +353,7 @@ def _without_invisible(texts: list[DrawnText], page: OpenPage, forms: c.FPDF_FOR
 
     kept = [[text] for text in texts]
     render = partial(Raster, page.handle, page.result, forms)
-    for at, (visible, invisible) in split_by_visibility(suspects, render, page.characters, page.to_page):
+    for at, (visible, invisible) in split_by_visibility(suspects, paints, render, page.characters, page.to_page):
         kept[at] = [(part, texts[at][1]) for part in visible]
         page.result.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

@@ -20,7 +20,7 @@ from agendaparse.readers.pdf.masks import Mask, Rendering, switched_off
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.scan_text import MIN_BLANK, Scan, surroundings
-from agendaparse.readers.pdf.suspects import SIDEWAYS, Suspect, along, is_letter, length_along, middle_of
+from agendaparse.readers.pdf.suspects import SIDEWAYS, Paint, Suspect, along, is_letter, length_along, middle_of
 from agendaparse.readers.pdf.textpage import BLANK, Copy, TextPage, clean
 from agendaparse.utils.grouping import group_pairs
 
@@ -42,12 +42,13 @@ _WORD = re.compile(r"(?:[^\W_]|\ufffd)+")
 
 
 def split_by_visibility(
-    suspects: Sequence[_Suspected], render: Render, characters: TextPage, to_page: Matrix
+    suspects: Sequence[_Suspected], paints: Sequence[Paint], render: Render, characters: TextPage, to_page: Matrix
 ) -> Iterator[tuple[int, Stretches]]:
     """Yield the position and the stretches of each suspect of which something is invisible.
 
     Args:
         suspects: Text that may be invisible.
+        paints: The rest of its page.
         render: Renders a region of its page.
         characters: All the characters of the page.
         to_page: Transformation from user space to the page as it is read.
@@ -61,7 +62,7 @@ def split_by_visibility(
     render_without = partial(_render_without, render, region)
     scan = Scan(shown, layer)
     suspects = _with_photographs_as_covers(suspects, scan)
-    likeness = cache(partial(_likeness, suspects, render_without, characters))
+    likeness = cache(partial(_likeness, suspects, paints, render_without, characters))
     groups = group_pairs(((bool(one.stand_ins), one.is_overprinted), (one, part)) for one, part in suspects)
     for (has_stand_ins, is_overprinted), group in groups.items():
         removed = group if is_overprinted else suspects  # the text on a cover must not pass for that under it
@@ -129,11 +130,16 @@ def _may_be_redrawn(suspect: Suspect, run: Run) -> bool:
     return not run.hidden and any(paint.can_show_letters for paint in suspect.paints)
 
 
-def _likeness(suspects: Sequence[_Suspected], render_without: _RenderWithout, characters: TextPage) -> Likeness:
-    """Render the letters of the suspects on their own, and the finished page without any of its text."""
-    paints = {paint.handle for suspect, _ in suspects for paint in suspect.paints}
-    letters = render_without(paints, annotations=False)
-    blank = render_without(paints | _text_objects(suspects, characters), annotations=False)
+def _likeness(
+    suspects: Sequence[_Suspected], paints: Sequence[Paint], render_without: _RenderWithout, characters: TextPage
+) -> Likeness:
+    """Render the letters of the suspects on their own, and the finished page without any of its text.
+
+    All the paint is taken off the letters, since a picture may come in bands of which only one crosses their middle.
+    """
+    painted = {paint.handle for paint in paints}
+    letters = render_without(painted, annotations=False)
+    blank = render_without(painted | _text_objects(suspects, characters), annotations=False)
     return Likeness(letters, blank, render_without(characters.objects, annotations=True))
 
 
