@@ -10,8 +10,10 @@ from agendaparse.grammar.sentences import first_sentence
 MAX_INTRODUCTION_CHARS = 400  # of a paragraph, among which the names must start
 
 _START_OF_NAMES = regex.compile(
-    rf"""(?<= ^ | \b (?: \p{{Ll}}+ | Dear ) :? \s ) (?= (?i:{ANY_CLLR}) \.? \s \p{{Lu}} )  # "will be |Councillors Ash"
-    | (?<= \b (?: are | comprises | consists\sof ) \s ) (?= \p{{Lu}} \p{{Ll}} )        # "are |Ann Ash"
+    rf"""(?= (?i:{ANY_CLLR}) \.? \s \p{{Lu}} )
+      (?<= ^ | \b (?: \p{{Ll}}+ | Dear ) \s                                       # "will be |Councillors Ash"
+         | \b \p{{Ll}}+ (?: \s \p{{Lu}} \p{{Ll}}+ ){{0,3}} \s? [:,;–—-] \s )      # "to the Panel: |Councillors Ash"
+    | (?<= \b (?: are | comprises | consists\sof ) \s ) (?= \p{{Lu}} \p{{Ll}} )   # "are |Ann Ash"
     """,
     regex.VERBOSE,
 )
@@ -22,15 +24,18 @@ _END_OF_NAMES = regex.compile(  # "Ash, Elm and Oak| are summoned"
     regex.VERBOSE,
 )
 _OF_SEATS = regex.compile(  # what the rest of the sentence says of members
-    r"(?i)\b(?:summon\w+|attend|meet|meeting\swill|members(?:hip)?|sit|serve|hear|form|make\sup|constitute|appointed)\b"
+    r"""\b (?: summon\w+ | attend(?:ance)? | be\spresent | meet | meeting\swill | members(?:hip)? | sit | serve | hear
+            | consider | form | make\sup | constitute | appointed | selected ) \b""",
+    regex.IX,
 )
 _OF_MEMBERS = regex.compile(r"(?i)\b(?:members(?:hip)?|comprises|consists)\b")
 _OF_SUBSTITUTES = regex.compile(r"(?i)\b(?:substitutes?|reserves?|deputies)\b")
 _OF_OTHERS = regex.compile(  # people who are named for something else than their seat
-    rf"""\b (?: apolog\w+ | absent | unable | wards? | divisions? | (?:local|county) \s (?:members|{CLLRS}|$)
-             | of\sthe\s(?:public|press) | officers | not | memory | information | presentation | prayers | questions?
+    rf"""\b (?: apolog\w+ | absent | unable | wards?\b | divisions? | (?:local|county) \s (?:members|{CLLRS}|$)
+             | of\sthe\s(?:public|press) | officers | not\b | memory | information | presentation | prayers | questions?
              | observers? | also | contact | surgery | thanks? | congratulat\w+ | resign\w+ | (?:appoint|elect) \s $
              | (?:requisitioned|requested|called(?:\sin)?|proposed|moved|seconded|submitted|signed) \s by
+             | (?: was | were | been ) \s \w+ed \s by \s $ | former \s $
              | (?<! drawn\s | chosen\s | selected\s ) from \s $ )
     """,
     regex.IX,
