@@ -567,6 +567,8 @@ def test_one_body_can_be_contacted_about_two_matters(first, second, count):
         ("Councillors felt this was unnecessary.", False),
         ("The idea was thought unnecessary.", False),
         ("It was decided not to order one.", False),
+        ("This was rejected by 4 votes to 2.", False),
+        ("Members felt that this was not needed.", False),
         ("It was not agreed where it should go.", True),
         ("This was agreed.", True),
         ("The last request was refused by the county.", True),
@@ -575,6 +577,20 @@ def test_one_body_can_be_contacted_about_two_matters(first, second, count):
 )
 def test_a_request_that_is_turned_down_is_no_task(answer, is_task):
     assert bool(actions(f"The Clerk was asked to order a new bin. {answer}")) is is_task
+
+
+@pytest.mark.parametrize(
+    ("text", "is_task"),
+    [
+        ("The Clerk will write to the owner about the application. It was refused.", True),
+        ("The Clerk agreed to ask the county again for a crossing. It was turned down, last year.", True),
+        ("Clerk to appeal over the grant. It was refused because the form was late.", True),
+        ("The Clerk offered to paint the gate. The offer was declined.", False),
+        ("Members asked the Clerk to write to the owner. This was not agreed.", False),
+    ],
+)
+def test_only_a_request_or_an_offer_can_be_turned_down(text, is_task):
+    assert bool(actions(text)) is is_task
 
 
 @pytest.mark.parametrize(

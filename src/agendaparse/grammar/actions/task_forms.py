@@ -105,6 +105,11 @@ class Form(NamedTuple):
         return _REPORTING_VERB.fullmatch(self.lead_verb) is not None
 
     @property
+    def is_commitment(self) -> bool:
+        """Whether it states a task as settled, unlike a request or an offer: "will", "agreed to"."""
+        return self.lead_verb in ("", "agreed", "undertook", "promised")
+
+    @property
     def has_that(self) -> bool:
         """Whether "that" introduces the pronoun: "that she would"."""
         return " that " in self.words

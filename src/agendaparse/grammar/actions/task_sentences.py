@@ -48,11 +48,12 @@ _TURNED_DOWN = regex.compile(  # the sentence after a task
           | {DEFEATED} | withdrawn | (?:felt|considered|thought)\s(?:to\sbe\s)?unnecessary )
       | (?: members | {CLLRS} | (?:the\s)? (?:council|committee|meeting|chair\w*|clerk) | it\swas | s?he ) \s
         (?: did\snot\s(?:agree|support) | disagreed | declined | refused | rejected
-          | (?:felt|considered|thought) \s (?:that\s)? (?:this|it) \s (?:was\s)? (?:unnecessary|not\snecessary)
+          | (?:felt|considered|thought) \s (?:that\s)? (?:this|it) \s (?:was\s)?
+            (?: unnecessary | not\s(?:necessary|needed) )
           | (?:agreed|decided|resolved|voted) \s
             (?: against | not\sto (?:\s(?:proceed|do\sso|do|go\sahead|\w+\sone))? ) )
         (?: \s (?:to\s|with\s)? (?: this | it | the\s(?:request|suggestion|proposal|idea) ) )? )
-    (?: \s by \s (?:the\s)? (?:members|{CLLRS}|council|committee|meeting) )?
+    (?: \s by \s (?: (?:the\s)? (?:members|{CLLRS}|council|committee|meeting) | \w+ \s votes \s to \s \w+ ) )?
     (?= \s? (?: [.,;] | $ ) | \s (?: as | because | due\sto | on\s(?:the\s)?grounds ) \b )""",
     regex.IX,
 )
@@ -107,7 +108,7 @@ def tasks_in(
         tasks = _find_tasks(sentence, next_sentence, participants, resolved_from)
         if not tasks or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
             continue
-        if resolved_from is None and _TURNED_DOWN.match(next_sentence):
+        if resolved_from is None and any(map(_awaits_answer, tasks)) and _TURNED_DOWN.match(next_sentence):
             continue
         cuts = [_cut_between(sentence, *pair) for pair in pairwise(tasks)]
         for (owner, form), start, end in zip(tasks, [0, *cuts], [*cuts, len(sentence)], strict=True):
@@ -119,6 +120,11 @@ def tasks_in(
             due = deadline_in(_OTHER_CLAUSE.split(task)[0])
             action = ActionText(text, name, due, text, "narrative")
             yield SentenceTask(action, owner.origin, form.kind, task, next_sentence, previous_sentence)
+
+
+def _awaits_answer(task: _Task) -> bool:
+    """Whether a task is only asked for or offered. After "The Clerk will appeal", "It was refused" is no answer."""
+    return task.owner.origin is not Origin.STATEMENT or not task.form.is_commitment
 
 
 def gives_task(paragraph: str) -> bool:
