@@ -23,6 +23,11 @@ PUBLISHED = [
     closed("display: none", '<ul><li class="part">Quigley</li></ul>'),
     closed("display: none", f'<site-block class="part">{WORDS}</site-block>'),
     closed("display: none !important", '<p class="part" style="display:flex">Quigley</p>'),
+    closed("display: none", f'<div class="part" aria-hidden="true">{WORDS}</div>'),
+    closed("visibility: hidden", f'<div class="part" aria-hidden="true">{WORDS}</div>'),
+    closed(
+        "display: none", '<p><a data-toggle="collapse" href="#more">More</a> <b id="more" class="part">Quigley</b></p>'
+    ),
     f'<a href="#rents">Rents</a><div id="rents" {NONE}>{WORDS}</div>',
     f'<button data-bs-target="#rents">Rents</button><div id="rents" aria-hidden="true">{WORDS}</div>',
     f"""<p><b onclick="show('rents')">More</b> <span id="rents" {NONE}>Quigley</span></p>""",
@@ -97,12 +102,35 @@ def test_a_closed_block(markup):
         ('<div><button data-toggle="collapse">Moorings</button></div>', True),
         ('<button aria-expanded="false">Moorings</button><div class="menu"></div>', False),
         ("<button>Moorings</button>", False),
+        ('<label for="search">Moorings</label>', False),
         ('<button class="toggle">Moorings</button><hr>', False),
     ],
 )
 def test_the_title_of_a_panel_is_read_and_another_button_is_not(control, is_read):
     texts = [block.text for block in read(page(f'{control}<div class="collapse">{WORDS}</div>')).items]
     assert ("Moorings" in texts) == is_read
+
+
+@pytest.mark.parametrize(
+    "control",
+    [
+        '<input type="checkbox" id="second"><label for="second">2. Rents</label>',
+        "<button>2. Rents</button>",
+    ],
+)
+def test_a_numbered_control_is_the_title_of_what_follows(control):
+    """Without its title, the decision would go to the item before."""
+    markup = closed("display: none", f'{control}<div class="part">{WORDS}</div>')
+    assert [block.text for block in read(page(markup)).items][1].endswith("Rents")
+
+
+def test_a_numbered_label_of_a_field_is_no_title():
+    assert len(read(page('<label for="name">1. Your name</label><input id="name">')).items) == 1
+
+
+def test_a_shown_block_that_is_marked_as_decoration_is_left_out():
+    markup = closed("display: flex", f'<div class="part" aria-hidden="true">{WORDS}</div>')
+    assert "Quigley" not in agendaparse.parse(page(markup)).to_json()
 
 
 @pytest.mark.parametrize(

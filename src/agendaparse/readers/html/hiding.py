@@ -49,6 +49,11 @@ def is_unseen(element: HtmlElement, declared: Declarations) -> bool:
     return _is_clear(declared) or _is_collapsed(declared) or _is_off_screen(declared) or _is_cut(declared)
 
 
+def is_closed(element: HtmlElement, declared: Declarations) -> bool:
+    """Whether an element is unseen, or has a `visibility` that hides what is in it."""
+    return is_unseen(element, declared) or declared.get("visibility") == "hidden"
+
+
 def _is_block(element: HtmlElement) -> bool:
     """Whether an element is a block, or holds one as `<a><h2>…</h2></a>` does."""
     return next(element.iter(*ALL_BLOCK_TAGS), None) is not None

@@ -12,7 +12,7 @@ from cssselect2 import ElementWrapper
 from agendaparse.readers.css import Declarations, Quantity, parts_of, quantities_in
 from agendaparse.readers.html.cascade import Cascade
 from agendaparse.readers.html.elements import SKIPPED_TAGS, is_site_furniture
-from agendaparse.readers.html.hiding import is_unseen, lasting_declarations, once_opened
+from agendaparse.readers.html.hiding import is_closed, is_unseen, lasting_declarations, once_opened
 from agendaparse.readers.html.look import Look, Paint, look_within
 from agendaparse.readers.html.panels import open_panels
 from agendaparse.readers.invisible import MAX_SPECK_PT, WHITE, blends_in, is_same_colour
@@ -84,7 +84,10 @@ class _WebPage:
             return declared
         if element in self.panels or element.tag in ("html", "body"):
             return once_opened(declared)
-        return lasting_declarations(element, declared, self.rules.own(element)) if declared else declared
+        lasting = lasting_declarations(element, declared, self.rules.own(element)) if declared else declared
+        if element.get("aria-hidden") and is_closed(element, declared) and not is_closed(element, lasting):
+            del element.attrib["aria-hidden"]  # the script that opens it does so too
+        return lasting
 
     def _blank(self, holder: HtmlElement, place: str, parent: HtmlElement, look: Look) -> Iterator[str]:
         """Replace the "text" or "tail" of an element with a space if it is invisible, and yield it."""

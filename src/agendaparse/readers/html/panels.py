@@ -11,10 +11,11 @@ from agendaparse.readers.html.elements import ALL_BLOCK_TAGS, HEADING_LEVELS, is
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-_TARGETS = ("aria-controls", "data-target", "data-bs-target")
+_TARGETS = "//@aria-controls | //@data-target | //@data-bs-target | //a[@data-toggle or @data-bs-toggle]/@href"
 _ARGUMENT = regex.compile(r"""['"]#?([\w-]++)['"]""")  # of a script: `show('rents')`
 _OTHER_JOB = regex.compile(r"submit|reset|print|location|history")  # in the type or script of a button
 _NAME = regex.compile(r"[\w-]++")
+_NUMBERED = regex.compile(r"\s*+\d[\d./]*+\s++\p{Lu}")  # "4. Grants"
 _WIDGET = regex.compile(r"accordion|collaps|toggle|(?<![a-z])(?:tabs?|tabcontent|slide)(?![a-z])", regex.I)
 _CONTAINERS = ("div", "section", "article", "dd")
 _TITLES = (*HEADING_LEVELS, "label", "a", "dt")
@@ -37,7 +38,7 @@ def open_panels(root: HtmlElement) -> set[HtmlElement]:
 
 def _named_panels(root: HtmlElement) -> Iterator[HtmlElement]:
     """The elements whose id a control or a script names, and the blocks that a link does, as that of a tab."""
-    targets = " ".join(root.xpath(" | ".join(f"//@{name}" for name in _TARGETS)))
+    targets = " ".join(root.xpath(_TARGETS))
     links = root.xpath("//a/@href", smart_strings=False)
     scripts = " ".join([*root.xpath("//@onclick"), *(link for link in links if link.startswith("javascript:"))])
     controlled = {*_NAME.findall(targets), *_ARGUMENT.findall(scripts)}
@@ -71,10 +72,14 @@ def _is_toggle(element: HtmlElement) -> bool:
 
 
 def _is_title(control: HtmlElement, panels: set[HtmlElement]) -> bool:
-    """Whether a control opens the panel below it, as `<button class="accordion">4. Grants</button>` does."""
+    """Whether a control opens the panel below it, as `<button class="accordion">4. Grants</button>` does.
+
+    One that is numbered like an item needs no such mark.
+    """
     below = control.getparent().getnext() if control.getnext() is None else control.getnext()
-    is_toggle = _is_widget(control) or any(name in control.attrib for name in _TOGGLING)
-    return is_toggle and below in panels and not is_site_furniture(below)
+    if below in panels and (_is_widget(control) or any(name in control.attrib for name in _TOGGLING)):
+        return not is_site_furniture(below)
+    return below is not None and below.tag in _CONTAINERS and _NUMBERED.match(control.text_content()) is not None
 
 
 def _is_widget(element: HtmlElement) -> bool:
