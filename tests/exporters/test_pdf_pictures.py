@@ -124,6 +124,23 @@ def test_a_field_that_formats_its_number_hides_nothing(shown, pictured, save):
     assert save(with_annotations(pdf_of(TITLE), field("24663", shown)))[0] == pictured
 
 
+OVER_THE_FOOT = " q 600 0 0 100 0 0 cm /P Do Q "
+
+
+@pytest.mark.parametrize(
+    ("content", "pictured"),
+    [
+        pytest.param(text("1", y=40) + OVER_THE_FOOT, (), id="page number under a photograph"),
+        pytest.param(text("-", y=900) + text("- ", y=400, more="3 Tr"), (), id="dashes of empty cells"),
+        pytest.param(text("14", y=40) + OVER_THE_FOOT + text("Mill Lane", 120, 40), (1,), id="number in a line"),
+        pytest.param(text("4821", y=40) + OVER_THE_FOOT, (1,), id="long number"),
+        pytest.param(text("14", y=400) + SCREENSHOT, (1,), id="number in the body"),
+    ],
+)
+def test_a_page_is_kept_if_what_it_hides_is_no_word(content, pictured, save):
+    assert save(pdf_of(TITLE + content, picture=Image.new("RGB", (20, 20), "navy")))[0] == pictured
+
+
 def test_a_change_of_font_neither_splits_nor_joins_the_words_of_a_picture(save):
     words = "BT 100 600 Td /F1 10 Tf (Un) Tj /B 10 Tf (paid ) Tj /F1 10 Tf (rent) Tj ET "
     assert stored_words(save(pdf_of(f"{LINE} {words} {BOX} f"))[1]) == f"{WITHOUT_NAME} Unpaid rent"

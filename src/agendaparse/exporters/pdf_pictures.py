@@ -22,6 +22,9 @@ PIXELS_PER_POINT: Final = 200 / 72
 MAX_PIXELS: Final = 16_000_000
 MAX_SIDE_PX: Final = 65_000  # of a JPEG file
 JPEG_QUALITY: Final = 85
+MAX_PAGE_DIGITS: Final = 3
+
+_DASHES: Final = " -–—"  # a sheet prints one in each empty cell, and often clips it away
 
 
 def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers: Collection[int]) -> set[int]:
@@ -51,10 +54,21 @@ def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers:
 
 def _hides_words(page: Page) -> bool:
     """Whether a page has text that it does not show. Many have a hidden copy of their stamp, which tells nothing."""
-    if page.invisible or page.redactions or (page.problem and page.runs):  # the rest of it was not tested
+    if page.redactions or (page.problem and page.runs):  # the rest of it was not tested
         return True
-    unseen = page.unseen_runs
-    return any(_is_in_body(run, page) for run in unseen) or not _shows_all(page, [run.text for run in unseen])
+    unseen = [run for run in page.unseen_runs if run.text.strip(_DASHES)]
+    if not unseen or (len(unseen) == 1 and _is_page_number(unseen[0], page)):
+        return False
+    if page.invisible or any(_is_in_body(run, page) for run in unseen):
+        return True
+    return not _shows_all(page, [run.text for run in unseen])
+
+
+def _is_page_number(run: Run, page: Page) -> bool:
+    """Whether a run is a short number that is alone on its line in a margin. A cover's picture often lies on it."""
+    number = run.text.strip()
+    is_alone = not any(other.text.strip() and other.box.overlap_y(run.box) > 0 for other in page.shown_runs)
+    return number.isdecimal() and len(number) <= MAX_PAGE_DIGITS and is_alone and not _is_in_body(run, page)
 
 
 def _hides_value(page: Page, pdf: Pdf) -> bool:
