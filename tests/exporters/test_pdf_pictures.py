@@ -130,8 +130,10 @@ OVER_THE_FOOT = " q 600 0 0 100 0 0 cm /P Do Q "
 @pytest.mark.parametrize(
     ("content", "pictured"),
     [
-        pytest.param(text("1", y=40) + OVER_THE_FOOT, (), id="page number under a photograph"),
-        pytest.param(text("-", y=900) + text("- ", y=400, more="3 Tr"), (), id="dashes of empty cells"),
+        pytest.param(text("27", y=40) + OVER_THE_FOOT, (), id="page number under a photograph"),
+        pytest.param(text("1", y=40) + OVER_THE_FOOT + text("Adopted in May", 300, 40), (), id="its own number"),
+        pytest.param(text("Jo", y=40) + OVER_THE_FOOT, (1,), id="short word"),
+        pytest.param(text("-", y=900) + text("' ", y=400, more="3 Tr"), (), id="signs in empty cells"),
         pytest.param(text("14", y=40) + OVER_THE_FOOT + text("Mill Lane", 120, 40), (1,), id="number in a line"),
         pytest.param(text("4821", y=40) + OVER_THE_FOOT, (1,), id="long number"),
         pytest.param(text("14", y=400) + SCREENSHOT, (1,), id="number in the body"),

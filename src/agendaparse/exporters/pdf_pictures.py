@@ -24,7 +24,7 @@ MAX_SIDE_PX: Final = 65_000  # of a JPEG file
 JPEG_QUALITY: Final = 85
 MAX_PAGE_DIGITS: Final = 3
 
-_DASHES: Final = " -–—"  # a sheet prints one in each empty cell, and often clips it away
+_FILLERS: Final = " -–—'’"  # a sheet has them in its empty cells, and often clips them away
 
 
 def replace_by_pictures(pdf: Pdf, source: Source, password: str | None, numbers: Collection[int]) -> set[int]:
@@ -56,7 +56,7 @@ def _hides_words(page: Page) -> bool:
     """Whether a page has text that it does not show. Many have a hidden copy of their stamp, which tells nothing."""
     if page.redactions or (page.problem and page.runs):  # the rest of it was not tested
         return True
-    unseen = [run for run in page.unseen_runs if run.text.strip(_DASHES)]
+    unseen = [run for run in page.unseen_runs if run.text.strip(_FILLERS)]
     if not unseen or (len(unseen) == 1 and _is_page_number(unseen[0], page)):
         return False
     if page.invisible or any(_is_in_body(run, page) for run in unseen):
@@ -65,10 +65,14 @@ def _hides_words(page: Page) -> bool:
 
 
 def _is_page_number(run: Run, page: Page) -> bool:
-    """Whether a run is a short number that is alone on its line in a margin. A cover's picture often lies on it."""
+    """Whether a run in a margin is the page's own number, or a short one that is alone on its line.
+
+    The picture of a cover often lies on it.
+    """
     number = run.text.strip()
     is_alone = not any(other.text.strip() and other.box.overlap_y(run.box) > 0 for other in page.shown_runs)
-    return number.isdecimal() and len(number) <= MAX_PAGE_DIGITS and is_alone and not _is_in_body(run, page)
+    is_number = number == str(page.number) or (is_alone and number.isdecimal() and len(number) <= MAX_PAGE_DIGITS)
+    return is_number and not _is_in_body(run, page)
 
 
 def _hides_value(page: Page, pdf: Pdf) -> bool:
