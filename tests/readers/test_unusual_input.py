@@ -164,3 +164,16 @@ def test_a_failure_in_one_minute_loses_only_that_minute(monkeypatch: pytest.Monk
     pack = agendaparse.parse(MINUTES.encode())
     assert minute_items(pack) == [EXPECTED_ITEMS[0], EXPECTED_ITEMS[2]]
     assert [d.message for d in pack.diagnostics if d.code == "extractor-failed"]
+
+
+@pytest.mark.parametrize(
+    ("saved", "shown"),
+    [
+        ("Works:\n\x87 Paint the gate\n", "Works:\n• Paint the gate\n"),
+        ("Works:\n  \x87\nPaint the gate\n", "Works:\n  •\nPaint the gate\n"),
+        ("The Clerk\x92s fee\x87 is due.\n", "The Clerk’s fee‡ is due.\n"),
+    ],
+)
+def test_the_glyph_number_of_a_bullet_is_not_taken_for_a_windows_sign(saved, shown):
+    above = "The council heard a report.\n" * 5  # a file with a greater share of such codes is binary
+    assert decode(f"{above}{saved}".encode()) == above + shown
