@@ -275,7 +275,8 @@ class _Difference:
             return self._repeats_enough(self._lost)
         if any(self._has_new(rider) and gained & new.inside(rider) - words.BOILERPLATE for rider in _CONDITIONS):
             return self._repeats_enough(self._lost)
-        is_narrowed = gained & words.LIMITS or gained & new.inside("contrast") & new.having(*FIGURES)
+        limits = gained & words.LIMITS - new.having("name")  # not "the Temporary Accommodation policy"
+        is_narrowed = limits or gained & new.inside("contrast") & new.having(*FIGURES)
         return bool(is_narrowed) and not self._asked.only_notes and self._repeats_enough(self._lost)
 
     def _drops_a_part(self) -> bool:
@@ -310,11 +311,17 @@ class _Difference:
             return False
         if not _places(self._old, self._missing).isdisjoint(_places(self._new, self._extra - _HARMLESS)):
             return False  # one word simply takes the place of another
-        if (gained & _opening(self._new, self._old.terms) | self._extra & _passives(self._new)) - _HARMLESS:
-            return False  # it does something else with the same thing
+        if self._does_something_else(gained):
+            return False
         if not gained:
             return self._repeats_enough(lost) and not _is_beside_comma(self._old, lost)
         return self._is_minor(lost, gained) if lost else len(gained) <= max(1, self._repeated / 3)
+
+    def _does_something_else(self, gained: Terms) -> bool:
+        """Whether a new verb acts on the same thing. "The revised plan" has none, but "the plan be revised" has."""
+        opening = gained & _opening(self._new, self._old.terms)
+        verbs = self._extra & _passives(self._new) | opening & _before_article(self._new)
+        return bool(verbs - words.CARRYING_OUT or opening - _HARMLESS)
 
     def _is_minor(self, lost: Terms, gained: Terms) -> bool:
         """Whether a few ordinary words of a long clause are reworded."""
@@ -387,6 +394,11 @@ def _passives(wording: Wording) -> Terms:
     """The ordinary words that follow "be"."""
     pairs = pairwise(wording.words)
     return frozenset(word.text for before, word in pairs if before.text == "be" and word.role == "word")
+
+
+def _before_article(wording: Wording) -> Terms:
+    """The words that "the" follows."""
+    return frozenset(word.text for word, after in pairwise(wording.words) if after.text == "the")
 
 
 def _places(wording: Wording, terms: Terms) -> set[tuple[str, str]]:

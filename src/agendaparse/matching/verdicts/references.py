@@ -130,6 +130,9 @@ _ONLY_MOVERS = regex.compile(
         | (?P<verb> moved | proposed | seconded ) ) )* \.?"""
 )
 _NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board|Group|Council|Forum|Commission)\b")
+_REPORTS_A_CHANGE = regex.compile(
+    r"(?i)\b(?:(?<!\bbe )(?:withdrew|withdrawn|amended|revised|corrected|deleted|removed)|should (?:\w+ )?read)\b"
+)
 _NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
 
 
@@ -165,10 +168,19 @@ def references_in_decision(text: str) -> Iterator[Reference]:
 
 def references_in_narrative(text: str, names: str) -> Iterator[Reference]:
     """Yield the statements of a minute that report what this meeting did. `names` has its council and committee."""
-    for line in text.splitlines() if "ecommendation" in text else ():
-        for _, sentence in sentences(line) if "ecommendation" in line else ():
-            if "ecommendation" in sentence and _is_act_of_meeting(sentence, names):
-                yield from (found for found in _references(sentence) if found.verdict or found.labels)
+    lines = (line for line in text.splitlines() if "ecommendation" in line)
+    for sentence in (sentence for line in lines for _, sentence in sentences(line) if "ecommendation" in sentence):
+        if _is_act_of_meeting(sentence, names):
+            yield from (found for found in _references(sentence) if found.verdict or found.labels)
+        elif _REPORTS_A_CHANGE.search(sentence):
+            yield from _set_apart(sentence)
+
+
+def _set_apart(sentence: str) -> Iterator[Reference]:
+    """The numbered recommendations of a sentence such as "The Leader withdrew recommendation 2"."""
+    for mention in _MENTION.finditer(sentence):
+        if mention["label"] or mention["ordinal"]:
+            yield _reference(None, sentence, mention)._replace(is_understood=False)
 
 
 def recommendations_moved(text: str) -> Iterator[Reference]:

@@ -6,9 +6,10 @@ from functools import lru_cache
 from typing import NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import FULL_MONTHS, find_dates
+from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, find_dates
 from agendaparse.grammar.numbers.sums import with_plain_sums
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import ONES, TENS
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts.vocabulary import (
     CONTENT,
@@ -22,6 +23,7 @@ from agendaparse.matching.verdicts.vocabulary import (
 )
 
 _LABEL = r"(?: \d{1,3} (?:\.\d{1,3}){0,3} [a-z]? | [a-z] | [ivx]{2,4} ) \b"
+_TENS_AND_UNITS = rf"(?:{'|'.join(TENS)})[ -](?:{'|'.join((*ONES[1:10], *list(DAY_WORDS)[:9]))})\b"
 _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     rf"""\ ? (?: (?<![\w£.]) (?:
       (?P<appendix> (?: appendi(?:x|ces) | annexe?s? ) \  {_LABEL} (?: (?:,|\ and|\ &|\ to)\ (?!a\ ){_LABEL} ){{0,9}} )
@@ -67,18 +69,20 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     | (?P<sum> £\d+\.\d\d )
     | (?P<percentage> \d{{1,3}} (?:\.\d{{1,4}})? ) \ ? (?: % | per\ ?cent\b )
     | (?P<time> \d\d? (?: [.:]\d\d )? \ ? [ap]\.?m\b | \d\d:\d\d ) )
-    | (?P<number> \d{{1,3}} (?:,\d{{3}}){{1,4}} | \d{{1,12}} (?:\.\d{{1,6}})? )
+    | (?P<number> \d{{1,3}} (?:,\d{{3}}){{1,4}} | \d{{1,12}} (?:\.\d{{1,6}})? | {_TENS_AND_UNITS} )
     | (?P<joint> [,&] | and\b )
     | (?P<word> [^\W\d_]+ ) )""",
     re.VERBOSE,
 )
-_LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place"
+_LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place", a firm's "Limited"
     r"\([A-Z]{2,8}s?\)|[Rr]eport (?:by|of|from) the [A-Z]\w+(?:(?: (?:of|for|and))? [A-Z]\w+){0,6}"
+    r"|L(?:td|imited)\b(?! [Tt]o\b)"
 )
 _DIGIT = re.compile(r"\d")
 _NUMERIC_DATE = re.compile(r"\d[-./]\d\d?[-./]\d")
 _SPAN_OF_YEARS = regex.compile(r"\b(20\d\d) ?[-–/] ?(\d\d)\b")
-_MONTHS_OF_YEARS = regex.compile(r"(?i)\b(12|24|36|48|60|twelve)[ -]months?\b")
+_PERIOD = regex.compile(rf"(?i)\b(\d{{1,3}}|{_TENS_AND_UNITS}|{'|'.join((*ONES, *TENS))})[ -](day|month)s?\b")
+_LONGER_UNITS = {"day": (7, "week"), "month": (12, "year")}
 _CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
 _DETERMINERS = frozenset("the a an of any its previously".split())  # "the approved budget", "of refuse"
 _VERBS = frozenset[Role]({"approves", "notes", "considers", "refuses", "not", "defers", "onward"})
@@ -159,14 +163,28 @@ def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
 
 
 def _with_plain_figures(text: str) -> str:
-    if "month" in text:
-        text = _MONTHS_OF_YEARS.sub(lambda found: f"{int(found[1]) // 12 if found[1].isdecimal() else 1} year", text)
+    if "month" in text or " day" in text or "-day" in text:
+        text = _PERIOD.sub(_in_longer_unit, text)
     if not _DIGIT.search(text):
         return text
     for found in reversed(find_dates(text) if _NUMERIC_DATE.search(text) else []):  # others are compared as words
         date = f"{found.date.day} {FULL_MONTHS[found.date.month - 1]} {found.date.year}"
         text = text[: found.start] + date + text[found.end :]
     return with_plain_sums(_SPAN_OF_YEARS.sub(lambda found: f"{found[1]} 20{found[2]}", text))
+
+
+def _in_longer_unit(period: regex.Match[str]) -> str:
+    """Whole weeks for days, and whole years for months."""
+    size, unit = _LONGER_UNITS[fold(period[2])]
+    count, rest = divmod(_value_of(fold(period[1])), size)
+    return period[0] if rest else f"{count:g} {unit}"
+
+
+def _value_of(number: str) -> float:
+    """The value of "1,250" or "twenty-five"."""
+    if number[0].isalpha():
+        return sum(NUMBER_OF_WORD[word] for word in number.replace("-", " ").split())
+    return float(number.replace(",", ""))
 
 
 def _words_in(text: str) -> list[Word]:
@@ -187,7 +205,7 @@ def _phrase(text: str, role: Role) -> Word:
 
 def _plain_form(text: str, role: Role) -> str:
     if role in ("number", "percentage"):
-        return f"{float(text.replace(',', '')):.12g}{'%' if role == 'percentage' else ''}"
+        return f"{_value_of(text):.12g}{'%' if role == 'percentage' else ''}"
     if role == "option":
         label = text.split()[-1]
         return f"option {NUMBER_OF_WORD.get(label, label)}"
