@@ -113,6 +113,8 @@ def test_a_meeting_that_did_as_recommended_has_no_such_part(tmp_path):
     [
         ("Spend £2 million on the pier.", "that £3m be spent on the pier", ("£2 million",), ("£3m",)),
         ("Sell the pier.", "that the pier be sold, subject to a survey of its legs", (), ("survey of its legs",)),
+        ("Advertise the pier for 21 days.", "that the pier be advertised for 28 days", ("21 days",), ("28 days",)),
+        ("Let the old pier for 12 months.", "that the old pier be let for 24 months", ("12 months",), ("24 months",)),
         ("Sell the pier.", "that the recommendation be approved as amended", (), ()),
     ],
 )
