@@ -26,6 +26,7 @@ POST_WORDS = 4  # between a post and the "and" in its name: "Director of Adult C
 
 _CONDITIONS: tuple[Role, ...] = ("condition", "consultation")
 _HARMLESS = words.CARRYING_OUT | words.FILLERS
+_STEPS = frozenset(("report", "decision"))
 _NO_TERMS: Terms = frozenset()
 
 
@@ -123,10 +124,17 @@ def _turns_down(asked: Asked, passage: Passage) -> VerdictName | None:
         is_denied = passage.negations > asked.negations and terms & words.KEEPING <= passage.wording.terms
         is_allowed = terms <= passage.wording.terms or ("refuses" in asked.verbs and "approves" in passage.verbs)
         is_reversed = _is_opposite(terms, passage.wording.terms)  # "not be closed" agrees with "be kept open"
-        return "rejected" if not extra and (is_denied or is_allowed) and not is_reversed else None
+        if is_reversed or _leaves_as_proposed(terms, passage):
+            return None
+        return "rejected" if not extra and (is_denied or is_allowed) else None
     if _is_opposite(terms, passage.wording.terms) and not _only_notes(passage):
         return None if extra - words.DIRECTIONS - passage.wording.having("sum", "percentage") else "rejected"
     return None
+
+
+def _leaves_as_proposed(asked: Terms, denial: Passage) -> bool:
+    """Whether "that no change be made to the plan" answers a clause that only puts forward the plan."""
+    return asked <= denial.subject and words.stem("change") in denial.wording.terms
 
 
 def _is_opposite(asked: Terms, decided: Terms) -> bool:
@@ -207,7 +215,14 @@ class _Difference:
             return False  # a condition on all the clauses
         if "approves" not in verbs and verbs & {"notes", "considers"}:
             return "approves" not in asked.verbs and bool(verbs & asked.verbs & {"notes", "considers"})
+        if "approves" not in verbs and self._awaits_another_step():
+            return False
         return asked.verbs != {"considers"} or bool(asked.parts_that_act)
+
+    def _awaits_another_step(self) -> bool:
+        """Whether the decision is on "a report on" or "a decision on" what was asked for."""
+        opening = {word.text for word in _before_terms(self._new, self._old.terms)}
+        return "on" in opening and bool(opening & _STEPS - {word.text for word in self._old.words})
 
     def _denies_the_same(self) -> bool:
         denials = [passage for passage in self._passages if passage.negations]
@@ -247,7 +262,7 @@ class _Difference:
         lost = self._lost - self._old.having(*FIGURES)
         gained = self._gained - self._new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
         gained -= self._new.inside(*words.RIDERS)
-        if gained and lost and not self._is_minor(lost, gained):
+        if (gained and lost and not self._is_minor(lost, gained)) or (gained | lost) & words.SCALES:
             return False
         for role in FIGURES:
             old, new = self._missing & self._old.having(role), self._extra & self._new.having(role)
@@ -386,8 +401,11 @@ def _lettered(wording: Wording) -> set[tuple[str, str]]:
 
 def _opening(wording: Wording, repeated: Terms) -> Terms:
     """The ordinary words before all the repeated terms, which may say what is done with them."""
-    opening = takewhile(lambda word: word.text not in repeated, wording.words)
-    return frozenset(word.text for word in opening if word.role == "word")
+    return frozenset(word.text for word in _before_terms(wording, repeated) if word.role == "word")
+
+
+def _before_terms(wording: Wording, terms: Terms) -> Iterator[Word]:
+    return takewhile(lambda word: word.text not in terms, wording.words)
 
 
 def _passives(wording: Wording) -> Terms:

@@ -81,6 +81,11 @@ def _stems(words: str) -> frozenset[str]:
     return frozenset(map(stem, words.split()))
 
 
+UNCHANGED: Final = r"""(?: with\ no | without (?:\ any)? ) \ (?:further\ )?
+    (?: amendment | change | modification | alteration ) s? \b"""
+"""A verbose pattern for the words that deny any change to what is agreed."""
+SCALES: Final = _stems("hundred thousand")
+"""Words of a number that is not read as a whole."""
 PERIODS: Final = _stems("day week fortnight month quarter year")
 TIMES: Final = PERIODS | _stems(
     "monday tuesday wednesday thursday friday saturday sunday weekday weekend spring summer autumn winter"

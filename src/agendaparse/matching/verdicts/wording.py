@@ -18,6 +18,7 @@ from agendaparse.matching.verdicts.vocabulary import (
     RIDERS,
     ROLE_OF_WORD,
     TIMES,
+    UNCHANGED,
     Role,
     stem,
 )
@@ -35,6 +36,7 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
         | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
         | (?! approved | agreed | noted | refused | rejected | deferred ) [a-z]{{3,20}}ed
           (?= \ (?: in | at )\ (?: section | para | appendix | table | th(?:e|is)\ report ) )  # "costed in table 2"
+        | {UNCHANGED}
         | for\ the\ purposes?\ of | (?: plus | \+ )\ vat | as\ soon\ as\ (?: possible | practicable )
         | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
         | or\ not\b | (?<!be\ ) (?: submitted | presented | circulated ) \b
