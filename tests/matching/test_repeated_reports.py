@@ -12,9 +12,9 @@ PLAN = "That the harbour renewal plan be agreed, and a safety board be led by an
 SLIPWAY = "That fishing boat owners be able to book the slipway online at weekends."
 
 
-def paper(title, asked, number=None):
+def paper(title, asked, number=None, label="Paper No."):
     text = report(title).replace("That the Cabinet support the scheme.", asked)
-    return text.replace("Report of:", f"Paper No. {number}\n\nReport of:") if number else text
+    return text.replace("Report of:", f"{label} {number}\n\nReport of:") if number else text
 
 
 def decisions(folder, papers):
@@ -52,6 +52,49 @@ def test_a_misprinted_number_gives_no_link_to_the_other_report(tmp_path):
         "minutes.md": minutes(("Harbour (Paper No. 30-412)", f"RESOLVED: {PLAN}")),
     }
     assert decisions(tmp_path, papers) == {"a.md": PLAN, "b.md": None}
+
+
+@pytest.mark.parametrize(
+    ("label", "first", "second"), [("Paper No.", "30-411", "30-412"), ("Agenda Item", "5", "6")], ids=["paper", "item"]
+)
+def test_wording_outweighs_swapped_numbers_whatever_the_titles(tmp_path, label, first, second):
+    papers = {
+        "a.md": paper("Asset Repairs", PLAN, first, label),
+        "b.md": paper("Income Review", SLIPWAY, second, label),
+        "m.md": minutes(
+            (f"Port ({label} {second})", f"RESOLVED: {PLAN}"), (f"Quay ({label} {first})", f"RESOLVED: {SLIPWAY}")
+        ),
+    }
+    assert decisions(tmp_path, papers) == {"a.md": PLAN, "b.md": SLIPWAY}
+
+
+@pytest.mark.parametrize(("number", "expected"), [("5", None), ("6", PLAN), (None, PLAN)])
+def test_a_report_keeps_the_minute_with_its_item_number_unless_that_is_misprinted(tmp_path, number, expected):
+    papers = {
+        "a.md": paper("Making harbour services better", PLAN, number, "Agenda Item"),
+        "b.md": paper("Income Review", SLIPWAY, "6", "Agenda Item"),
+        "m.md": minutes(("Harbour (Agenda Item 6)", f"RESOLVED: {PLAN}")),
+    }
+    assert decisions(tmp_path, papers) == {"a.md": PLAN, "b.md": expected}
+
+
+@pytest.mark.parametrize(
+    ("title", "number", "other_number", "expected"),
+    [
+        ("Port", "6", "6", {0}),
+        ("Income", "6", "6", set()),  # the title agrees with the number, so the words are a formula
+        ("Port", "7", "6", set()),  # its own report is missing
+        ("Port", None, None, set()),
+        ("Port", "5", "5", set()),  # the number already leads to the report
+    ],
+)
+def test_a_number_is_misprinted_only_if_it_is_that_of_another_report(title, number, other_number, expected):
+    reports = [
+        m.Report(title=own, agenda_item=item, recommendations=[m.Recommendation(text=text)])
+        for own, item, text in [("Asset Repairs", "5", PLAN), ("Income Review", other_number, SLIPWAY)]
+    ]
+    minute = m.MinuteItem(title=title, agenda_item=number, resolutions=[m.Resolution(text=PLAN)])
+    assert set(repeated_reports(m.Minutes(items=[minute]), reports)) == expected
 
 
 @pytest.mark.parametrize(

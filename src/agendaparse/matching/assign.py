@@ -7,7 +7,7 @@ from agendaparse.matching.candidates import CandidateItems
 from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
 from agendaparse.matching.items import MIN_REWORDED_SIMILARITY, Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper
-from agendaparse.matching.titles import are_other_papers, paper_numbers
+from agendaparse.matching.titles import are_other_papers, numbers_of_references
 from agendaparse.models.typed_queries import number_key
 from agendaparse.runtime.deadline import checkpoint
 
@@ -71,10 +71,13 @@ def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict
 
 def _decides_other_report(dossier: Dossier, paper: Paper, clues: Clues) -> bool:
     """Whether a report's only tie to a minute that repeats another is a like title, or a misprinted number."""
-    if dossier.item.entries or clues.keys() & {"link", "item number"} or not paper.reports[0].recommendations:
+    if dossier.item.entries or "link" in clues or not paper.reports[0].recommendations:
         return False
+    if "item number" in clues:
+        printed = {number_key(report.agenda_item) for report in dossier.item.repeated if report.agenda_item}
+        return bool(printed) and printed.isdisjoint(dossier.item.numbers)
     if "reference" in clues:
-        numbers = paper_numbers(f"Paper No. {report.reference}" for report in dossier.item.repeated)
+        numbers = numbers_of_references(report.reference for report in dossier.item.repeated)
         return are_other_papers(numbers, dossier.paper_numbers)
     return clues.get("title", 0) < MIN_REWORDED_SIMILARITY
 

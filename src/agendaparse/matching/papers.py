@@ -11,6 +11,7 @@ from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, names_a
 from agendaparse.grammar.text import words_in
 from agendaparse.matching.titles import (
     Terms,
+    numbers_of_references,
     paper_numbers,
     references_in,
     spaced_name,
@@ -145,7 +146,7 @@ class Paper:
     @cached_property
     def numbers(self) -> frozenset[str]:
         """Its number as a paper or, if it has none, that of the paper which its heading says it belongs to."""
-        own = paper_numbers(f"Paper No. {report.reference}" for report in self.reports if report.reference)
+        own = numbers_of_references(report.reference for report in self.reports)
         return own or paper_numbers((*self.titles, self.name))
 
     @cached_property

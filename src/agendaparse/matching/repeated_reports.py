@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 
 from agendaparse import limits
-from agendaparse.matching.titles import Terms, similarity, terms_of, words_only
-from agendaparse.models import Minutes, Report
+from agendaparse.matching.titles import Terms, numbers_of_references, paper_numbers, similarity, terms_of, words_only
+from agendaparse.models import MinuteItem, Minutes, Report
+from agendaparse.models.typed_queries import number_key
 
 MIN_WORDS = 6  # of a recommendation; many reports have the same short one
 MIN_REPEATED = 0.75  # share of its words that the decisions have
@@ -15,7 +16,8 @@ def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, l
     """Return the copies of the report that each minute repeats, by the index of the minute.
 
     Many recommendations follow a formula. So the minute must repeat no other report, no other minute may repeat the
-    report or have its title, and the repeated words must include the report's subject.
+    report or have its title, and the minute must not be about a report that is missing. It is not if the repeated words
+    include the report's subject, or if it cites another of the reports.
     """
     reports = [report for report in reports if report.recommendations and report.date in (None, minutes.date)]
     if not 0 < len(reports) * len(minutes.items) <= limits.MAX_MATCHING_PAIRS:
@@ -29,10 +31,10 @@ def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, l
         indexes = [index for index, words in enumerate(decided) if _repeats(words, asked)]
         for index in indexes:
             repeated.setdefault(index, []).append(report)
-        if len(indexes) == 1:
+        if len(indexes) == 1 and not _has_other_minute(report, minutes, index := indexes[0]):
             subject = terms_of(report.title) & asked
-            if subject and subject <= decided[indexes[0]] and not _has_other_minute(report, minutes, indexes[0]):
-                clear.add(indexes[0])
+            if (subject and subject <= decided[index]) or _cites_another(minutes.items[index], report, reports):
+                clear.add(index)
     return {index: repeated[index] for index in clear if len({terms_of(own.title) for own in repeated[index]}) == 1}
 
 
@@ -45,6 +47,24 @@ def _repeats(decided: Terms, asked: Terms) -> bool:
 
 
 def _has_other_minute(report: Report, minutes: Minutes, index: int) -> bool:
-    title = _words(report.title or "")
-    scores = [similarity(title, _words(minute.title or "")) for minute in minutes.items]
+    scores = [_similarity_of_titles(report, minute) for minute in minutes.items]
     return max(scores) >= MIN_OWN_TITLE and max(scores) > scores[index]
+
+
+def _cites_another(minute: MinuteItem, report: Report, reports: Sequence[Report]) -> bool:
+    """Whether a minute has the number of another report, and its title does not bear that number out."""
+    cited = [other for other in reports if _has_number_of(minute, other)]
+    if not cited or _has_number_of(minute, report):
+        return False
+    return max(_similarity_of_titles(other, minute) for other in cited) <= _similarity_of_titles(report, minute)
+
+
+def _has_number_of(minute: MinuteItem, report: Report) -> bool:
+    """Whether a minute prints a report's agenda item, or the number of its paper."""
+    if minute.agenda_item and number_key(minute.agenda_item) == number_key(report.agenda_item or ""):
+        return True
+    return not paper_numbers([minute.title or ""]).isdisjoint(numbers_of_references([report.reference]))
+
+
+def _similarity_of_titles(report: Report, minute: MinuteItem) -> float:
+    return similarity(_words(report.title or ""), _words(minute.title or ""))

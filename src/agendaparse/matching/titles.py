@@ -185,6 +185,11 @@ def paper_numbers(texts: Iterable[str]) -> frozenset[str]:
     return frozenset(" ".join(_TOKEN.findall(number)) for text in texts for number in _PAPER_NUMBER.findall(text))
 
 
+def numbers_of_references(references: Iterable[str | None]) -> frozenset[str]:
+    """Return the references that reports give themselves, in the form of `paper_numbers`."""
+    return paper_numbers(f"Paper No. {reference}" for reference in references if reference)
+
+
 def are_other_papers(numbers: frozenset[str], others: frozenset[str]) -> bool:
     """Whether two results of `paper_numbers` have different numbers of one series: "30 7" and "30 9", not "KD 9"."""
     own, other = ({number.rstrip("0123456789") for number in some} for some in (numbers, others))
