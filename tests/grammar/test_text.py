@@ -24,6 +24,8 @@ from agendaparse.grammar.text import fold, initials_of, join_lines, normalise
         ("a\u2003b\u3000c", "a b c"),
         ("Chairman\u2019s \u2013 note", "Chairman\u2019s \u2013 note"),
         ("a\x00b", "a b"),
+        ("\x7fa\x9f\u2028 b\r\n", "a b"),
+        (" £5\n\n\u2018a\u2019\t", "£5 \u2018a\u2019"),
         ("", ""),
         ("\u00ad", ""),
     ],

@@ -81,7 +81,7 @@ UPPER_CASE_SHARE = 0.9  # of the letters of a text that counts as upper case
 MAX_LOWER_CASE_SHARE = 0.1  # of its characters
 
 _ASCII_LOWER_CASE = ascii_lowercase.encode()
-_UNUSUAL_CHARACTER = re.compile("[^ -~£‘’“”–—•…]")  # a text without one only needs its spaces tidied
+_UNUSUAL_CHARACTER = re.compile("[^ -~\t\n£‘’“”–—•…]")  # a text without one only needs its spaces tidied
 _SURROGATE = regex.compile("[\ud800-\udfff]")
 _LIGATURE = regex.compile("[" + "".join(LIGATURES) + "]")
 _CAPITALS = "[\u014c\u01af\u021a\u0147]"  # also in names ("\u014ctaki"), but not after lower case
@@ -91,7 +91,7 @@ _MISMAPPED_LIGATURES = regex.compile(
 )
 _SOFT_AT_BREAK = regex.compile("[" + "".join(SOFT_HYPHENS) + r"][ \t]*\r?\n[ \t]*")
 _DROPPED = regex.compile("[" + "".join(SOFT_HYPHENS + ZERO_WIDTH) + "]")
-_SPACES = regex.compile(r"[\s\p{Zs}\p{Zl}\p{Zp}\p{Cc}]+")
+_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 _JOIN_CONTEXT = 400  # characters before a line break that decide how it is joined: enough for a web address
 _HARD_HYPHENS = ("-", "\u2010", "\u2011")
 _BROKEN_WORD = regex.compile(r"(?<![\p{L}\p{N}])(?P<head>\p{Ll}{2,}|\p{Lu}\p{Ll}+)[-\u2010\u2011]$")
@@ -124,9 +124,9 @@ def normalise(text: str) -> str:
         run of white space as one space, none at the ends. A typographic or non-breaking hyphen becomes "-", which
         looks the same. Quotes, dashes and case stay as printed.
     """
-    if text.isprintable() and (text.isascii() or _UNUSUAL_CHARACTER.search(text) is None):
+    if text.isascii() and text.isprintable():
         return " ".join(text.split()) if "  " in text else text.strip()
-    return _normalised(text)
+    return _normalised(text) if _UNUSUAL_CHARACTER.search(text) else " ".join(text.split())
 
 
 def contains_any(text: str, words: Iterable[str]) -> bool:
@@ -159,7 +159,7 @@ def _normalised(text: str) -> str:
     text = _MISMAPPED_LIGATURES.sub(
         lambda match: MISMAPPED_LIGATURES[match.group()], unicodedata.normalize("NFC", text)
     )
-    return _SPACES.sub(" ", text).strip()
+    return " ".join(_CONTROL.sub(" ", text).split())
 
 
 @lru_cache(maxsize=4096)  # headers, names and labels are compared again and again
