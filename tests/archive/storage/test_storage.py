@@ -221,3 +221,14 @@ def test_no_part_is_written_for_a_table_without_rows(store):
     commit_tables(store, "c1", {"files": [], "links": [to_arrow("links", [])]})
     assert load_catalogue(store).chunks["c1"].tables == {}
     assert list(store.names("tables")) == []
+
+
+@pytest.mark.parametrize("name", TABLES)
+def test_a_part_is_read_back_with_its_own_schema(store, name):
+    store.write_table("tables/part.parquet", to_arrow(name, [{"id": "a"}]))
+    assert store.read_table("tables/part.parquet").schema.equals(TABLES[name].schema, check_metadata=True)
+
+
+def test_a_null_gets_its_default_in_a_part_that_has_the_current_schema():
+    part = upgrade("resolutions", to_arrow("resolutions", [{"id": "a"}]))
+    assert part.select(["warning_codes", "basis"]).to_pylist() == [{"warning_codes": "", "basis": "cue"}]

@@ -50,7 +50,7 @@ def upgrade(name: str, table: pa.Table) -> pa.Table:
 def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) -> pa.Table:
     """Give a part the current columns of its table, or only those that are wanted."""
     schema = TABLES[name].schema
-    if table.schema.equals(schema, check_metadata=True):
+    if name not in DEFAULTS and table.schema.equals(schema, check_metadata=True):
         return table if wanted is None else table.select(list(wanted))
     schema = schema if wanted is None else pa.schema(map(schema.field, wanted), schema.metadata)
     written = dict(zip(table.column_names, table.columns, strict=True))

@@ -6,12 +6,17 @@ import pyarrow as pa
 
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION, ArchiveColumn, ArchiveTable, ColumnType
 
-_TEXT, _INTEGER, _NUMBERS = pa.string(), pa.int32(), pa.list_(pa.float64())
+
+def _list_of(kind: pa.DataType) -> pa.DataType:
+    """The entry has the name that Parquet gives it, so that a part is read back with the schema that it was given."""
+    return pa.list_(pa.field("element", kind))
 
 
 def _groups(**fields: pa.DataType) -> pa.DataType:
-    return pa.list_(pa.struct(fields))
+    return _list_of(pa.struct(fields))
 
+
+_TEXT, _INTEGER, _NUMBERS = pa.string(), pa.int32(), _list_of(pa.float64())
 
 _ARROW_TYPES: Final = {
     ColumnType.TEXT: _TEXT,
@@ -21,7 +26,7 @@ _ARROW_TYPES: Final = {
     ColumnType.BOOLEAN: pa.bool_(),
     ColumnType.DATE: pa.date32(),
     ColumnType.TIMESTAMP: pa.timestamp("us", tz="UTC"),
-    ColumnType.TEXTS: pa.list_(_TEXT),
+    ColumnType.TEXTS: _list_of(_TEXT),
     ColumnType.DECIMALS: _NUMBERS,
     ColumnType.CLAUSES: _groups(label=_TEXT, text=_TEXT),
     ColumnType.CELLS: _groups(column=_TEXT, text=_TEXT),
