@@ -127,6 +127,8 @@ def _cells(column: pa.Array) -> Iterable[object]:
     """The values of a column as scalars. Most columns need no conversion."""
     if pa.types.is_boolean(column.type):
         column = column.cast(pa.int8())
+    elif pa.types.is_date(column.type):
+        column = column.cast(pa.string())  # in ISO form
     values: list[object] = column.to_pylist()
     return map(flat, values) if pa.types.is_nested(column.type) or pa.types.is_temporal(column.type) else values
 

@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import fields
-from typing import Any, cast
+from functools import cache
+from typing import Any
 
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.models.citation import Citation
@@ -28,5 +29,10 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
 
 def from_row[T](kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, PackFile], **others: object) -> T:
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
-    same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
+    same = {name: row[name] for name in _field_names(kind) if name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
+
+
+@cache
+def _field_names(kind: Any) -> tuple[str, ...]:
+    return tuple(field.name for field in fields(kind))

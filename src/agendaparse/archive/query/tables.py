@@ -427,7 +427,11 @@ def _iso_date(column: str, text: str) -> dt.date:
 
 
 def _files(catalogue: Catalogue) -> dict[str, PackFile]:
-    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), {})  # a view has no citations
+    """The file of each pack, found once for all views. They have no citations, so no name is made distinct."""
+    if (key := ("files of packs",)) not in catalogue.lookup_tables:
+        catalogue.lookup_tables[key] = files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), {})
+    found: dict[str, PackFile] = catalogue.lookup_tables[key]
+    return found
 
 
 def _items(catalogue: Catalogue, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
