@@ -5,6 +5,7 @@ After a failure, widen the cheap test until it passes all that its pattern match
 
 import ast
 import inspect
+from annotationlib import Format
 from pathlib import Path
 
 import pytest
@@ -34,7 +35,7 @@ def example_lines():
 
 
 def reads_one_text(function):
-    parameters = inspect.signature(function).parameters.values()
+    parameters = inspect.signature(function, annotation_format=Format.STRING).parameters.values()
     required = [parameter.annotation for parameter in parameters if parameter.default is parameter.empty]
     return required == ["str"] and not CHEAP_FUNCTION.search(function.__doc__ or "")
 
@@ -52,6 +53,7 @@ def results(lines, sources):
 
 def test_no_result_depends_on_a_shortcut():
     assert len(slow_code()) > 100
+    assert sum(map(reads_one_text, slow_code())) > 50
     lines = example_lines()
     sources = {str(path): path for path in all_pdfs()}
     for path in FIXTURES.glob("plain/*.txt"):
