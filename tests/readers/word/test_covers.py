@@ -38,6 +38,11 @@ def over(drawing: str, properties: str = "") -> str:
     return p(drawing + WORDS, properties)
 
 
+def aligned(side: str, width: float, origin: str = "margin paragraph") -> str:
+    bar = floating(shape(), (0, 0, width, 13), origin=origin)
+    return bar.replace("<wp:posOffset>0</wp:posOffset>", f"<wp:align>{side}</wp:align>", 1)
+
+
 def above(drawing: str) -> str:
     return p(drawing) + ROOM + p(WORDS)
 
@@ -62,6 +67,13 @@ COVERED = {
     "bar on its side": over(floating(shape(turn=90), (79.5, -14.5, 13, 42))),
     "bar from the left margin": over(floating(shape(), (137, 0, 42, 13), origin="leftMargin paragraph")),
     "bar at the left": over(BAR.replace("<wp:posOffset>825500</wp:posOffset>", "<wp:align>left</wp:align>")),
+    "bar at the right": over(aligned("right", 450)),
+    "bar in the centre": over(aligned("center", 100), '<w:jc w:val="center"/>'),
+    "bar at the left of the page": over(aligned("left", 400, "page paragraph")),
+    "old bar at the right": over(old_shape((0, 0, 450, 13), OLD_BLACK, style="mso-position-horizontal:right")),
+    "bar in a shade of black": over(floating(shape(solid("000000", '<a:shade val="50000"/>')), NAME)),
+    "bar in a deep shade": over(floating(shape(solid("404040", '<a:shade val="5000"/>')), NAME)),
+    "bar in a saturated black": over(floating(shape(solid("000000", '<a:satMod val="130000"/>')), NAME)),
     "old bar in short digits": over(old_shape(NAME, 'fillcolor="#000"')),
     "old opaque bar": over(old_shape(NAME, OLD_BLACK, '<v:fill opacity="65536f"/>')),
     "old bar upside down": over(old_shape(NAME, OLD_BLACK, style="rotation:11796480fd")),
@@ -90,6 +102,8 @@ SEEN = {
     "grey bar": over(floating(shape(solid("000000", LIGHTER.format(50000, 50000))), NAME)),
     "bar with much lightness": over(floating(shape(HSL.format(80000)), NAME)),
     "bar in a tint of black": over(floating(shape(solid("000000", '<a:tint val="20000"/>')), NAME)),
+    "bar in a shade of white": over(floating(shape(solid("FFFFFF", '<a:shade val="50000"/>')), NAME)),
+    "bar in the centre, beside the words": over(aligned("center", 100)),
     "bar that shades to white": over(floating(shape(GRADIENT.format("FFFFFF")), NAME)),
     "bar in a pale grey": over(floating(shape(solid("FFFFFF", '<a:lumMod val="95%"/>')), NAME)),
     "bar that is centred on its line": over(
@@ -228,12 +242,12 @@ def test_an_icon_stays_in_a_paragraph_that_has_a_bar_elsewhere():
             reason="A bar that is placed from the top of the page hides nothing.",
         ),
         known_limit(
-            over(
-                floating(shape(), (0, 0, 450, 13)).replace(
-                    "<wp:posOffset>0</wp:posOffset>", "<wp:align>right</wp:align>", 1
-                )
-            ),
-            reason="A bar that is centred, or is placed from the right, hides nothing.",
+            over(aligned("center", 550, "page paragraph")),
+            reason="A bar that is centred on the page, or is placed from its right, hides nothing.",
+        ),
+        known_limit(
+            over(floating(shape(), NAME, origin="character paragraph")),
+            reason="A bar that is placed from a character hides nothing.",
         ),
         known_limit(
             p(floating(shape(), (65, 113, 42, 16))) + p(PHOTO) + p(WORDS),

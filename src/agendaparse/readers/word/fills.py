@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 _WHOLE = 100_000  # 100% in DrawingML
 _GAMMA = 1 / 2.2  # from the linear channels of `scrgbClr` to those of a screen, roughly
+_KNOWN_CHANGES = frozenset({"alpha", "lumMod", "lumOff", "satMod", "shade"})
 _VML_OPAQUE = (Quantity(1, ""), Quantity(100, "%"), Quantity(65_536, "f"))
 
 
@@ -35,11 +36,17 @@ def _colour(element: Element, theme: Mapping[str, int]) -> int:
     """A DrawingML colour with its changes. Word's "Black, Lighter 5%" has `lumMod` 95% and `lumOff` 5%."""
     rgb = _base_colour(element, theme)
     changes = {change.tag.removeprefix(DRAWING): _share(change.get("val")) for change in element.iterchildren("*")}
-    if rgb == UNKNOWN or changes.get("alpha", 1.0) < 1 or changes.keys() - {"alpha", "lumMod", "lumOff"}:
+    if rgb == UNKNOWN or changes.get("alpha", 1.0) < 1 or changes.keys() - _KNOWN_CHANGES:
         return UNKNOWN
-    hue, lightness, saturation = colorsys.rgb_to_hls(*(channel / 255 for channel in rgb.to_bytes(3)))
-    lightness = min(max(lightness * changes.get("lumMod", 1.0) + changes.get("lumOff", 0.0), 0.0), 1.0)
+    shade = _within_whole(changes.get("shade", 1.0)) ** _GAMMA
+    hue, lightness, saturation = colorsys.rgb_to_hls(*(shade * channel / 255 for channel in rgb.to_bytes(3)))
+    lightness = _within_whole(lightness * changes.get("lumMod", 1.0) + changes.get("lumOff", 0.0))
+    saturation = _within_whole(saturation * changes.get("satMod", 1.0))
     return int.from_bytes(round(255 * channel) for channel in colorsys.hls_to_rgb(hue, lightness, saturation))
+
+
+def _within_whole(share: float) -> float:
+    return min(max(share, 0.0), 1.0)
 
 
 def _base_colour(element: Element, theme: Mapping[str, int]) -> int:

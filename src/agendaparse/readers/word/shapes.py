@@ -21,6 +21,7 @@ _BLOCKS = (
 _STROKES = ("line", "straightConnector1", "polyline", "curve", "#_x0000_t32", "#_x0000_t136")  # the last is a watermark
 _FROM_TEXT = ("column", "margin", "text")
 _FROM_PAGE = ("page", "leftMargin", "left-margin-area")
+_ALIGNMENTS = {"left": 0.0, "center": 0.5, "right": 1.0}
 _FROM_PARAGRAPH = ("paragraph", "line", "text")
 _ANGLE_PER_DEGREE = 60_000
 _VML_ANGLE_PER_DEGREE = 65_536  # in the unit "fd"
@@ -36,7 +37,8 @@ class Floating(NamedTuple):
         width: Its width before it is turned; 0 if that is not known.
         height: The same for its height.
         turn: Degrees clockwise.
-        x: Its offset from `origin`; None if it is centred or at the right.
+        x: Its offset from `origin`; None if it is aligned instead.
+        alignment: The share of the spare width that is at its left, if it is aligned: 0.5 if it is centred.
         origin: Whether `x` is from the left of the text or of the page; None if it is from anything else.
         y: Its offset from the top of its paragraph; None if it is placed in any other way.
     """
@@ -48,6 +50,7 @@ class Floating(NamedTuple):
     height: float
     turn: float
     x: float | None
+    alignment: float | None
     origin: Literal["text", "page"] | None
     y: float | None
 
@@ -88,7 +91,6 @@ def _from_anchor(anchor: Element) -> Floating:
     shape = anchor.find(f"*/{DRAWING}graphicData/{{*}}wsp")
     across, down = (f"{{*}}position{axis}" for axis in "HV")
     x, y = (anchor.findtext(f"{axis}/{{*}}posOffset") for axis in (across, down))
-    x = "0" if anchor.findtext(f"{across}/{{*}}align") == "left" else x
     is_from_paragraph = _attribute(anchor, down, "relativeFrom") in _FROM_PARAGRAPH
     angle = parse_number(_attribute(shape, f"*/{DRAWING}xfrm", "rot"), 360 * _ANGLE_PER_DEGREE)
     return Floating(
@@ -99,6 +101,7 @@ def _from_anchor(anchor: Element) -> Floating:
         height=points(_attribute(anchor, "{*}extent", "cy")),
         turn=(angle or 0) / _ANGLE_PER_DEGREE,
         x=None if x is None else points(x),
+        alignment=_ALIGNMENTS.get(anchor.findtext(f"{across}/{{*}}align", "")),
         origin=_origin(_attribute(anchor, across, "relativeFrom")),
         y=points(y) if y is not None and is_from_paragraph else None,
     )
@@ -109,7 +112,7 @@ def _from_vml(shape: Element, style: Declarations) -> Floating:
         total = sum(one.points or 0.0 for name in names if (one := quantity_of(style.get(name, ""))))
         return total if abs(total) <= MAX_LENGTH_PT else 0.0
 
-    offsets = {"absolute": length("left", "margin-left"), "left": 0.0}
+    across = style.get("mso-position-horizontal", "absolute")
     is_offset_down = style.get("mso-position-vertical", "absolute") == "absolute"
     is_from_paragraph = style.get("mso-position-vertical-relative", "text") in _FROM_PARAGRAPH
     angle = quantity_of(style.get("rotation", ""))
@@ -120,7 +123,8 @@ def _from_vml(shape: Element, style: Declarations) -> Floating:
         width=length("width"),
         height=length("height"),
         turn=0.0 if angle is None else angle.number / (_VML_ANGLE_PER_DEGREE if angle.unit == "fd" else 1),
-        x=offsets.get(style.get("mso-position-horizontal", "absolute")),
+        x=length("left", "margin-left") if across == "absolute" else None,
+        alignment=_ALIGNMENTS.get(across),
         origin=_origin(style.get("mso-position-horizontal-relative", "text")),
         y=length("top", "margin-top") if is_offset_down and is_from_paragraph else None,
     )

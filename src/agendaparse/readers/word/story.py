@@ -170,7 +170,7 @@ class Story:
         if formatting.get("page_break"):
             yield PageStrip(ends_page=True)
         space = self._space(formatting, style)
-        anchors = self._anchors(element, left, top_of(formatting, space))
+        anchors = self._anchors(element, left, right, top_of(formatting, space))
         if anchors.covers or anchors.starts_anew:
             yield anchors
             spans = _without_bars(spans, anchors.covers)
@@ -180,13 +180,13 @@ class Story:
             yield strip
         self._previous_spacing = formatting.get("after", 0.0), style if formatting.get("contextual_spacing") else None
 
-    def _anchors(self, paragraph: Element, left: float, top: float) -> PageStrip:
+    def _anchors(self, paragraph: Element, left: float, right: float, top: float) -> PageStrip:
         """An empty strip with the covers of a paragraph that starts `top` below it. They may lie on its picture."""
         drawings, self.runs.drawings = self.runs.drawings, []
         shapes = [shape for shape in map(floating, drawings) if shape is not None]
         if len(shapes) < len(drawings):  # one takes room
             return PageStrip(starts_anew=True)
-        found = (cover_of(shape, left, self._styles.theme_colours) for shape in shapes)
+        found = (cover_of(shape, left, right, self._styles.theme_colours) for shape in shapes)
         covers = [moved_down(cover, top) for cover in found if cover is not None]
         return PageStrip(covers=covers, starts_anew=_has(paragraph, f"{W}lastRenderedPageBreak"))
 
