@@ -189,6 +189,19 @@ def test_an_old_click_is_not_cited_although_it_has_the_name(user):
     assert (added["Di Fir"], added["Jo Oak"], added["Al Bay"]) == (False, False, True)
 
 
+def test_typing_replaces_the_words_of_a_click(user):
+    user.open(joining.pdf(MINUTES))
+    flag = "to fly a flag"
+    for words, path, typed in (("Green", "minutes[0].attendance", "Di Fir"), ("Resolved", DECISIONS, flag)):
+        user.click_text(words)
+        user.press(path, "Add")
+        user.keys(typed)
+    result = user.corrected()
+    attendee, decision = result.minutes[0].attendance[-1], item_of(result).resolutions[-1]
+    assert (attendee.person.name, attendee.where) == ("Di Fir", ())
+    assert (decision.kind, decision.text, decision.where) == ("resolved", flag, ())
+
+
 def test_a_click_serves_its_own_minute_after_a_change(user):
     user.open(joining.pdf(MINUTES))
     user.click_text("Resolved: That")

@@ -48,13 +48,17 @@ function createButton(path, kind) {
   return button;
 }
 
-// Opens a record, and puts the focus on the first field that must be filled in, or else on its first.
+// Opens a record, and puts the focus on the first field that must be filled in, or that a click has filled in, or else
+// on its first. The words of a click are selected, so that typing replaces them.
 function openNewRecord(path) {
   showEdit(path);
   const element = reveal(path);
   element.open = true;
   const controls = [...element.querySelectorAll("input, textarea, select")];
-  (controls.find((control) => control.ariaInvalid === "true") ?? controls[0]).focus();
+  const filled = controls.find((control) => control.matches("textarea") && control.value);
+  const first = controls.find((control) => control.ariaInvalid === "true") ?? filled ?? controls[0];
+  first.focus();
+  if (first === filled) first.select();
 }
 
 // A button that deletes or restores a parsed record, or takes back a new one.
