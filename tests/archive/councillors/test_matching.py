@@ -130,6 +130,8 @@ def test_at_a_district_a_visitor_with_a_members_surname_has_no_party(tmp_path, e
         ("Quillby Council", "Quillby Metropolitan Borough Council", "Tide"),
         ("Royal Borough of Quillby", "Quillby", "Tide"),
         ("Quillby City Council", "Quillby, City of", "Tide"),
+        ("Quillby Council", "City and County of Quillby", "Tide"),
+        ("Quillby Council", "Cyngor Quillby", "Tide"),
         ("Quillby District Council", "Quillby County Council", None),
         ("Quillby District Council", "North Quillby", None),
         ("Quillby Town Council", "Quillby", None),

@@ -117,6 +117,8 @@ def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
         (b"name,from\nAnn Ash,05/31/2030\n", "'05/31/2030' in the column 'from' of row 2"),
         (b"name,Term ends\nAnn Ash,Spring 2030\n", "'Spring 2030' in the column 'Term ends' of row 2"),
         (b"name,elected\nAnn Ash,yes\nBo Elm,tied\n", "'tied' in the column 'elected' of row 3"),
+        (b"name,elected\nAnn Ash,2030\nBo Elm,Co-opted\n", "'Co-opted' in the column 'elected' of row 3"),
+        (b"name,election\nAnn Ash,local.elm.2030-13-02\n", "'2030-13-02' in the column 'election' of row 2"),
         (b"name,elected\nAnn Ash,no\n", "nobody in it who was elected"),
         (b"name,election_id,elected\nAnn Ash,local.elm.2030-05-02,\n", "nobody in it who was elected"),
         (b"candidate,votes\nAnn Ash,12\n", "does not say who was elected"),
@@ -297,3 +299,29 @@ def test_results_in_the_form_of_democracy_club_give_each_councils_winners_until_
         "north elm": [("Ann Ash", dt.date(2030, 5, 1)), ("Di Fir", None), ("Bo Elm", None)],
         "quillby": [("Ed Yew", None)],
     }
+
+
+def test_results_without_a_column_of_dates_have_the_day_in_the_id_of_their_election(tmp_path):
+    data = b"""election_id,person_name,party_name,is_winner
+    local.elm.2026-05-07,Ann Ash,Tide,True
+    local.elm.2030-05-02,Ann Ash,Reed,True"""
+    assert [(term.party, str(term.start), str(term.end)) for term in read(tmp_path, data)["elm"]] == [
+        ("Tide", "2026-05-07", "2030-05-01"),
+        ("Reed", "2030-05-02", "None"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "names"),
+    [
+        ("Status", ("Elected", "Not elected"), ["Ann Ash"]),
+        ("", ("Elected", "Not Elected"), ["Ann Ash"]),
+        ("Status", ("Elected", ""), ["Ann Ash", "Bo Elm"]),
+        ("Cabinet", ("Yes", "No"), ["Ann Ash", "Bo Elm"]),
+        ("Elected", ("Elected", "Co-opted"), ["Ann Ash", "Bo Elm"]),
+        ("Result", ("Elected", "Elected unopposed"), ["Ann Ash", "Bo Elm"]),
+    ],
+)
+def test_the_cells_of_a_column_may_say_who_has_a_seat(tmp_path, header, cells, names):
+    data = f"Name,{header},Party\nAnn Ash,{cells[0]},Tide\nBo Elm,{cells[1]},Reed"
+    assert [term.name for term in read(tmp_path, data.encode())[""]] == names

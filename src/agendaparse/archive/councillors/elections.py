@@ -16,7 +16,9 @@ Cells = dict[str, str]
 MIN_TERM: Final = dt.timedelta(days=4 * 365 - 14)  # from one ordinary election for a seat to the next
 
 _WON: Final = frozenset({"t", "true", "y", "yes", "1", "1.0", "*", "e", "elected", "re-elected", "won", "winner"})
-_LOST: Final = frozenset({"", "-", "f", "false", "n", "no", "0", "0.0", "not elected", "unelected", "lost"})
+_WITHOUT_POLL: Final = frozenset({"co-opted", "elected unopposed", "unopposed", "uncontested"})  # also among dates
+_NOT_ELECTED: Final = "not elected"
+_LOST: Final = frozenset({"", "-", "f", "false", "n", "no", "0", "0.0", _NOT_ELECTED, "unelected", "lost"})
 # Democracy Club's ids have the kind of election, the body's name and the day: "local.north-elmbury.2030-05-02".
 _ELECTION_ID: Final = regex.compile(r"(?P<kind>[a-z]+)\.(?:(?P<council>[a-z-]+)\.)?(?:[a-z.-]+\.)?\d{4}-\d\d-\d\d")
 
@@ -26,9 +28,16 @@ def are_results(values: Iterable[str]) -> bool:
     return any(value.lower() in _WON | _LOST - {"", "-"} for value in values)
 
 
+def has_losers(values: Iterable[str]) -> bool:
+    """Whether the cells of a column say that somebody was not elected, so that it needs no header to say so."""
+    return _NOT_ELECTED in map(str.lower, values)
+
+
 def has_won(value: str) -> bool | None:
     """What such a cell says; None if it is neither yes nor no."""
-    return value.lower() in _WON if value.lower() in _WON | _LOST else None
+    if value.lower() in _LOST:
+        return False
+    return True if value.lower() in _WON | _WITHOUT_POLL else None
 
 
 def is_election_id(value: str) -> bool:
@@ -40,6 +49,11 @@ def council_of_election(election_id: str) -> str | None:
     """The place of the council that an election was for; None for an election to Parliament or another body."""
     match = _ELECTION_ID.fullmatch(election_id)
     return match["council"] if match and match["kind"] == "local" else None
+
+
+def day_of_election(election_id: str) -> str:
+    """The day of the poll, with which an id ends."""
+    return election_id.rpartition(".")[2]
 
 
 def require_only_winners(rows: Sequence[Cells]) -> None:

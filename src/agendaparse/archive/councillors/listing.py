@@ -14,7 +14,7 @@ from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.matching.names import canonical_name, normalise_name
 
 _FILE: Final = "councillors/list.json"
-_OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal".split())
+_OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal and cyngor".split())
 _KINDS: Final = {"dc": "district", "bc": "borough", "mbc": "metropolitan borough"}  # "CC" may be of three kinds
 
 

@@ -77,6 +77,8 @@ def _choose_columns(header: Sequence[str], rows: Sequence[Sequence[str]]) -> dic
         field = field_of(name)
         if field in ("elected", "election", "term"):
             field = _field_by_values(name, field, {row[at] for row in rows} - {""})
+        elif field is None and elections.has_losers({row[at] for row in rows}):
+            field = "elected"
         if field and (field not in columns or preference(name, field) > preference(header[columns[field]], field)):
             columns[field] = at
     fields = list(map(field_of, header))
@@ -122,8 +124,8 @@ def _checked(cells: Cells, number: int, headers: Mapping[str, str]) -> Cells:
         cells["spellings"] = "; ".join(filter(None, (cells.get("spellings"), _known_as(cells))))
     if term := split_term(cells.get("term", "")):
         cells = {field: day for field, day in zip(("from", "to"), term, strict=True) if day} | cells
-    if "council" not in cells and (council := elections.council_of_election(cells.get("election", ""))):
-        cells["council"] = council
+    if council := elections.council_of_election(cells.get("election", "")):
+        cells = {"council": council, "from": elections.day_of_election(cells["election"])} | cells
     if "council" not in cells and ("council" in headers or "election" in headers):
         column = headers.get("council") or headers["election"]
         raise refusal(f"has no council in row {number}, in the column {column!r}", "Fill it in, or delete the column.")
@@ -141,7 +143,8 @@ def _known_as(cells: Cells) -> str:
 
 def _check_dates(cells: Cells, number: int, headers: Mapping[str, str]) -> None:
     def printed(field: str) -> str:
-        return f"{cells[field]!r} in the column {headers.get(field) or headers['term']!r} of row {number}"
+        column = headers.get(field) or headers.get("term") or headers["election"]
+        return f"{cells[field]!r} in the column {column!r} of row {number}"
 
     for field in ("from", "to"):
         if cells.get(field, "").lower() not in NO_VALUE and read_days(cells[field]) is None:
