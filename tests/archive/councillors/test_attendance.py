@@ -75,7 +75,22 @@ def test_whoever_votes_is_a_member_however_their_apologies_are_printed(tmp_path)
         held("March", f"{THREE}\n\nApologies: Cllr Ed Yew and Di Fir"),
         held("June", THREE, vote("Ash and Di Fir", "Elm")),
     ]
-    assert counts(with_list(tmp_path, papers)) == [(0, 1, 1, 0)]
+    assert counts(with_list(tmp_path, papers)) == [(1, 2, 0, 0)]
+
+
+@pytest.mark.parametrize(
+    ("item", "body", "expected"),
+    [
+        (vote("Ash and Fir", "Elm"), "Council", (3, 3, 0, 0)),
+        (("Pier", "Councillor Ash moved, seconded by Councillor Fir, that the pier be let."), "Council", (3, 3, 0, 0)),
+        (("Pier", "Councillor Fir had written about the pier."), "Council", (2, 2, 1, 0)),
+        (vote("Ash and Di Fir", "Elm"), "Cabinet", (2, 2, 1, 0)),
+    ],
+)
+def test_a_member_whom_the_list_omits_was_there_if_they_move_or_vote(tmp_path, item, body, expected):
+    papers = [held("March", FOUR), held("May", FOUR), held("April", THREE, item, body=body)]
+    papers += [held("April", THREE)] if body != "Council" else []
+    assert counts(with_list(tmp_path, papers)) == [expected]
 
 
 @pytest.mark.parametrize(("label", "expected"), [("Members", [(0, 0, 1, 0)]), ("Substitutes", [])])

@@ -1,7 +1,7 @@
 """Tell the members of a body from the officers and visitors whom its minutes also list, and find whom they omit."""
 
 import datetime as dt
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from functools import cached_property
 from itertools import pairwise
 from typing import Final
@@ -83,18 +83,26 @@ class Membership:
                 return len(seats) >= len(visits)
         return False
 
-    def missed(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[Row]:
-        """The meetings that a person belonged to, and that list neither them nor a namesake who may be them."""
+    def omitting(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[Row]:
+        """The meetings that a person belonged to, and that list neither them nor a namesake who may be them.
+
+        One at which they move, second or vote has the `status` "present", since its list is incomplete.
+        """
         summoned = {row["meeting"] for row in self._summons[person["person_id"]] if row["role"] != "substitute"}
         listing = {row["meeting"] for row in entries}
-        missed = sorted(summoned.union(self._in_term(person, entries, as_member)).intersection(self._read) - listing)
+        omitting = sorted(summoned.union(self._in_term(person, entries, as_member)).intersection(self._read) - listing)
         namesakes = self._namesakes[surname_of(person["name"])]
         others = {
             *self._people.councillors(person),
             *(row["person_id"] for row in namesakes if row["meeting"] in listing),
         }
         doubtful = {row["meeting"] for row in namesakes if not row["person_id"] or row["person_id"] not in others}
-        return [self._read[meeting] for meeting in missed if meeting not in doubtful]
+        took_part = {row["meeting_key"] for row in self._votes[person["person_id"]]}
+        return [
+            self._read[meeting] | ({"status": "present"} if meeting in took_part else {})
+            for meeting in omitting
+            if meeting not in doubtful
+        ]
 
     def _in_term(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[str]:
         """The meetings of the whole council in a person's term."""
@@ -140,7 +148,8 @@ class Membership:
         visits = [row for row in self._seats_and_visits(in_year)[1] if Listing.of(row).is_principal_councillor]
         if not visits or not is_local_council(visits[0]["council"] or ""):
             return False
-        if any((row["person_id"], row["meeting_date"]) in self._votes for row in visits):
+        days = {row["meeting_date"] for row in self._votes[visits[0]["person_id"]]}
+        if any(row["meeting_date"] in days for row in visits):
             return True
         seats, all_visits = self._seats_and_visits(at_body)
         year = body_and_year(visits[0])[1] or 0
@@ -218,10 +227,10 @@ class Membership:
         return marked - self._voters
 
     @cached_property
-    def _votes(self) -> set[tuple[str, dt.date | None]]:
-        """The id of each person who moves, seconds or votes, with the day."""
+    def _votes(self) -> Mapping[str | None, list[Row]]:
+        """The day and the meeting of each time that somebody moves, seconds or votes, by their id."""
         mentions = self._tables["people"].filter(is_in("record_table", ("motions", "votes")))
-        return {(row["person_id"], row["meeting_date"]) for row in mentions.rows("person_id", "meeting_date")}
+        return grouped(mentions.rows("person_id", "meeting_date", "meeting_key"), "person_id")
 
     @cached_property
     def _voters(self) -> set[str]:

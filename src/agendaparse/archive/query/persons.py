@@ -60,7 +60,7 @@ class AttendanceRate(Result):
 
     Attributes:
         attended: Number of meetings at which they were present or in attendance, in person or not.
-        expected: Number of meetings that list them as there or as absent.
+        expected: Number of meetings that show them as there or as absent.
         not_read: Number of meetings left out because nobody was read as present. These are the meetings of their
             committees, from their first mention to their last.
         not_listed: Number of other meetings that they belonged to, but whose minutes do not list them.

@@ -80,7 +80,7 @@ ATTENDANCE_RATES: Final = define_table(
         ("year", INTEGER, "The year."),
         ("rate", DECIMAL, "`attended` divided by the sum of `expected` and `not_listed`; null if that is 0."),
         ("attended", INTEGER, "Meetings that they attended, in person or not."),
-        ("expected", INTEGER, "Meetings that list them as there or as absent."),
+        ("expected", INTEGER, "Meetings that show them as there or as absent."),
         ("not_listed", INTEGER, "Other meetings that they belonged to, but whose minutes do not list them."),
         ("not_read", INTEGER, "Meetings left out because nobody was read as present."),
         ("to_review", INTEGER, "Meetings in `expected` whose minutes need review."),

@@ -95,7 +95,7 @@ class AttendanceCounter:
         """
         years = self._years(entries, person)
         as_member = [row for own, at_body in years if self._members.was_member(own, at_body, entries) for row in own]
-        rows = sorted((*as_member, *self._members.missed(person, entries, as_member)), key=_by_date)
+        rows = sorted((*as_member, *self._members.omitting(person, entries, as_member)), key=_by_date)
         rates = [self._counts(in_year) for in_year in grouped(rows, body_and_year).values()]
         return [] if all(is_meeting_of_electors(row["committee"], row["council"]) for row in rates) else rates
 
