@@ -12,7 +12,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.dataset as ds
 
-from agendaparse.archive.filters import is_in
+from agendaparse.archive.filters import is_in, is_outside
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.cited_names import cited_names
@@ -39,7 +39,7 @@ from agendaparse.models import AgendaPack
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.definitions.columns import ArchiveTable
-from agendaparse.tabular.definitions.schema import PART_ID, PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.tabular.definitions.schema import PERSON_NAMES, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.tabular.table_names import TABLE_OF_FIELD, suggest_tables
 from agendaparse.utils.advice import warn_caller
 
@@ -313,17 +313,14 @@ class Tables(ArchiveResult):
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
         stored = TableReader("copies", self.catalogue).to_arrow("id", "pack", "meeting_key", "whole_file")
-        copies = stored["id"].combine_chunks()
-        record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
-        not_a_copy = ~record.isin(copies) if len(copies) else None
-        if not_a_copy is not None and pc.any(pc.match_substring_regex(copies, PART_ID)).as_py():
-            not_a_copy &= ~pc.replace_substring_regex(pc.field("id"), PART_ID, r"\1").isin(copies)
+        not_a_copy = is_outside(stored["id"].to_pylist())
         is_current = ~is_in("pack", self.withdrawn) if self.withdrawn else None
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
+        record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
         is_new = ~record.isin(sorted(self._known)) if self._known else None
         # A copy that does not share a key with its original is not another meeting.
-        unplaced = stored.filter(pc.field("meeting_key").is_null())["id"].combine_chunks()
-        documents = with_copies["meetings"].filter(~record.isin(unplaced) if len(unplaced) else None).filter(is_new)
+        unplaced = stored.filter(pc.field("meeting_key").is_null())["id"].to_pylist()
+        documents = with_copies["meetings"].filter(is_outside(unplaced)).filter(is_new)
         readers = dict(with_copies)
         for condition in (not_a_copy, is_current):
             readers |= {name: readers[name].filter(condition) for name in RECORD_TABLES if condition is not None}
