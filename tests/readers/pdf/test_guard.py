@@ -126,6 +126,29 @@ def test_a_glyph_counts_for_each_character(letters, refused):
     assert is_refused(file.save()) == refused
 
 
+@pytest.mark.parametrize(
+    ("annotation", "refused"),
+    [
+        ("/Widget /Ff 16777216 /MaxLen 30", False),
+        ("/Widget /Ff 16777216 /MaxLen 100000", True),
+        ("/Widget /Parent << /Ff 16777216 /MaxLen 2000000000.0 >>", True),
+        ("/Widget /Ff 4096 /MaxLen 2000000000", False),
+        ("/Widget /Ff 16777216 /MaxLen (many)", False),
+        ("/Squiggly /QuadPoints [50 630 550 630 50 590 550 590]", False),
+        ("/Squiggly /QuadPoints [-200000000 630 50 630 -200000000 590 50 590]", True),
+        ("/Squiggly /QuadPoints [100000000 630 100000050 630 100000000 590 100000050 590]", True),
+        (f"/Squiggly /QuadPoints [{'0 630 100000 630 0 590 100000 590 ' * 100}]", True),
+        ("/Squiggly /QuadPoints (none)", False),
+        ("/Underline /QuadPoints [0 630 200000000 630 0 590 200000000 590]", False),
+    ],
+    ids=lambda value: str(value)[:60],
+)
+def test_the_strokes_that_pdfium_makes_for_an_annotation_count(annotation, refused):
+    file = graphs.File()
+    file.annotations.append(file.add(f"<< /Subtype {annotation} /Rect [50 590 200 630] >>"))
+    assert is_refused(file.save()) == refused
+
+
 @pytest.mark.parametrize(("step", "refused"), [(20, False), (0.01, True)])
 def test_a_pattern_counts_for_each_tile(step, refused):
     file = graphs.File()

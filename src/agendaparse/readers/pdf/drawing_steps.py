@@ -8,6 +8,7 @@ are added for each use. A step is a token or a character, and costs PDFium about
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from decimal import Decimal
 from math import hypot
 from typing import Any, NamedTuple
 
@@ -26,9 +27,13 @@ OBJECT_STEPS = 10  # for a shape or a piece of text
 PICTURE_STEPS = 10
 USE_STEPS = 200  # to start on a form, pattern, mask or appearance
 MASK_STEPS = 2000  # PDFium draws it and the masked object in bitmaps of their own
+CELL_STEPS = 100  # to make and draw one cell of a field
 PIXELS_PER_STEP = 1000
 TILES_PER_STEP = 100
 _PAGE_AREA = 595 * 842
+_COMB = 1 << 24  # the flag of a field that has a cell for each character
+_SQUIGGLE_PT = 2  # the width of each stroke of a wavy underline
+_NUMBERS_PER_QUAD = 8
 
 _NESTED_KEYS = (
     *("/Shading", "/ColorSpace", "/CS", "/Group", "/Alternate", "/Function", "/Functions", "/TR", "/TR2", "/SMask"),
@@ -140,6 +145,7 @@ class StepCounter:
         annotations = as_list(entry(page, "/Annots"))
         for annotation in annotations:
             self._load(annotation)
+            self._add(stroke_steps(annotation))
             for appearance in appearances_of(annotation):
                 self._use(appearance, resources, _Brush())
         if typed := [one for one in annotations if entry(one, "/Subtype") in TYPED_ANNOTATIONS]:
@@ -300,6 +306,26 @@ def appearances_of(annotation: object) -> Iterator[Stream]:
     normal = entry(entry(annotation, "/AP"), "/N")
     states = [normal] if isinstance(normal, Stream) else entries(normal).values()
     return (one for one in (*states, entry(entry(annotation, "/MK"), "/I")) if isinstance(one, Stream))
+
+
+def stroke_steps(annotation: object) -> float:
+    """The steps of the strokes that PDFium makes from an annotation's numbers: a field's cells, or a wavy underline.
+
+    A wavy line is measured from the corner of the page, because PDFium never reaches the end of one that is far away.
+    """
+    subtype = entry(annotation, "/Subtype")
+    if subtype == "/Widget" and any(int(flags) & _COMB for flags in _sizes(inherited(annotation, "/Ff"))):
+        return CELL_STEPS * sum(_sizes(inherited(annotation, "/MaxLen")))
+    if subtype == "/Squiggly":
+        distances = _sizes(entry(annotation, "/QuadPoints"))
+        lines = len(distances) // _NUMBERS_PER_QUAD
+        return OBJECT_STEPS * lines * max(distances, default=0) / _SQUIGGLE_PT
+    return 0
+
+
+def _sizes(value: object) -> list[float]:
+    """The numbers in an entry, without their signs."""
+    return [abs(float(number)) for number in as_list(value) if isinstance(number, int | Decimal)]
 
 
 def _tiling(pattern: Stream) -> tuple[float, float]:

@@ -25,8 +25,8 @@ def as_list(value: Any) -> list[Any]:
     return list(value) if isinstance(value, Array) else [value]
 
 
-def inherited(node: Object, key: str) -> Any:
-    """An entry of a page or of its nearest ancestor, or None."""
+def inherited(node: object, key: str) -> Any:
+    """An entry of a page or field, or of its nearest ancestor, or None."""
     for _ in range(_MAX_ANCESTORS):
         if (value := entry(node, key)) is not None or (node := entry(node, "/Parent")) is None:
             return value

@@ -11,7 +11,7 @@ from pikepdf import Array, Dictionary, Object, Stream
 
 from agendaparse import limits
 from agendaparse.readers.pdf import drawing_steps
-from agendaparse.readers.pdf.drawing_steps import USE_STEPS, appearances_of, is_picture, picture_steps
+from agendaparse.readers.pdf.drawing_steps import USE_STEPS, appearances_of, is_picture, picture_steps, stroke_steps
 from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
 from agendaparse.readers.pdf.streams import MAX_RATIO, StreamTooLargeError, check_size, decode
 from agendaparse.runtime.deadline import checkpoint
@@ -40,7 +40,7 @@ class Estimator:
             for annotation in as_list(entry(page, "/Annots")):
                 if entry(annotation, "/Subtype") in drawing_steps.TYPED_ANNOTATIONS:
                     return inf
-                steps += self._nested.size(annotation)
+                steps += self._nested.size(annotation) + stroke_steps(annotation)
                 steps += sum(self._xobject(appearance, depth=1) for appearance in appearances_of(annotation))
         except StreamTooLargeError:  # the page may not use it
             return inf
