@@ -12,7 +12,7 @@ from agendaparse.archive.query.frames import read_columns
 from agendaparse.archive.query.history import RagHistory, RagPoint
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.persons import ArchivedPerson
-from agendaparse.archive.query.row_names import cited_files
+from agendaparse.archive.query.row_names import cited_file_column
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import TableReader, Tables
@@ -96,7 +96,7 @@ def _first_rows(table: TableReader) -> list[Row]:
     has_file = "file" in table.about.frame_columns
     first = read_columns(table.head(PREVIEW_ROWS), [*kinds, "pack", *(["file"] if has_file else [])])
     columns = {name: frame_cells(first[name].to_pylist(), kind) for name, kind in kinds.items()}
-    columns |= {"file": cited_files(first, table.catalogue).to_pylist()} if has_file else {}
+    columns |= {"file": cited_file_column(first, table.catalogue).to_pylist()} if has_file else {}
     return [dict(zip(columns, values, strict=True)) for values in zip(*columns.values(), strict=True)]
 
 

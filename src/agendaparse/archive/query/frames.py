@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.row_names import cited_files, with_lookups
+from agendaparse.archive.query.row_names import cited_file_column, with_lookups
 from agendaparse.archive.storage.arrow_tables import check_columns
 from agendaparse.models.citation import describe_place
 from agendaparse.tabular.citation import lines_of_row
@@ -55,7 +55,7 @@ def read_columns(reader: TableReader, names: Sequence[str]) -> pa.Table:
 
 def _citations(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
     """The file and the place of each row, or whichever of them is known."""
-    files = cited_files(rows, reader.catalogue)
+    files = cited_file_column(rows, reader.catalogue)
     if "page" not in rows.column_names:
         return files
     places = _places(rows.select(_PLACE))

@@ -31,7 +31,7 @@ def _names(rows: pa.Table, lookup: Lookup, other: pa.Table) -> pa.ChunkedArray:
     return names
 
 
-def cited_files(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
+def cited_file_column(rows: pa.Table, catalogue: Catalogue) -> pa.ChunkedArray:
     """The column `file` as citations have it: with a folder or a hash where different papers share a name."""
     if not len(rows) or not (names := cited_names(catalogue)):
         return rows["file"]
