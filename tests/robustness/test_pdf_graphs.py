@@ -76,6 +76,19 @@ def test_a_tree_of_pages_that_multiplies_is_refused(length, expected):
     assert expected in parsed(graphs.tree("pages", length))
 
 
+def test_the_second_engine_is_not_tried_on_a_file_that_it_would_unfold():
+    file = graphs.File()
+    widths = "1"
+    for _ in range(30):
+        widths = file.add(f"[{widths} {widths}]")
+    font = f"<< /Type /Font /Subtype /Type1 /BaseFont /Harbour /Widths {widths} >>"
+    file.content.add("Font", font, "")
+    unmapped = "<< /Type /Font /Subtype /Type0 /Encoding /Identity-H /DescendantFonts [<< /Subtype /CIDFontType2 >>] >>"
+    file.content.add("Font", unmapped, f"BT {{}} 3 Tf 60 400 Td <{'E001E002' * 80}> Tj ET")
+    assert "have no character map" in parsed(file.save())
+    assert "pdfplumber would unfold" in parsed(file.save(), engine="pdfplumber")
+
+
 def test_patterns_inside_each_other_are_quick_on_a_page_with_a_field():
     file = graphs.File()
     form = graphs.form_of(file, [])

@@ -80,9 +80,7 @@ def read_pdf(
         undecodable = {page.number for page in read if page.number not in garbled and has_undecodable_text(page)}
         if engine != "pdfium":
             all_pages = engine == "pdfplumber"
-            notes += reread_with_pdfplumber(
-                file.shown, file.password, read, garbled, counter.count_unless_scanned, all_pages=all_pages
-            )
+            notes += reread_with_pdfplumber(file, read, garbled, counter.count_unless_scanned, all_pages=all_pages)
             garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
         faults = copier_faults(read)
         if ocr:

@@ -1,21 +1,21 @@
 """Use pdfplumber for the text of pages that PDFium cannot load or whose characters it cannot decode."""
 
 from collections.abc import Callable, Container, Iterator
-from contextlib import closing, suppress
+from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 
 from agendaparse.document import Notice, Page
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import REFUSALS
+from agendaparse.readers.pdf.pages import OpenFile
+from agendaparse.readers.pdf.plumber_guard import check_for_pdfplumber
 from agendaparse.readers.scan.selection import is_garbled, keeps_most_text
-from agendaparse.readers.source import Source
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
 
 
 def reread_with_pdfplumber(
-    source: Source,
-    password: str | None,
+    file: OpenFile,
     pages: list[Page],
     garbled: Container[int],
     on_page: Callable[[Page], None],
@@ -25,8 +25,7 @@ def reread_with_pdfplumber(
     """Replace the pages for which pdfplumber finds better text, and yield a note for each.
 
     Args:
-        source: The file.
-        password: Its password.
+        file: The PDF.
         pages: The pages as PDFium read them. The list is changed.
         garbled: The numbers of those with undecodable characters.
         on_page: Called with each page that has been read.
@@ -44,7 +43,10 @@ def reread_with_pdfplumber(
         return
     from agendaparse.readers.pdf.plumber import PlumberReader  # slow to import and rarely needed
 
-    with suppress(*() if all_pages else (DamagedError,)), closing(PlumberReader(source, password)) as reader:
+    with suppress(*() if all_pages else (DamagedError,)), ExitStack() as stack:
+        if file.structure is not None:
+            check_for_pdfplumber(file.structure, {pages[index].number for index in indices}, file.shown.called)
+        reader = stack.enter_context(closing(PlumberReader(file.shown, file.password)))
         for index in indices:
             checkpoint()
             page = replace(pages[index], runs=[])
