@@ -133,10 +133,16 @@ OVER_THE_FOOT = " q 600 0 0 100 0 0 cm /P Do Q "
         pytest.param(text("27", y=40) + OVER_THE_FOOT, (), id="page number under a photograph"),
         pytest.param(text("1", y=40) + OVER_THE_FOOT + text("Adopted in May", 300, 40), (), id="its own number"),
         pytest.param(text("Jo", y=40) + OVER_THE_FOOT, (1,), id="short word"),
+        pytest.param(text("allotments", y=40) + OVER_THE_FOOT, (1,), id="covered word that is shown elsewhere"),
         pytest.param(text("-", y=900) + text("' ", y=400, more="3 Tr"), (), id="signs in empty cells"),
         pytest.param(text("14", y=40) + OVER_THE_FOOT + text("Mill Lane", 120, 40), (1,), id="number in a line"),
         pytest.param(text("4821", y=40) + OVER_THE_FOOT, (1,), id="long number"),
         pytest.param(text("14", y=400) + SCREENSHOT, (1,), id="number in the body"),
+        pytest.param(text("14", y=400) + " q 600 0 0 100 0 350 cm /P Do Q ", (1,), id="number under a wide picture"),
+        pytest.param(text("87", y=40) + " q 0 g 90 35 60 18 re f Q ", (1,), id="number under a bar"),
+        pytest.param(text("87", y=40) + " q 60 0 0 18 90 35 cm /P Do Q ", (1,), id="number under a patch"),
+        pytest.param(text("87", y=40, more="3 Tr") + " q 600 0 0 100 0 350 cm /P Do Q ", (1,), id="picture elsewhere"),
+        pytest.param(text("4", y=40) + text("7", 300, 70) + OVER_THE_FOOT, (1,), id="two numbers"),
     ],
 )
 def test_a_page_is_kept_if_what_it_hides_is_no_word(content, pictured, save):

@@ -65,14 +65,19 @@ def _hides_words(page: Page) -> bool:
 
 
 def _is_page_number(run: Run, page: Page) -> bool:
-    """Whether a run in a margin is the page's own number, or a short one that is alone on its line.
+    """Whether a run in a margin is the page's own number, or a short one that is alone on its line under a picture.
 
-    The picture of a cover often lies on it.
+    The picture must be wide, as on a cover. A bar or a patch may hide an age or a price.
     """
+    if _is_in_body(run, page):
+        return False
     number = run.text.strip()
+    if number == str(page.number):
+        return True
+    wide = (image.box for image in page.images if image.box.width > page.width / 2)
+    is_under_picture = any(box.contains(run.box.mid_x, run.box.mid_y) for box in wide)
     is_alone = not any(other.text.strip() and other.box.overlap_y(run.box) > 0 for other in page.shown_runs)
-    is_number = number == str(page.number) or (is_alone and number.isdecimal() and len(number) <= MAX_PAGE_DIGITS)
-    return is_number and not _is_in_body(run, page)
+    return is_under_picture and is_alone and number.isdecimal() and len(number) <= MAX_PAGE_DIGITS
 
 
 def _hides_value(page: Page, pdf: Pdf) -> bool:
