@@ -64,6 +64,7 @@ HIDDEN = [
     f'<h3>Rents</h3><div class="timetable" {NONE}>{WORDS}</div>',
     f'<div class="accordion"><p>Rents</p><div {NONE}>{WORDS}</div></div>',
     f'<div class="accordion"><h3>Rents</h3><p {NONE}>Quigley</p></div>',
+    f'<a data-toggle="tooltip" href="/rents/list.pdf">Rents</a><div id="rents" hidden>{WORDS}</div>',
     f'<a href="https://example.org/rents">Rents</a><div id="rents" {NONE}>{WORDS}</div>',
     closed("display: none", '<div role="tabpanel"><p>The tenant is <b class="part">Quigley</b>.</p></div>'),
     closed("position: absolute; clip: rect(0 0 0 0)"),
@@ -124,12 +125,30 @@ def test_a_numbered_control_is_the_title_of_what_follows(control):
     assert [block.text for block in read(page(markup)).items][1].endswith("Rents")
 
 
-def test_a_numbered_label_of_a_field_is_no_title():
-    assert len(read(page('<label for="name">1. Your name</label><input id="name">')).items) == 1
+@pytest.mark.parametrize(
+    "markup",
+    [
+        '<label for="name">1. Moorings</label><input id="name">',
+        '<label for="name">1. Moorings</label><div><input id="name"></div>',
+        '<label for="name">1. Moorings</label><p>Give their number.</p>',
+        f"<button>3 Moorings</button><div>{WORDS}</div>",
+        f'<button>3. Moorings</button><div class="menu">{WORDS}</div>',
+        "<button>3. Moorings</button>",
+        "<button>3. Moorings</button><!-- a remark -->",
+    ],
+)
+def test_another_control_with_a_number_is_no_title(markup):
+    assert "Moorings" not in agendaparse.parse(page(markup)).to_json()
 
 
-def test_a_shown_block_that_is_marked_as_decoration_is_left_out():
-    markup = closed("display: flex", f'<div class="part" aria-hidden="true">{WORDS}</div>')
+@pytest.mark.parametrize(
+    "markup",
+    [
+        closed("display: flex", f'<div class="part" aria-hidden="true">{WORDS}</div>'),
+        f'<div style="visibility:hidden" aria-hidden="true" data-step="1">{WORDS}</div>',
+    ],
+)
+def test_a_block_marked_as_hidden_is_left_out_unless_a_style_sheet_closes_it(markup):
     assert "Quigley" not in agendaparse.parse(page(markup)).to_json()
 
 

@@ -84,8 +84,11 @@ class _WebPage:
             return declared
         if element in self.panels or element.tag in ("html", "body"):
             return once_opened(declared)
-        lasting = lasting_declarations(element, declared, self.rules.own(element)) if declared else declared
-        if element.get("aria-hidden") and is_closed(element, declared) and not is_closed(element, lasting):
+        if not declared:
+            return declared
+        own = self.rules.own(element)
+        lasting = lasting_declarations(element, declared, own)
+        if element.get("aria-hidden") and is_closed(element, declared) and not is_closed(element, lasting | own):
             del element.attrib["aria-hidden"]  # the script that opens it does so too
         return lasting
 

@@ -11,11 +11,12 @@ from agendaparse.readers.html.elements import ALL_BLOCK_TAGS, HEADING_LEVELS, is
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-_TARGETS = "//@aria-controls | //@data-target | //@data-bs-target | //a[@data-toggle or @data-bs-toggle]/@href"
+_TARGETS = """//@aria-controls | //@data-target | //@data-bs-target
+    | //a[@data-toggle or @data-bs-toggle]/@href[starts-with(., "#")]"""
 _ARGUMENT = regex.compile(r"""['"]#?([\w-]++)['"]""")  # of a script: `show('rents')`
 _OTHER_JOB = regex.compile(r"submit|reset|print|location|history")  # in the type or script of a button
 _NAME = regex.compile(r"[\w-]++")
-_NUMBERED = regex.compile(r"\s*+\d[\d./]*+\s++\p{Lu}")  # "4. Grants"
+_NUMBERED = regex.compile(r"\s*+\d++[./][\d./]*+\s++\p{Lu}")  # "4. Grants", but not "4 Comments"
 _WIDGET = regex.compile(r"accordion|collaps|toggle|(?<![a-z])(?:tabs?|tabcontent|slide)(?![a-z])", regex.I)
 _CONTAINERS = ("div", "section", "article", "dd")
 _TITLES = (*HEADING_LEVELS, "label", "a", "dt")
@@ -77,9 +78,12 @@ def _is_title(control: HtmlElement, panels: set[HtmlElement]) -> bool:
     One that is numbered like an item needs no such mark.
     """
     below = control.getparent().getnext() if control.getnext() is None else control.getnext()
+    if below is None or is_site_furniture(below):
+        return False
     if below in panels and (_is_widget(control) or any(name in control.attrib for name in _TOGGLING)):
-        return not is_site_furniture(below)
-    return below is not None and below.tag in _CONTAINERS and _NUMBERED.match(control.text_content()) is not None
+        return True
+    has_words = below.tag in _CONTAINERS and bool(below.text_content().strip())
+    return has_words and _NUMBERED.match(control.text_content()) is not None
 
 
 def _is_widget(element: HtmlElement) -> bool:
