@@ -11,8 +11,8 @@ MAX_INTRODUCTION_CHARS = 400  # of a paragraph, among which the names must start
 
 _START_OF_NAMES = regex.compile(
     rf"""(?= (?i:{ANY_CLLR}) \.? \s \p{{Lu}} )
-      (?<= ^ | \b (?: \p{{Ll}}+ | Dear ) \s                                       # "will be |Councillors Ash"
-         | \b \p{{Ll}}+ (?: \s \p{{Lu}} \p{{Ll}}+ ){{0,3}} \s? [:,;–—-] \s )      # "to the Panel: |Councillors Ash"
+      (?<= ^ | \b (?: \p{{Ll}}+ | Dear ) :? \s                                    # "will be |Councillors Ash"
+         | \b (?: is | are | has | have | will ) \s [^.]* [:,;–—-] \s )           # "are on the Panel: |Councillors Ash"
     | (?<= \b (?: are | comprises | consists\sof ) \s ) (?= \p{{Lu}} \p{{Ll}} )   # "are |Ann Ash"
     """,
     regex.VERBOSE,
@@ -24,8 +24,8 @@ _END_OF_NAMES = regex.compile(  # "Ash, Elm and Oak| are summoned"
     regex.VERBOSE,
 )
 _OF_SEATS = regex.compile(  # what the rest of the sentence says of members
-    r"""\b (?: summon\w+ | attend(?:ance)? | be\spresent | meet | meeting\swill | members(?:hip)? | sit | serve | hear
-            | consider | form | make\sup | constitute | appointed | selected ) \b""",
+    r"""\b (?: summon\w+ | attend | their\sattendance | to\sbe\spresent | meet | meeting\swill | members(?:hip)?
+            | sit | serve | hear | consider | form | make\sup | constitute | appointed | selected\sfor ) \b""",
     regex.IX,
 )
 _OF_MEMBERS = regex.compile(r"(?i)\b(?:members(?:hip)?|comprises|consists)\b")
@@ -35,7 +35,7 @@ _OF_OTHERS = regex.compile(  # people who are named for something else than thei
              | of\sthe\s(?:public|press) | officers | not\b | memory | information | presentation | prayers | questions?
              | observers? | also | contact | surgery | thanks? | congratulat\w+ | resign\w+ | (?:appoint|elect) \s $
              | (?:requisitioned|requested|called(?:\sin)?|proposed|moved|seconded|submitted|signed) \s by
-             | (?: was | were | been ) \s \w+ed \s by \s $ | former \s $
+             | (?: was | were | been ) \s \w+e[dn] \s by \s $ | former \s $
              | (?<! drawn\s | chosen\s | selected\s ) from \s $ )
     """,
     regex.IX,
