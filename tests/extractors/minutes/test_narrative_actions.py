@@ -586,6 +586,12 @@ def test_a_request_that_is_turned_down_is_no_task(answer, is_task):
         ("The Clerk agreed to ask the county again for a crossing. It was turned down, last year.", True),
         ("Clerk to appeal over the grant. It was refused because the form was late.", True),
         ("The Clerk offered to paint the gate. The offer was declined.", False),
+        ("The Clerk offered to paint the gate. It was declined.", False),
+        ("The Clerk to order a new bin. This was not agreed.", False),
+        ("Members asked the Clerk to write to the owner. It was decided not to do so.", False),
+        ("The Clerk undertook to write to the owner about the application. It was refused.", True),
+        ("The Clerk promised to write to the owner about the application. It was refused.", True),
+        ("The Clerk will paint the gate if wanted. Members felt this was unnecessary.", False),
         ("Members asked the Clerk to write to the owner. This was not agreed.", False),
     ],
 )

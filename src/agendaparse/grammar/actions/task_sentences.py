@@ -108,7 +108,7 @@ def tasks_in(
         tasks = _find_tasks(sentence, next_sentence, participants, resolved_from)
         if not tasks or sentence.endswith("?") or _DONE.match(paragraph, offset + len(sentence) - 1):
             continue
-        if resolved_from is None and any(map(_awaits_answer, tasks)) and _TURNED_DOWN.match(next_sentence):
+        if resolved_from is None and _is_turned_down(tasks, next_sentence):
             continue
         cuts = [_cut_between(sentence, *pair) for pair in pairwise(tasks)]
         for (owner, form), start, end in zip(tasks, [0, *cuts], [*cuts, len(sentence)], strict=True):
@@ -122,9 +122,10 @@ def tasks_in(
             yield SentenceTask(action, owner.origin, form.kind, task, next_sentence, previous_sentence)
 
 
-def _awaits_answer(task: _Task) -> bool:
-    """Whether a task is only asked for or offered. After "The Clerk will appeal", "It was refused" is no answer."""
-    return task.owner.origin is not Origin.STATEMENT or not task.form.is_commitment
+def _is_turned_down(tasks: Sequence[_Task], answer: str) -> bool:
+    """Whether the next sentence refuses tasks. After "The Clerk will appeal", "It was refused" is about their cause."""
+    are_settled = all(task.owner.origin is Origin.STATEMENT and task.form.is_commitment for task in tasks)
+    return _TURNED_DOWN.match(answer) is not None and not (are_settled and answer.startswith("It "))
 
 
 def gives_task(paragraph: str) -> bool:
