@@ -11,6 +11,8 @@ PARISH = "Quillby Parish Council"
 THREE = "Ann Ash, Bo Elm and Cy Oak"
 FOUR = f"Di Fir, {THREE}"
 MONTHS = ("March", "April", "May", "June", "July")
+SECONDED = "Councillor Ash moved, seconded by Councillor Fir, that the pier be let."
+ON_NOTICE = "The following motion was submitted by Councillor Fir: That the pier be let."
 
 
 def counts(archive, name="Di Fir"):
@@ -82,7 +84,10 @@ def test_whoever_votes_is_a_member_however_their_apologies_are_printed(tmp_path)
     ("item", "body", "expected"),
     [
         (vote("Ash and Fir", "Elm"), "Council", (3, 3, 0, 0)),
-        (("Pier", "Councillor Ash moved, seconded by Councillor Fir, that the pier be let."), "Council", (3, 3, 0, 0)),
+        (("Pier", f"{SECONDED} The motion was carried."), "Council", (3, 3, 0, 0)),
+        (("Pier", f"{SECONDED} The motion was lost."), "Council", (3, 3, 0, 0)),
+        (("Pier", f"{ON_NOTICE}\n\nIn her absence the motion was deferred."), "Council", (2, 2, 1, 0)),
+        (("Pier", f"{ON_NOTICE}\n\nAs she was not present, it was not moved."), "Council", (2, 2, 1, 0)),
         (("Pier", "Councillor Fir had written about the pier."), "Council", (2, 2, 1, 0)),
         (vote("Ash and Di Fir", "Elm"), "Cabinet", (2, 2, 1, 0)),
     ],

@@ -86,7 +86,7 @@ class Membership:
     def omitting(self, person: Row, entries: Sequence[Row], as_member: Sequence[Row]) -> list[Row]:
         """The meetings that a person belonged to, and that list neither them nor a namesake who may be them.
 
-        One at which they move, second or vote has the `status` "present", since its list is incomplete.
+        One at which they vote, or move or second a motion that is put, has the `status` "present".
         """
         summoned = {row["meeting"] for row in self._summons[person["person_id"]] if row["role"] != "substitute"}
         listing = {row["meeting"] for row in entries}
@@ -97,7 +97,7 @@ class Membership:
             *(row["person_id"] for row in namesakes if row["meeting"] in listing),
         }
         doubtful = {row["meeting"] for row in namesakes if not row["person_id"] or row["person_id"] not in others}
-        took_part = {row["meeting_key"] for row in self._votes[person["person_id"]]}
+        took_part = {row["meeting_key"] for row in self._votes[person["person_id"]] if row["record"] not in self._unput}
         return [
             self._read[meeting] | ({"status": "present"} if meeting in took_part else {})
             for meeting in omitting
@@ -230,7 +230,13 @@ class Membership:
     def _votes(self) -> Mapping[str | None, list[Row]]:
         """The day and the meeting of each time that somebody moves, seconds or votes, by their id."""
         mentions = self._tables["people"].filter(is_in("record_table", ("motions", "votes")))
-        return grouped(mentions.rows("person_id", "meeting_date", "meeting_key"), "person_id")
+        return grouped(mentions.rows("person_id", "meeting_date", "meeting_key", "record"), "person_id")
+
+    @cached_property
+    def _unput(self) -> set[str]:
+        """The ids of the motions that were neither carried nor lost. One on notice may name a mover who is absent."""
+        motions = self._tables["motions"].rows("id", "outcome")
+        return {row["id"] for row in motions if row["outcome"] not in ("carried", "lost")}
 
     @cached_property
     def _voters(self) -> set[str]:
