@@ -6,6 +6,7 @@ from itertools import chain, groupby, pairwise, product, takewhile
 
 from rapidfuzz.distance import OSA
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts import vocabulary as words
@@ -27,6 +28,7 @@ POST_WORDS = 4  # between a post and the "and" in its name: "Director of Adult C
 _CONDITIONS: tuple[Role, ...] = ("condition", "consultation")
 _HARMLESS = words.CARRYING_OUT | words.FILLERS
 _STEPS = frozenset(("report", "decision"))
+_UNCHANGED = regex.compile(words.UNCHANGED, regex.IX)
 _NO_TERMS: Terms = frozenset()
 
 
@@ -211,6 +213,8 @@ class _Difference:
             return False
         if not self._denies_the_same() or self._cites_other_appendix() or self._has_other_letter():
             return False
+        if self._declines_changes():
+            return False
         if any(passage.lead_in.terms - asked.understood for passage in passages):
             return False  # a condition on all the clauses
         if "approves" not in verbs and verbs & {"notes", "considers"}:
@@ -218,6 +222,11 @@ class _Difference:
         if "approves" not in verbs and self._awaits_another_step():
             return False
         return asked.verbs != {"considers"} or bool(asked.parts_that_act)
+
+    def _declines_changes(self) -> bool:
+        """Whether "without modification" answers a clause that has "with modifications", or asks for amendments."""
+        is_asked = self._old.having("amendment") or self._missing & words.CHANGES
+        return bool(is_asked) and any(_UNCHANGED.search(passage.text) for passage in self._passages)
 
     def _awaits_another_step(self) -> bool:
         """Whether the decision is on "a report on" or "a decision on" what was asked for."""

@@ -84,6 +84,7 @@ def _stems(words: str) -> frozenset[str]:
 UNCHANGED: Final = r"""(?: with\ no | without (?:\ any)? ) \ (?:further\ )?
     (?: amendment | change | modification | alteration ) s? \b"""
 """A verbose pattern for the words that deny any change to what is agreed."""
+CHANGES: Final = _stems("amendment change modification alteration")
 SCALES: Final = _stems("hundred thousand")
 """Words of a number that is not read as a whole."""
 PERIODS: Final = _stems("day week fortnight month quarter year")

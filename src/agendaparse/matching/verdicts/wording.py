@@ -78,12 +78,14 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
 )
 _LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place", a firm's "Limited"
     r"\([A-Z]{2,8}s?\)|[Rr]eport (?:by|of|from) the [A-Z]\w+(?:(?: (?:of|for|and))? [A-Z]\w+){0,6}"
-    r"|L(?:td|imited)\b(?! [Tt]o\b)"
+    r"|L(?:td|imited)\b(?! [A-Z]| to\b)"
 )
 _DIGIT = re.compile(r"\d")
 _NUMERIC_DATE = re.compile(r"\d[-./]\d\d?[-./]\d")
 _SPAN_OF_YEARS = regex.compile(r"\b(20\d\d) ?[-–/] ?(\d\d)\b")
-_PERIOD = regex.compile(rf"(?i)\b(\d{{1,3}}|{_TENS_AND_UNITS}|{'|'.join((*ONES, *TENS))})[ -](day|month)s?\b")
+_PERIOD = regex.compile(
+    rf"(?i)\b(\d{{1,3}}|{_TENS_AND_UNITS}|{'|'.join((*ONES, *TENS))})[ -](?:calendar |clear )?(day|month)s?\b"
+)
 _LONGER_UNITS = {"day": (7, "week"), "month": (12, "year")}
 _CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
 _DETERMINERS = frozenset("the a an of any its previously".split())  # "the approved budget", "of refuse"
