@@ -117,3 +117,16 @@ def test_a_formula_points_to_no_report(reports, items, expected):
     ]
     decided = [m.MinuteItem(title=title, resolutions=[m.Resolution(text=text)]) for title, text in items]
     assert set(repeated_reports(m.Minutes(items=decided, date=dt.date(2030, 6, 4)), asked)) == expected
+
+
+def test_a_formula_does_not_take_a_report_from_the_minute_that_has_its_number(tmp_path):
+    formula = "That the contents of the quarterly monitoring report be noted and referred to the Scrutiny Committee."
+    deferral = "That the item be deferred."
+    papers = {
+        "a.md": paper("Housing Performance", formula, "5", "Agenda Item"),
+        "b.md": paper("Treasury Update", "That the position be noted.", "6", "Agenda Item"),
+        "m.md": minutes(
+            ("Homes (Agenda Item 5)", f"RESOLVED: {deferral}"), ("Investments (Agenda Item 6)", f"RESOLVED: {formula}")
+        ),
+    }
+    assert decisions(tmp_path, papers) == {"a.md": deferral, "b.md": formula}

@@ -26,6 +26,7 @@ def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, l
     decided = [_words(" ".join(found.text for found in minute.resolutions)) for minute in minutes.items]
     repeated: dict[int, list[Report]] = {}
     clear = set()
+    without_subject: list[tuple[Report, int]] = []
     for report in reports:
         asked = _words(" ".join(found.text for found in report.recommendations)) - names
         indexes = [index for index, words in enumerate(decided) if _repeats(words, asked)]
@@ -33,8 +34,14 @@ def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, l
             repeated.setdefault(index, []).append(report)
         if len(indexes) == 1 and not _has_other_minute(report, minutes, index := indexes[0]):
             subject = terms_of(report.title) & asked
-            if (subject and subject <= decided[index]) or _cites_another(minutes.items[index], report, reports):
+            if subject and subject <= decided[index]:
                 clear.add(index)
+            else:
+                without_subject.append((report, index))
+    others = [minute for index, minute in enumerate(minutes.items) if index not in repeated]
+    for report, index in without_subject:
+        if _cites_another(minutes.items[index], report, reports, others):
+            clear.add(index)
     return {index: repeated[index] for index in clear if len({terms_of(own.title) for own in repeated[index]}) == 1}
 
 
@@ -51,10 +58,13 @@ def _has_other_minute(report: Report, minutes: Minutes, index: int) -> bool:
     return max(scores) >= MIN_OWN_TITLE and max(scores) > scores[index]
 
 
-def _cites_another(minute: MinuteItem, report: Report, reports: Sequence[Report]) -> bool:
-    """Whether a minute has the number of another report, and its title does not bear that number out."""
+def _cites_another(minute: MinuteItem, report: Report, reports: Sequence[Report], others: Sequence[MinuteItem]) -> bool:
+    """Whether a minute has the number of another report, and its title does not bear that number out.
+
+    `others` are the minutes that repeat no report. If one has this report's number, no number is misprinted.
+    """
     cited = [other for other in reports if _has_number_of(minute, other)]
-    if not cited or _has_number_of(minute, report):
+    if not cited or any(_has_number_of(one, report) for one in (minute, *others)):
         return False
     return max(_similarity_of_titles(other, minute) for other in cited) <= _similarity_of_titles(report, minute)
 
