@@ -84,6 +84,7 @@ def test_a_later_sentence_adds_no_members():
         "Registered speakers - Councillors Ash, Elm and Oak",
         "Representatives on the Village Hall Committee: Councillors Ash, Elm and Oak",
         "The Mayor welcomed the new members, Councillors Ash, Elm and Oak.",
+        "Notice of Motion by Councillors Ash, Elm and Oak",
         "Notice has been given by Councillors Ash, Elm and Oak.",
         "Councillors Ash, Elm and Oak will be in attendance.",
         "Councillors Ash, Elm and Oak will be present to answer.",

@@ -33,7 +33,8 @@ _OF_SUBSTITUTES = regex.compile(r"(?i)\b(?:substitutes?|reserves?|deputies)\b")
 _OF_OTHERS = regex.compile(  # people who are named for something else than their seat
     rf"""\b (?: apolog\w+ | absent | unable | wards?\b | divisions? | (?:local|county) \s (?:members|{CLLRS}|$)
              | of\sthe\s(?:public|press) | officers | not\b | memory | information | presentation | prayers | questions?
-             | observers? | also | contact | surgery | thanks? | congratulat\w+ | resign\w+ | (?:appoint|elect) \s $
+             | motions? | observers? | also | contact | surgery | thanks? | congratulat\w+ | resign\w+
+             | (?:appoint|elect) \s $
              | (?:requisitioned|requested|called(?:\sin)?|proposed|moved|seconded|submitted|signed) \s by
              | (?: was | were | been ) \s \w+e[dn] \s by \s $ | former \s $
              | (?<! drawn\s | chosen\s | selected\s ) from \s $ )
