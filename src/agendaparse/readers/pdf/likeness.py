@@ -38,10 +38,8 @@ class Likeness:
         self._ink = _smooth_grey(ImageChops.difference(letters.picture, blank.picture))
         self._finished = _smooth_grey(finished.picture)
 
-    def redrawn(self, boxes: Mapping[int, Box], size: float) -> set[int]:
+    def redrawn(self, boxes: Mapping[int, Box]) -> set[int]:
         """The offsets of those characters of a line whose word the page shows. `boxes` has no spaces."""
-        if size * self._raster.scale < MIN_SIZE_PX:
-            return set()
         neighbours = groupby(enumerate(boxes), key=lambda pair: pair[1] - pair[0])
         words = [tuple(offset for _, offset in word) for _, word in neighbours]
         scores = {word: self._best_similarity(Box.around(boxes[offset] for offset in word)) for word in words}

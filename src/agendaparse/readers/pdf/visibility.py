@@ -15,7 +15,7 @@ from agendaparse.document import Box, Run
 from agendaparse.readers.invisible import SAME_COLOUR
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
-from agendaparse.readers.pdf.likeness import Likeness
+from agendaparse.readers.pdf.likeness import MIN_SIZE_PX, Likeness
 from agendaparse.readers.pdf.masks import Mask, Rendering, switched_off
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
@@ -76,9 +76,9 @@ def split_by_visibility(
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
             for copy in characters.copies.get(_text_object(part, characters), ()):
                 unseen &= _unseen_characters(suspect, *_moved(part, boxes, copy), seen, scan)
-            if _lost_characters(suspect, part, boxes, unseen) and _may_be_redrawn(suspect, part[0]):
+            if _lost_characters(suspect, part, boxes, unseen) and _may_be_redrawn(suspect, part[0], raster.scale):
                 in_doubt = {offset: box for offset, box in boxes.items() if offset in unseen}
-                unseen -= likeness().redrawn(in_doubt, part[0].style.size)
+                unseen -= likeness().redrawn(in_doubt)
             if lost := _lost_characters(suspect, part, boxes, unseen):
                 yield suspect.position, _split(part, boxes, lost)
 
@@ -125,9 +125,10 @@ def _seen_pixels(group: Sequence[Suspect], texts: set[int], shown: Rendering, re
     return seen
 
 
-def _may_be_redrawn(suspect: Suspect, run: Run) -> bool:
+def _may_be_redrawn(suspect: Suspect, run: Run, scale: float) -> bool:
     """Whether a run has letters to compare, and a picture or drawing at its place that may show them."""
-    return not run.hidden and any(paint.can_show_letters for paint in suspect.paints)
+    is_comparable = not run.hidden and run.style.size * scale >= MIN_SIZE_PX
+    return is_comparable and any(paint.can_show_letters for paint in suspect.paints)
 
 
 def _likeness(
