@@ -29,7 +29,8 @@ def inspected(source, folder):
 
 
 def reviewed(source, _):
-    return dict(page_images(source, None, read(source, ocr=False).pages))[1]
+    with page_images(source, None, read(source, ocr=False).pages) as images:
+        return dict(images)[1]
 
 
 @pytest.mark.parametrize("picture", [evidence, inspected, reviewed])

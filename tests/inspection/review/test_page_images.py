@@ -1,12 +1,18 @@
-"""The images of the review page keep the colours of a page."""
+"""The images of the review page keep the colours of a page, and are made while the paper is parsed."""
 
+import threading
 from base64 import b64decode
 from io import BytesIO
 
 import pytest
 from PIL import Image, ImageDraw
 
+import agendaparse
+from agendaparse.inspection.review import page_images, write
 from agendaparse.inspection.review.page_images import _data_url
+from tools.folders import FIXTURES
+
+PAPER = FIXTURES / "packs/otterbrook-licensing/pack.pdf"
 
 
 @pytest.mark.parametrize("row", range(100, 104))
@@ -19,3 +25,30 @@ def test_a_thin_line_keeps_a_colour_that_nothing_else_has(row):
     shown = Image.open(BytesIO(b64decode(_data_url(page).partition(",")[2]))).convert("RGB")
 
     assert shown.getpixel((60, row)) == (255, 0, 0)
+
+
+def test_pages_are_drawn_while_the_records_are_extracted(monkeypatch):
+    is_drawn = threading.Event()
+    run_stages = write.run_stages
+
+    def after_a_page(*arguments, **options):
+        assert is_drawn.wait(60)
+        return run_stages(*arguments, **options)
+
+    monkeypatch.setattr(page_images, "_data_url", lambda _: is_drawn.set() or "data:,drawn")
+    monkeypatch.setattr(write, "run_stages", after_a_page)
+    assert 'id="picture-1">data:,drawn<' in agendaparse.review(PAPER, ocr=False)
+
+
+def test_progress_is_reported_in_order_in_the_callers_thread():
+    calls = []
+    agendaparse.review(PAPER, ocr=False, progress=lambda *counts: calls.append((*counts, threading.get_ident())))
+    total = agendaparse.parse(PAPER, ocr=False).source.page_count
+    assert calls == [(done, total, threading.get_ident()) for done in range(1, total + 1)]
+
+
+def test_a_failure_leaves_no_thread_drawing(monkeypatch):
+    monkeypatch.setattr(write, "run_stages", lambda *_, **__: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        agendaparse.review(PAPER, ocr=False)
+    assert not [thread for thread in threading.enumerate() if thread.name.startswith("agendaparse-images")]

@@ -359,7 +359,8 @@ def test_a_page_is_drawn_in_the_orientation_in_which_it_was_read() -> None:
         pdf.add_blank_page(page_size=(14400, 7200))
         pdf.save(file := io.BytesIO())
     pages = [Page(1, 595, 842, ocr_rotation=90), Page(2, 14400, 7200)]
-    drawn = dict(page_images(open_source(file.getvalue()), None, pages))
+    with page_images(open_source(file.getvalue()), None, pages) as images:
+        drawn = dict(images)
     sizes = [Image.open(io.BytesIO(b64decode(drawn[number].partition(",")[2]))).size for number in (1, 2)]
     assert sizes == [(893, 1263), (2000, 1000)]
 

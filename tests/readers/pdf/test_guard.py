@@ -235,7 +235,8 @@ def test_the_steps_of_all_pages_are_limited_by_the_size_of_the_file(padding, exp
     readable = sum(bool(page.runs) for page in pages)
     assert readable in expected
     assert all("than the size of the file allows" in page.problem for page in pages[readable:])
-    assert len(list(page_images(from_bytes("minutes.pdf", data), None, pages))) == readable
+    with page_images(from_bytes("minutes.pdf", data), None, pages) as images:
+        assert len(list(images)) == readable
 
 
 def test_refused_pages_use_up_the_steps_of_a_file():
@@ -289,8 +290,8 @@ def test_a_refused_page_is_not_saved(second_page_over_the_limit, tmp_path):
 
 def test_the_review_page_shows_the_other_pages(second_page_over_the_limit):
     pages = read(second_page_over_the_limit, ocr=False).pages
-    images = page_images(from_bytes("minutes.pdf", second_page_over_the_limit), None, pages)
-    assert [number for number, _ in images] == [1]
+    with page_images(from_bytes("minutes.pdf", second_page_over_the_limit), None, pages) as images:
+        assert [number for number, _ in images] == [1]
 
 
 @pytest.mark.filterwarnings("error")

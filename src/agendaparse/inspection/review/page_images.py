@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import Future
+from contextlib import contextmanager
 from io import BytesIO
 from typing import TYPE_CHECKING
 
@@ -16,7 +16,7 @@ from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.guard import REFUSALS
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
-from agendaparse.runtime.workers import WorkerPool
+from agendaparse.runtime.workers import WorkerPool, result_of
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -24,44 +24,50 @@ if TYPE_CHECKING:
 PIXELS_PER_POINT = 1.5  # small print stays legible, at about 50 kB a page
 MAX_PIXELS = 2000  # of the longer side, for posters
 PALETTE_SIZE = 32  # enough for text, rules and RAG colours; photographs become JPEG
-ENCODERS = 2  # threads that compress images while the next page is rendered, which takes half as long
+THREADS = 2  # PDFium renders for one at a time, while the other compresses its image
 MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
 SAMPLED_COLUMNS = 4  # the palette is chosen from one column of pixels in so many
 
 
+@contextmanager
 def page_images(
     source: Source, password: str | None, pages: list[Page], progress: Callable[[int, int], None] | None = None
-) -> Iterator[tuple[int, str]]:
-    """Render pages of a PDF in the orientation in which they were read.
+) -> Iterator[Iterator[tuple[int, str]]]:
+    """Render pages of a PDF in other threads, while the block goes on. Leaving it stops them.
 
     Args:
         source: The PDF.
         password: The password of an encrypted document.
         pages: The pages to render.
-        progress: Called after each page with the number done and the total.
+        progress: Called in the caller's thread as each page is collected, with the number done and the total.
 
     Yields:
-        The number of each page that can be rendered, and its image as a data URL.
+        An iterator that waits for each page that can be rendered, and gives its number and its image as a data URL.
     """
     pages = [page for page in pages if page.problem not in REFUSALS]
     numbers = [page.number for page in pages]
-    with opened_with_covers(source, password, numbers) as document, WorkerPool(ENCODERS, "agendaparse-images") as pool:
-        started: deque[tuple[int, Future[str]]] = deque()
-        for done, page in enumerate(pages, 1):
-            scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
-            try:
-                rendered = render_page(document, page.number, scale)
-            except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
-                continue
-            if page.ocr_rotation:
-                rendered = rendered.rotate(-page.ocr_rotation, expand=True)
-            started.append((page.number, pool.submit(_data_url, rendered)))
-            if len(started) > ENCODERS:
-                number, encoded = started.popleft()
-                yield number, encoded.result()
-            if progress is not None:
-                progress(done, len(pages))
-        yield from ((number, encoded.result()) for number, encoded in started)
+    with opened_with_covers(source, password, numbers) as document, WorkerPool(THREADS, "agendaparse-images") as pool:
+        yield _collected({page.number: pool.submit(_image_of, document, page) for page in pages}, progress)
+
+
+def _collected(
+    images: Mapping[int, Future[str | None]], progress: Callable[[int, int], None] | None
+) -> Iterator[tuple[int, str]]:
+    for done, (number, image) in enumerate(images.items(), 1):
+        if url := result_of(image):
+            yield number, url
+        if progress is not None:
+            progress(done, len(images))
+
+
+def _image_of(document: pypdfium2.PdfDocument, page: Page) -> str | None:
+    """A page in the orientation in which it was read; None if it cannot be rendered."""
+    scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
+    try:
+        rendered = render_page(document, page.number, scale)
+    except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
+        return None
+    return _data_url(rendered.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else rendered)
 
 
 def _data_url(page: Image) -> str:

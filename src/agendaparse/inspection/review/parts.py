@@ -1,6 +1,6 @@
 """Combine the files of a pack that was published in parts, numbering their pages consecutively."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import accumulate
 from typing import Any, NamedTuple
 
@@ -18,7 +18,7 @@ class ReviewData(NamedTuple):
 
     pack: AgendaPack
     pages: list[dict[str, Any]]
-    images: Iterator[tuple[int, str]]
+    images: Sequence[tuple[int, str]] = ()
     traced: AgendaPack | None = None
     in_own_file: Mapping[Where, Where] = {}
 
@@ -45,8 +45,8 @@ def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
                 named["number"] = page["number"] + starts[name]
                 named["label"] = f"{page['label'] or page['number']} of {name}"
             pages.append(named)
-    images = (
+    images = [
         (number + starts[name], url) for name, part in zip(names, parts, strict=True) for number, url in part.images
-    )
+    ]
     pack = map_evidence(merge_packs([part.pack for part in parts]), renumbered)
     return ReviewData(pack, pages, images, in_own_file=in_own_file)

@@ -1,5 +1,7 @@
 """Assemble the review page from the page images, the result and the scripts."""
 
+from __future__ import annotations
+
 import json
 import os
 from base64 import b64encode
@@ -11,7 +13,7 @@ from importlib.resources import files
 from itertools import count
 from pathlib import Path
 from string import Template
-from typing import Unpack, cast
+from typing import TYPE_CHECKING, Unpack, cast
 
 from agendaparse import __version__
 from agendaparse.corrections import Corrections, compare_all, load_corrections
@@ -19,6 +21,7 @@ from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.status import CELL_FILLS
+from agendaparse.document import Document
 from agendaparse.document.reprint import as_printed
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.words import MEMBER_TITLES, OFFICE_KINDS, OFFICES, POST_NOMINALS, SHORT_MEMBER_TITLES
@@ -42,6 +45,9 @@ from agendaparse.runtime.collector import collector_paused
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.paths import expand_home
+
+if TYPE_CHECKING:
+    from agendaparse.model_reader.reader import ModelReader
 
 SCRIPTS = (
     "facts.js", "pages.js", "text.js", "changes.js", "consequences.js", "clauses.js", "votes.js", "validate.js",
@@ -95,7 +101,7 @@ def review(
     if isinstance(source, AgendaPack):
         if message := describe_unknown(review, model_options):
             warn_caller(message)
-        return _render_html(ReviewData(source, [], iter(())), corrections, page)
+        return _render_html(ReviewData(source, []), corrections, page)
     check_option_names(review, model_options)
     parts: list[ReviewData] = []
     block_numbers = count(1)
@@ -105,22 +111,28 @@ def review(
             raise UsageError("There is no file to review.", remedy="Give at least one.")
         for file in (paper for part in given for paper in papers_in(open_source(part))):
             document = read(file, password=password, ocr=ocr, form=form)
-            images: Iterator[tuple[int, str]] = iter(())
-            if document.media_type == FORMS["pdf"]:
-                images = page_images(file, password, document.pages, progress)
-            layout = lay_out_pack(document)
-            if layout.source.reprint is None:  # the records of a reprint cite boxes
-                number_blocks(layout, block_numbers)
-            shown = pack
-            traced = None
-            if shown is None:
-                stages = run_stages(layout, reader=reader)
-                layout, shown = stages.layout, stages.pack
-            elif layout.source.has_block_numbers:
-                traced = run_stages(layout).pack
-            parts.append(ReviewData(shown, page_blocks(as_printed(layout), shown), images, traced))
+            is_pdf = document.media_type == FORMS["pdf"]
+            with page_images(file, password, document.pages, progress) if is_pdf else nullcontext(()) as images:
+                part = _without_images(document, pack, reader, block_numbers)
+                parts.append(part._replace(images=list(images)))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
     return _render_html(combined, corrections, page, lines)
+
+
+def _without_images(
+    document: Document, pack: AgendaPack | None, reader: ModelReader | None, block_numbers: Iterator[int]
+) -> ReviewData:
+    """The blocks of a file and its result. It is parsed unless the caller gave the `pack`."""
+    layout = lay_out_pack(document)
+    if layout.source.reprint is None:  # the records of a reprint cite boxes
+        number_blocks(layout, block_numbers)
+    traced = None
+    if pack is None:
+        stages = run_stages(layout, reader=reader)
+        layout, pack = stages.layout, stages.pack
+    elif layout.source.has_block_numbers:
+        traced = run_stages(layout).pack
+    return ReviewData(pack, page_blocks(as_printed(layout), pack), traced=traced)
 
 
 def _corrections_for(pack: AgendaPack, place: str | os.PathLike[str]) -> Corrections | None:
