@@ -21,6 +21,10 @@ class ProcessLock:
     def _reset(self) -> None:
         self._lock = threading.RLock()
 
+    def is_held_here(self) -> bool:
+        """Whether this thread holds the lock."""
+        return bool(self._lock._is_owned())  # type: ignore[attr-defined]  # `locked` does not say by which thread
+
     @contextmanager
     def held(self) -> Iterator[None]:
         """Hold the lock for a block."""

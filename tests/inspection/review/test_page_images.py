@@ -10,6 +10,7 @@ from PIL import Image, ImageDraw
 import agendaparse
 from agendaparse.inspection.review import page_images, write
 from agendaparse.inspection.review.page_images import _data_url
+from agendaparse.runtime.deadline import Deadline, working_until
 from tools.folders import FIXTURES
 
 PAPER = FIXTURES / "packs/otterbrook-licensing/pack.pdf"
@@ -52,3 +53,9 @@ def test_a_failure_leaves_no_thread_drawing(monkeypatch):
     with pytest.raises(ZeroDivisionError):
         agendaparse.review(PAPER, ocr=False)
     assert not [thread for thread in threading.enumerate() if thread.name.startswith("agendaparse-images")]
+
+
+def test_a_caller_that_holds_the_lock_of_pdfium_gets_the_same_page():
+    expected = agendaparse.review(PAPER, ocr=False)
+    with working_until(Deadline.after(60)), agendaparse.pdfium_lock():  # the limit would end a deadlock
+        assert agendaparse.review(PAPER, ocr=False) == expected

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Callable, Iterator, Mapping
-from concurrent.futures import Future
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from io import BytesIO
 from typing import TYPE_CHECKING
@@ -14,6 +13,7 @@ import pypdfium2
 from agendaparse.document import Page
 from agendaparse.readers.pdf.covered_pages import opened_with_covers
 from agendaparse.readers.pdf.guard import REFUSALS
+from agendaparse.readers.pdf.lock import holds_pdfium_lock
 from agendaparse.readers.pdf.rendering import render_page
 from agendaparse.readers.source import Source
 from agendaparse.runtime.workers import WorkerPool, result_of
@@ -35,6 +35,8 @@ def page_images(
 ) -> Iterator[Iterator[tuple[int, str]]]:
     """Render pages of a PDF in other threads, while the block goes on. Leaving it stops them.
 
+    If the caller holds `pdfium_lock`, no other thread could render, so each page is rendered as it is collected.
+
     Args:
         source: The PDF.
         password: The password of an encrypted document.
@@ -47,17 +49,21 @@ def page_images(
     pages = [page for page in pages if page.problem not in REFUSALS]
     numbers = [page.number for page in pages]
     with opened_with_covers(source, password, numbers) as document, WorkerPool(THREADS, "agendaparse-images") as pool:
-        yield _collected({page.number: pool.submit(_image_of, document, page) for page in pages}, progress)
+        if holds_pdfium_lock():
+            yield _collected(numbers, (_image_of(document, page) for page in pages), progress)
+        else:
+            started = [pool.submit(_image_of, document, page) for page in pages]
+            yield _collected(numbers, map(result_of, started), progress)
 
 
 def _collected(
-    images: Mapping[int, Future[str | None]], progress: Callable[[int, int], None] | None
+    numbers: list[int], urls: Iterable[str | None], progress: Callable[[int, int], None] | None
 ) -> Iterator[tuple[int, str]]:
-    for done, (number, image) in enumerate(images.items(), 1):
-        if url := result_of(image):
+    for done, (number, url) in enumerate(zip(numbers, urls, strict=True), 1):
+        if url:
             yield number, url
         if progress is not None:
-            progress(done, len(images))
+            progress(done, len(numbers))
 
 
 def _image_of(document: pypdfium2.PdfDocument, page: Page) -> str | None:

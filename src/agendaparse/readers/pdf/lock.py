@@ -9,6 +9,11 @@ from agendaparse.runtime.locks import ProcessLock
 _LOCK = ProcessLock()
 
 
+def holds_pdfium_lock() -> bool:
+    """Whether this thread holds the lock. If so, it must not wait for another thread to use PDFium."""
+    return _LOCK.is_held_here()
+
+
 @contextmanager
 def pdfium_lock() -> Iterator[None]:
     """Keep other threads out of PDFium. Put your own use of pypdfium2 in this block if another thread may be parsing.
