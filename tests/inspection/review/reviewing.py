@@ -151,11 +151,17 @@ class Reviewer:
         for old in self.downloads.iterdir():
             old.unlink()
         (press or self.find("#save").click)()
-        wait_for(lambda: [file.suffix for file in self.downloads.iterdir() if file.stat().st_size] == [".json"])
+        wait_for(self._has_downloaded)
         content = next(self.downloads.glob("*.json")).read_text("utf-8")
         file = self.folder / f"saved-{len(json.loads(content)['follows'])}.json"
         file.write_text(content, "utf-8")
         return file
+
+    def _has_downloaded(self):
+        try:
+            return [file.suffix for file in self.downloads.iterdir() if file.stat().st_size] == [".json"]
+        except FileNotFoundError:  # the browser has just renamed its partial file
+            return False
 
     def corrected(self, file=None):
         """Save, and return the result with the corrections, all of which must apply."""
