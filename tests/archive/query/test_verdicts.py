@@ -58,6 +58,7 @@ def rows(tmp_path_factory):
         return archive.tables.recommendation_outcomes.rows()
 
 
+@pytest.mark.extended  # one archive holds all the cases, and takes as long to build as a third of the short run
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.title)
 def test_the_verdict_on_each_clause(rows, case):
     own = [row for row in rows if row["file"] == f"{case.name}.md"]
