@@ -6,7 +6,6 @@ from itertools import chain, groupby, pairwise, product, takewhile
 
 from rapidfuzz.distance import OSA
 
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts import vocabulary as words
@@ -28,7 +27,6 @@ POST_WORDS = 4  # between a post and the "and" in its name: "Director of Adult C
 _CONDITIONS: tuple[Role, ...] = ("condition", "consultation")
 _HARMLESS = words.CARRYING_OUT | words.FILLERS
 _STEPS = frozenset(("report", "decision"))
-_UNCHANGED = regex.compile(words.UNCHANGED, regex.IX)
 _NO_TERMS: Terms = frozenset()
 
 
@@ -226,7 +224,7 @@ class _Difference:
     def _declines_changes(self) -> bool:
         """Whether "without modification" answers a clause that has "with modifications", or asks for amendments."""
         is_asked = self._old.having("amendment") or self._missing & words.CHANGES
-        return bool(is_asked) and any(_UNCHANGED.search(passage.text) for passage in self._passages)
+        return bool(is_asked) and any(words.NO_CHANGE.search(passage.text) for passage in self._passages)
 
     def _awaits_another_step(self) -> bool:
         """Whether the decision is on "a report on" or "a decision on" what was asked for."""

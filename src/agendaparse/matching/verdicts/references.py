@@ -10,7 +10,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.records import AskedClause, VerdictName
-from agendaparse.matching.verdicts.vocabulary import UNCHANGED
+from agendaparse.matching.verdicts.vocabulary import NO_CHANGE
 
 MAX_CONTEXT_CHARS = 200  # on each side of the word "recommendation"
 
@@ -94,7 +94,6 @@ _AS_AMENDED = regex.compile(r"(?i),? \(?as (?:amended|revised|modified)\)?,?")
 _SUBJECT = regex.compile(
     rf"{_OPENING} (?: (?:\w+\ )? (?: consideration | decision ) \ (?:of|on) \  | subject\ to\ | with\ )? $"
 )
-_UNCHANGED = regex.compile(UNCHANGED, regex.IX)
 _CHANGE = regex.compile(
     r"""(?ix) \b (?: subject\ to (?!\ (?:the\ )?call) | provid(?:ed|ing)\ that | proviso | on\ condition
         | amended | amendments? | in\ (?:principle|part) ) \b"""
@@ -255,7 +254,7 @@ def _approval(before: str, after: str, rest: str, following: regex.Match[str] | 
     if _ADDITION.search(after + rest) and not _AS_AMENDED.search(after):
         return "adopted"
     is_located = following is not None and bool(following["label"] or following["ordinal"])
-    context = _UNCHANGED.sub("", before + after + ("" if is_located else rest))
+    context = NO_CHANGE.sub("", before + after + ("" if is_located else rest))
     if _CHANGE.search(context):
         return "amended"
     return None if _RIDER.search(context) else "adopted"

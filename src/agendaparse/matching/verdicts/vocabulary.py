@@ -5,6 +5,7 @@ from typing import Final, Literal
 
 import snowballstemmer
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, MONTHS
 from agendaparse.grammar.names.words import MEMBER_TITLES
 from agendaparse.grammar.values import ONES, TENS
@@ -84,6 +85,7 @@ def _stems(words: str) -> frozenset[str]:
 UNCHANGED: Final = r"""(?: with\ no | without (?:\ any)? ) \ (?:further\ )?
     (?: amendment | change | modification | alteration ) s? \b"""
 """A verbose pattern for the words that deny any change to what is agreed."""
+NO_CHANGE: Final = regex.compile(UNCHANGED, regex.IX)
 CHANGES: Final = _stems("amendment change modification alteration")
 SCALES: Final = _stems("hundred thousand")
 """Words of a number that is not read as a whole."""
