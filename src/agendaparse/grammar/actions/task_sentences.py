@@ -124,8 +124,10 @@ def tasks_in(
 
 def _is_turned_down(tasks: Sequence[_Task], answer: str) -> bool:
     """Whether the next sentence refuses tasks. After "The Clerk will appeal", "It was refused" is about their cause."""
+    if not _TURNED_DOWN.match(answer):
+        return False
     are_settled = all(task.owner.origin is Origin.STATEMENT and task.form.is_commitment for task in tasks)
-    return _TURNED_DOWN.match(answer) is not None and not (are_settled and answer.startswith("It "))
+    return not (are_settled and answer.startswith("It "))
 
 
 def gives_task(paragraph: str) -> bool:

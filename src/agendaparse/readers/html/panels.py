@@ -82,8 +82,8 @@ def _is_title(control: HtmlElement, panels: set[HtmlElement]) -> bool:
         return False
     if below in panels and (_is_widget(control) or any(name in control.attrib for name in _TOGGLING)):
         return True
-    has_words = below.tag in _CONTAINERS and bool(below.text_content().strip())
-    return has_words and _NUMBERED.match(control.text_content()) is not None
+    is_numbered = _NUMBERED.match(control.text_content()) is not None
+    return is_numbered and below.tag in _CONTAINERS and bool(below.text_content().strip())
 
 
 def _is_widget(element: HtmlElement) -> bool:
