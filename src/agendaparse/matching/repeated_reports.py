@@ -32,12 +32,14 @@ def repeated_reports(minutes: Minutes, reports: Sequence[Report]) -> dict[int, l
         indexes = [index for index, words in enumerate(decided) if _repeats(words, asked)]
         for index in indexes:
             repeated.setdefault(index, []).append(report)
-        if len(indexes) == 1 and not _has_other_minute(report, minutes, index := indexes[0]):
-            subject = terms_of(report.title) & asked
-            if subject and subject <= decided[index]:
-                clear.add(index)
-            else:
-                without_subject.append((report, index))
+        if len(indexes) != 1 or _has_other_minute(report, minutes, indexes[0]):
+            continue
+        (index,) = indexes
+        subject = terms_of(report.title) & asked
+        if subject and subject <= decided[index]:
+            clear.add(index)
+        else:
+            without_subject.append((report, index))
     others = [minute for index, minute in enumerate(minutes.items) if index not in repeated]
     for report, index in without_subject:
         if _cites_another(minutes.items[index], report, reports, others):
