@@ -22,6 +22,10 @@ from agendaparse.grammar.numbers.sums import sums_in
         ("between £5 and £10k, or £300–350", [5000, 10_000, 300, 350]),
         ("£5 and £10k, or £500 to £2m", [5, 10_000, 500, 2_000_000]),
         ("£40 to 60 clubs, £70-00p, £90 - 2031 and £95-2031/32", [40, 70, 90, 95]),
+        ("£60.00 M. Ash, £25 K Elm, £1,250.50 M.J. Oak, £12 M&B Stores and £9.99 K YEW", [60, 25, 1250.5, 12, 9.99]),
+        ("£1.2 M Harbour Fund, or £1.125 M. Members agreed", [1_200_000, 1_125_000]),
+        ("£5 M. The rest is £2 M FOR ROADS, £3 M a year and £40 K.", [5_000_000, 2_000_000, 3_000_000, 40_000]),
+        ("£5M Harbour Fund and £6 m Harbour Fund", [5_000_000, 6_000_000]),
         (None, []),
     ],
 )

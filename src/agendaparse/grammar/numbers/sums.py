@@ -9,6 +9,9 @@ from agendaparse.grammar.values import parse_float
 
 FRACTIONS = {"¼": ".25", "½": ".5", "¾": ".75"}
 _CURRENCY_SIGNS = ("£", "pound", "gbp")
+_NO_NAME = "the|this|that|these|there|it|in|is|was|will|and|for|from|of|on|per|to"  # "£5 M. The rest", "£5 M FOR ROADS"
+# A payee's initial, as in "£60.00 M. Ash" and "£12 M&B". Pence have two digits, so "£1.2 M Harbour Fund" has a scale.
+_INITIAL = rf"(?<!\.\d|\.\d{{3,6}}) \s (?-i:[KM]) (?: \.\s? | \s?&\s? | \s ) (?!(?:{_NO_NAME})\b) (?-i:\p{{Lu}})"
 _SUM = regex.compile(
     rf"""
     (?P<pound> £\s? | \bGBP\s? | (?<![\d,.]) )
@@ -17,7 +20,8 @@ _SUM = regex.compile(
              | \d{{1,12}} | (?<=£) (?=[¼½¾]) )
     (?: (?P<fraction> \.\d{{1,6}} ) | \s? (?P<fraction> [¼½¾] ) )?
     (?! [,.]?\d )                                                       # but not £1,25
-    (?: [-‐‑\s]? (?P<scale> {SCALE_WORD} ) (?: (?<=ion) s )? \b )?      # £1.2m, £3 million, £3-million
+    (?: (?!{_INITIAL})
+        [-‐‑\s]? (?P<scale> {SCALE_WORD} ) (?: (?<=ion) s )? \b )?      # £1.2m, £3 million, £3-million
     (?P<word> \spounds\b )?                                             # 500 pounds
     """,
     regex.IGNORECASE | regex.VERBOSE,
