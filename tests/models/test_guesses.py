@@ -1,9 +1,12 @@
 """The error for an attribute that a user guessed names the call that exists."""
 
+import json
+
 import pytest
 
 from agendaparse import Archive, parse
 from agendaparse.archive.storage.memory import MemoryStore
+from agendaparse.models import EarlierDecision
 from agendaparse.models.guesses import TABLES_OF_PACK
 from agendaparse.models.lists import RecordTuple
 from agendaparse.tabular.definitions.schema import TABLES
@@ -19,6 +22,7 @@ PACK = pack()
         (PACK.rag_tables, "plot", "plot_rag_bars(tables)"),
         (PACK.rag_tables, "rows", "[0].rows for the first RagTable"),
         (PACK.minutes, "decisions", "[0].decisions for the first Minutes"),
+        (PACK.minutes, "chair", "[0].chair for the first Minutes"),
     ],
 )
 def test_the_error_names_the_call(owner, name, call):
@@ -48,3 +52,13 @@ def test_each_suggested_table_exists():
 def test_text_for_parse_names_parse_text():
     with pytest.raises(TypeError, match=r"call parse_text\(text\)"):
         parse(text="Members: Cllr Ash")
+
+
+@pytest.mark.parametrize(
+    "owner", [PACK, PACK.minutes, RecordTuple([EarlierDecision(None, PACK.meeting.date, "To wait.", "a.pdf")])]
+)
+def test_the_hint_for_to_dict_gives_what_json_accepts(owner):
+    with pytest.raises(AttributeError) as raised:
+        owner.to_dict()
+    result = eval(str(raised.value).partition(". Use ")[2], {"json": json, "pack": owner, "records": owner})
+    assert str(PACK.meeting.date.year) in json.dumps(result)

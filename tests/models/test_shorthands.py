@@ -124,3 +124,50 @@ def test_a_decision_in_the_body_comes_once():
 )
 def test_only_a_roll_call_is_counted_by_its_names(sides, counts):
     assert Vote(**sides).counts == counts
+
+
+def test_decisions_recommendations_and_clauses_give_their_sums():
+    (minutes,) = agendaparse.parse_text(
+        "Minutes of the Harbour Committee held on 7 May 2030\nPresent: Cllrs Ash (Chair) and Elm\n4. Pier\nRESOLVED:\n"
+        "(a) That £1.2m be spent, with a grant of £250,000.\n(b) That the report be noted.\n"
+    ).minutes
+    (decision,) = minutes.decisions()
+    assert decision.pounds == (1_200_000, 250_000)
+    assert [clause.pounds for clause in decision.clauses] == [(1_200_000, 250_000), ()]
+    assert "pounds" not in decision.model_dump()
+    clause = m.Clause(label="a", text="£40k on planks.")
+    asked = m.Recommendation(lead_in="To divide £50,000 as follows:", text="(a) £40k on planks.", clauses=(clause,))
+    assert (asked.pounds, clause.pounds) == ((50_000, 40_000), (40_000,))
+
+
+def attended(*entries):
+    attendance = (m.Attendance(person=m.Person(name=name), status=status, role=role) for name, status, role in entries)
+    return m.Minutes(attendance=tuple(attendance))
+
+
+def test_present_leaves_out_visitors_and_absentees():
+    minutes = attended(("Ash", "present", None), ("Elm", "apologies", None), ("Oak", "also_present", None))
+    assert [entry.name for entry in minutes.present] == ["Ash"]
+    assert "Cllr Ash" in minutes.present
+    assert "name" in m.Minutes().present.to_frame()
+
+
+@pytest.mark.parametrize(
+    ("entries", "chair"),
+    [
+        ([("Ash", "present", "vice_chair"), ("Elm", "present", "chair")], "Elm"),
+        ([("Ash", "apologies", "chair"), ("Elm", "present", "chair")], "Elm"),
+        ([("Ash", "absent", "chair"), ("Elm", "present", "vice_chair")], None),
+        ([], None),
+    ],
+)
+def test_the_chair_of_a_meeting_was_there(entries, chair):
+    found = attended(*entries).chair
+    assert (found and found.name) == chair
+
+
+def test_the_chair_of_a_membership():
+    assert agendaparse.extract_membership(text="Cllr Elm (Vice-Chair), Cllr Ash (Chair)").chair.name == "Ash"
+    empty = agendaparse.parse_text("Report: Pier\nAuthor: Town Clerk\n\n1. Summary\n\nIt leaks.")
+    assert empty.membership.chair is None
+    assert not hasattr(empty.agenda, "chair")

@@ -59,7 +59,7 @@ def test_the_advice_names_the_extra_before_its_packages():
 @pytest.mark.parametrize("released", [ImportError, agendaparse.UsageError])
 def test_a_missing_extra_has_both_released_classes(released, monkeypatch):
     monkeypatch.setitem(sys.modules, "pandas", None)
-    with pytest.raises(released, match="extra `pandas`"), archive_needed():
+    with pytest.raises(released, match=r'Run: pip install "pandas>=[\d.]+"$'), archive_needed():
         import_pandas()
     with pytest.raises(released, match="extra `archive`"), archive_needed():
         raise ModuleNotFoundError(name="pyarrow")

@@ -27,6 +27,7 @@ from pydantic import (
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.field_docs import docstring_with_fields, remove_fields_from_description
 from agendaparse.models.methods import deferred
+from agendaparse.models.values import sums
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.plurals import plural
@@ -383,6 +384,11 @@ class Clause(Record):
     label: str = Field(description="Letter or number without brackets or full stop ('a' for '(a)'), or '•'.")
     text: str = Field(description="Text of the clause without its label, verbatim.")
     where: Evidence = ()
+
+    @property
+    def pounds(self) -> tuple[float, ...]:
+        """The sums of money that it prints, in pounds and in order."""
+        return sums(self.text)
 
 
 def _quoted(text: str) -> str:

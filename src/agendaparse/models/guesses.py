@@ -30,7 +30,9 @@ CALLS_OF_PACK: Final = {
     **dict.fromkeys(_FRAME_METHODS, 'pack.to_frame("decisions"), or the name of another table'),
     **dict.fromkeys(_EXPORT_METHODS, 'pack.export("pack.xlsx"), with a folder for CSV files, or pack.to_json()'),
     **dict.fromkeys(("extract_text", "markdown", "text", "to_text"), "pack.to_markdown()"),
-    **dict.fromkeys(("as_dict", "to_dict"), "pack.model_dump()"),
+    **dict.fromkeys(("as_dict", "to_dict"), 'pack.model_dump(mode="json")'),
+    "chair": "pack.membership.chair, or pack.minutes[0].chair",
+    "present": "pack.minutes[0].present",
     **dict.fromkeys(("errors", "warnings"), "pack.diagnostics"),
     **dict.fromkeys(("page_count", "pages"), "pack.source.page_count, or pack.sections for the pages of each paper"),
     "rag_frame": 'pack.to_frame("rag_rows")',
@@ -69,7 +71,11 @@ def call_for_list(kind: type | None, name: str) -> str | None:
         return None
     if name == "plot" and kind.__name__ == "RagTable":
         return "agendaparse.display.plots.plot_rag_bars(tables) for all the tables, or tables[0].plot() for one"
-    if name in (*_FRAME_METHODS, "to_csv", "to_dict", "to_excel"):
+    if name == "to_dict" and hasattr(kind, "model_dump"):
+        return '[record.model_dump(mode="json") for record in records]'
+    if name == "to_dict":  # a frame's own `to_dict` has timestamps, which are not JSON
+        return 'json.loads(records.to_frame().to_json(orient="records", date_format="iso"))'
+    if name in (*_FRAME_METHODS, "to_csv", "to_excel"):
         return ".to_frame()" if name in _FRAME_METHODS else f".to_frame().{name}(...)"
     if name in getattr(kind, "model_fields", ()) or hasattr(kind, name):
         return f"[0].{name} for the first {kind.__name__}, or loop over them"

@@ -138,6 +138,14 @@ class RecordTuple(RecordSequence, _AnyContainer, tuple[R_co, ...]):
         found = tuple.__getitem__(self, index)
         return RecordTuple.of(self._record_type, found) if isinstance(index, slice) else found
 
+    @property
+    def chair(self) -> R_co | None:
+        """The chair in a list of members or attendees, or None. Of two it is the first, and it is no absentee."""
+        if not {"person", "role"} <= getattr(self._record_type, "model_fields", {}).keys():
+            raise AttributeError  # `__getattr__` words the message
+        chairs = (entry for entry in self if vars(entry)["role"] == "chair")
+        return next((entry for entry in chairs if vars(entry).get("status") not in ("apologies", "absent")), None)
+
     def find(self: RecordTuple[PersonEntry], who: str | PersonEntry) -> RecordTuple[R_co]:
         """Find somebody in a list of members, attendees or people, however each place spells the name.
 

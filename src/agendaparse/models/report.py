@@ -22,6 +22,7 @@ from agendaparse.models.people import Person
 from agendaparse.models.prose import report_passages
 from agendaparse.models.table import Table
 from agendaparse.models.typed_queries import best_match
+from agendaparse.models.values import sums
 from agendaparse.runtime.arguments import checks_types
 
 
@@ -51,6 +52,11 @@ class Recommendation(Record, WithParent, WithRecordTuples):
         if not self.lead_in or self.text.startswith(self.lead_in):  # a correction may have put it in the text
             return self.text
         return f"{self.lead_in} {self.text}"
+
+    @property
+    def pounds(self) -> tuple[float, ...]:
+        """The sums of money that it prints, in pounds and in order."""
+        return sums(self.full_text)
 
 
 class ReportParagraph(Record):

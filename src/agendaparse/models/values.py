@@ -24,6 +24,13 @@ def end_date(printed: str | None) -> dt.date | None:
     return read_end_date(printed)
 
 
+def sums(printed: str) -> tuple[float, ...]:
+    """The sums of money in a text, in pounds."""
+    from agendaparse.grammar.numbers.sums import sums_in
+
+    return tuple(sums_in(printed))
+
+
 def figure(printed: str | None, role: Literal["target", "actual"], cells: Mapping[str, str]) -> Quantity | None:
     """A printed figure as a quantity, given the headers and texts of its row."""
     from agendaparse.grammar.tables.row_figures import read_figure

@@ -12,13 +12,14 @@ from agendaparse.errors import MissingExtraError
 
 
 @cache
-def install_command(extra: str) -> str:
-    """Return the shell command that installs what an extra needs on every platform: `pip install "openpyxl>=3.1"`."""
+def install_command(extra: str, only: str = "") -> str:
+    """Return the shell command that installs an extra's libraries, or `only` one: `pip install "openpyxl>=3.1"`."""
     try:
         declared = metadata.requires("agendaparse") or []
     except metadata.PackageNotFoundError:  # imported from a clone that is not installed
         declared = []
-    requirements = [line.partition(";")[0] for line in declared if line.endswith(f"; extra == '{extra}'")]
+    own = (line for line in declared if line.startswith(only) and line.endswith(f"; extra == '{extra}'"))
+    requirements = [line.partition(";")[0] for line in own]
     return "pip install " + " ".join(f'"{requirement}"' for requirement in requirements or [f".[{extra}]"])
 
 
@@ -33,4 +34,6 @@ def import_pandas() -> ModuleType:
     try:
         return import_module("pandas")
     except ImportError as error:
-        raise MissingExtraError(f"to_frame() needs pandas. {how_to_install('pandas')}", remedy="Install it.") from error
+        # The extra `pandas` also has the libraries of archives, which most frames do not need.
+        command = install_command("pandas", only="pandas")
+        raise MissingExtraError("to_frame() needs pandas.", remedy=f"Run: {command}") from error
