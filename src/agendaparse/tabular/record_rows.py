@@ -58,6 +58,7 @@ _COMPUTED: Final[Mapping[tuple[str, str], _Reader]] = {
     ("meetings", "time"): lambda heading: (time := getattr(heading, "time", None)) and f"{time:%H:%M}",
     ("meetings", "concluded"): lambda heading: (time := getattr(heading, "concluded", None)) and f"{time:%H:%M}",
     ("minutes", "text"): lambda item: "\n".join(paragraph.text for paragraph in item.paragraphs) or None,
+    ("resolutions", "clause_kinds"): lambda decision: [clause.kind for clause in decision.clauses],
     ("reports", "portfolio_holders"): lambda report: [person.name for person in report.portfolio_holders],
     ("reports", "contact_officers"): lambda report: [
         name for contact in report.contact_officers if (name := contact.name or contact.role)

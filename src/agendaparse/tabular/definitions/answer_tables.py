@@ -6,6 +6,7 @@ from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     DATE,
     DECIMAL,
+    DECIMALS,
     FILE,
     INTEGER,
     ITEM_ID,
@@ -95,6 +96,26 @@ ATTENDANCE_RATES: Final = define_table(
     label="name",
 )
 
+DECISION_CLAUSES: Final = define_record_table(
+    "decision_clauses",
+    "A clause of a decision, or a decision without clauses. It cites the start of the decision. This is a view.",
+    [
+        ("title", TEXT, "Title of its minute, or of the record."),
+        ("clause_label", TEXT, "Its letter or number; null for a whole decision, or a sum outside the clauses."),
+        ("text", TEXT, "The text, verbatim."),
+        ("kind", TEXT, "`resolved`, `recommended` or `noted`."),
+        ("pounds", DECIMALS, "The sums of money that it prints."),
+        WARNING_CODES,
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        ("decision", TEXT, "The decision it is in.", "decisions.id"),
+        ITEM_ID,
+        MATTER_ID,
+    ],
+    brief="title clause_label text kind pounds",
+    label="text",
+)
+
 RECOMMENDATION_OUTCOMES: Final = define_record_table(
     "recommendation_outcomes",
     "A clause of a recommendation to a meeting, with what became of it and of its item. This is a view.",
@@ -157,4 +178,11 @@ PAYMENTS: Final = define_record_table(
     label="row_text",
 )
 
-ANSWER_TABLES: Final = (MEMBER_VOTES, ATTENDANCE_RATES, RECOMMENDATION_OUTCOMES, PLAN_OUTCOMES, PAYMENTS)
+ANSWER_TABLES: Final = (
+    MEMBER_VOTES,
+    ATTENDANCE_RATES,
+    RECOMMENDATION_OUTCOMES,
+    PLAN_OUTCOMES,
+    PAYMENTS,
+    DECISION_CLAUSES,
+)

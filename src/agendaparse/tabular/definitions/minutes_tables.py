@@ -101,6 +101,7 @@ MINUTES_TABLES: Final = (
             WARNING_CODES,
             ("addressed_to", TEXT, "Body recommended to."),
             ("clauses", CLAUSES, "Its lettered, numbered or bulleted clauses."),
+            ("clause_kinds", TEXTS, "The `kind` of each clause."),
             ("minute", TEXT, "The minute it is in.", "minutes.id"),
             ITEM_ID,
             ("motion", TEXT, "The motion that it records; null if there is none, or if uncertain.", "motions.id"),
