@@ -20,8 +20,11 @@ from agendaparse.grammar.values import look_up, parse_int
 from agendaparse.grammar.vocabulary import cached
 
 BULLET = "•"  # stands for every kind of bullet in a record
-BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü"
-"""Characters that are bullets when a space follows. Private-use characters are always bullets."""
+BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü‡"
+"""Characters that are bullets when a space follows. Private-use characters are always bullets.
+
+The last five are the codes of a symbol font's bullets, as they read without that font.
+"""
 
 DASH_BULLETS: str = "-–—"
 """Dashes that are bullets when a space and no number follows."""

@@ -172,7 +172,7 @@ def with_initial(block: Block) -> str:
 def _paragraph_span(cell: TextCell, *, plain: bool) -> ListSpan:
     """A paragraph as one span, with a star or tick that layout took for its bullet."""
     block = cell.block
-    text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else with_initial(block)
+    text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†", "‡") else with_initial(block)
     bold = (block.bold or block.underlined) and not plain
     return ListSpan(text, cell.box.x0, cell.box.x1, (block,), bold, complete=True)
 
