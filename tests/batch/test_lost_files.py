@@ -11,7 +11,7 @@ import agendaparse
 from agendaparse import SourceError, open_archive, remove_papers
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.storage import lock
-from agendaparse.archive.storage.compression import has_valid_checksum
+from agendaparse.archive.storage.compression import has_checksum
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import Manifest, delete_replaced, load_catalogue
 from agendaparse.archive.writing.writer import commit_tables
@@ -349,7 +349,7 @@ def test_an_older_archive_is_protected_without_parsing(batch, tmp_path, release,
     if removed:
         remove_papers(archive, removed)
     assert not batch(archive).repaired
-    assert {has_valid_checksum(path.read_bytes()) for path in archive.glob("packs/*/*")} == {True}
+    assert {has_checksum(path.read_bytes()) for path in archive.glob("packs/*/*")} == {True}
     query = "select source, json, size, modified, council from files"
     before = rows_of(archive, query)
     shutil.rmtree(archive / "tables")

@@ -3,6 +3,8 @@
 import datetime as dt
 import io
 import pickle
+import struct
+import zlib
 from contextlib import suppress
 
 import pyarrow as pa
@@ -12,7 +14,7 @@ from agendaparse import models
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.lost_manifests import restore_manifests
 from agendaparse.archive.storage.arrow_tables import to_arrow
-from agendaparse.archive.storage.compression import compress, decompress
+from agendaparse.archive.storage.compression import compress, decompress, has_checksum
 from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.archive.storage.manifest import Manifest, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import upgrade
@@ -77,13 +79,34 @@ def test_compressed_json_round_trips(store):
     assert decompress(compress(text)).decode() == text
 
 
-def test_no_changed_bit_changes_compressed_json_unnoticed():
-    data = compress('{"pounds": 900}')
+def with_crc_frame(text):
+    """What versions 0.18 to 0.23 stored."""
+    data = pa.compress(text.encode(), codec="zstd", asbytes=True)
+    return data + struct.pack("<III", 0x184D2A50, 4, zlib.crc32(data))
+
+
+@pytest.mark.parametrize("write", [compress, with_crc_frame])
+def test_no_changed_bit_changes_compressed_json_unnoticed(write):
+    data = write('{"pounds": 900}')
+    assert decompress(data) == b'{"pounds": 900}'
+    assert has_checksum(data)
     assert pa.CompressedInputStream(pa.BufferReader(data), "zstd").read() == b'{"pounds": 900}'  # as before 0.18
     for bit in range(8 * len(data)):
         changed = (int.from_bytes(data) ^ 1 << bit).to_bytes(len(data))
         with suppress(OSError, ValueError):
             assert decompress(changed) == b'{"pounds": 900}'
+
+
+def test_json_from_before_checksums_is_read():
+    data = pa.compress(b"{}", codec="zstd", asbytes=True)
+    assert decompress(data) == b"{}"
+    assert not has_checksum(data)
+
+
+@pytest.mark.parametrize("length", [0, 3, 9, -1])
+def test_truncated_json_is_damaged(length):
+    with pytest.raises(ValueError, match="ended"):
+        decompress(compress('{"pounds": 900}')[:length])
 
 
 def test_opening_a_missing_archive_is_an_error(tmp_path):

@@ -1,43 +1,41 @@
-"""Zstandard with a checksum.
+"""Zstandard with its checksum.
 
-Arrow cannot write the format's own checksum, so a CRC-32 follows the data in a *skippable frame*. Other readers, such
-as `zstd -d` and earlier releases, ignore that frame.
+Versions 0.18 to 0.23 stored a CRC-32 after the data, in a *skippable frame*. Earlier ones stored no checksum.
 """
 
 import struct
 import zlib
+from compression import zstd
 from typing import Final
 
-import pyarrow as pa
-
-_CHECKSUM: Final = struct.Struct("<I")
-_FRAME_HEADER: Final = struct.pack("<II", 0x184D2A50, _CHECKSUM.size)  # the magic number, and the content's length
-_FRAME_BYTES: Final = len(_FRAME_HEADER) + _CHECKSUM.size
+_OPTIONS: Final = {zstd.CompressionParameter.compression_level: 1, zstd.CompressionParameter.checksum_flag: True}
+_DESCRIPTOR_AT: Final = 4  # the byte after a frame's magic number
+_CHECKSUM_FLAG: Final = 0b100
+_CRC_FRAME: Final = struct.Struct("<8sI")
+_CRC_HEADER: Final = struct.pack("<II", 0x184D2A50, 4)  # the magic number, and the length of the CRC
 
 
 def compress(text: str) -> bytes:
-    """Compress JSON, and add its checksum."""
-    return with_checksum(pa.compress(text.encode(), codec="zstd", asbytes=True))
+    """Compress JSON, with a checksum."""
+    return zstd.compress(text.encode(), options=_OPTIONS)
 
 
 def decompress(data: bytes) -> bytes:
-    """Read what `compress` wrote, in any release. Damaged data raises `ValueError` or `OSError`."""
-    if data[-_FRAME_BYTES:].startswith(_FRAME_HEADER) and not has_valid_checksum(data):
-        raise ValueError("the checksum does not match")
-    with pa.CompressedInputStream(pa.BufferReader(data), "zstd") as stream:
-        text: bytes = stream.read()
-    return text
+    """Read what `compress` wrote, in any release. Damaged data raises `ValueError`."""
+    if _has_crc_frame(data):
+        data, frame = data[: -_CRC_FRAME.size], data[-_CRC_FRAME.size :]
+        if frame != _CRC_FRAME.pack(_CRC_HEADER, zlib.crc32(data)):
+            raise ValueError("the checksum does not match")
+    try:
+        return zstd.decompress(data)
+    except zstd.ZstdError as error:
+        raise ValueError(str(error)) from error
 
 
-def with_checksum(data: bytes) -> bytes:
-    """Add a checksum to compressed data."""
-    return data + _checksum_frame(data)
+def has_checksum(data: bytes) -> bool:
+    """Whether `decompress`, which has accepted this data, had a checksum to verify."""
+    return bool(data[_DESCRIPTOR_AT] & _CHECKSUM_FLAG) or _has_crc_frame(data)
 
 
-def has_valid_checksum(data: bytes) -> bool:
-    """Whether compressed data ends with its checksum. Results from before 0.18 have none."""
-    return data.endswith(_checksum_frame(data[:-_FRAME_BYTES]))
-
-
-def _checksum_frame(data: bytes) -> bytes:
-    return _FRAME_HEADER + _CHECKSUM.pack(zlib.crc32(data))
+def _has_crc_frame(data: bytes) -> bool:
+    return data[-_CRC_FRAME.size :].startswith(_CRC_HEADER)

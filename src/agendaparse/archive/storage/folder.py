@@ -37,7 +37,7 @@ import pyarrow.parquet as pq
 
 from agendaparse.archive.inputs.files import filesystem_of, is_bucket, list_files, protocols_of
 from agendaparse.archive.inputs.found import FORMAT, is_mac_companion
-from agendaparse.archive.storage.compression import decompress, has_valid_checksum, with_checksum
+from agendaparse.archive.storage.compression import compress, decompress, has_checksum
 from agendaparse.errors import MissingExtraError, SourceError, UsageError
 from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
@@ -242,10 +242,12 @@ class Store:
         One without a checksum is loaded instead. With `add_checksum`, which needs the archive's lock, it then gets one.
         """
         data = self._read_expected(name, _REPAIR_RESULT)
-        if not has_valid_checksum(data):
+        with self.decoding(name, _REPAIR_RESULT):
+            content = decompress(data)
+        if not has_checksum(data):
             self.read_pack(name)
             if add_checksum:
-                self.write(name, with_checksum(data), flush=True)
+                self.write(name, compress(content.decode()), flush=True)
 
     def names(self, folder: str) -> Iterator[str]:
         """Yield the sorted names of the archive's own files in a folder and its subfolders, except temporary ones."""
