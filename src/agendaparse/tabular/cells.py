@@ -1,9 +1,9 @@
 """Convert values to spreadsheet cells, with protection against formula injection."""
 
+import csv
 import datetime as dt
 import json
 from collections.abc import Iterable
-from functools import lru_cache
 from typing import IO, Any, Final
 
 from agendaparse.grammar import lazy_regex as regex
@@ -47,18 +47,10 @@ def write_rows(file: IO[str], rows: Iterable[Iterable[Any]]) -> None:
         file: A file opened with `newline=""`.
         rows: The header row, followed by the data.
     """
-    file.writelines(",".join(map(_csv_cell, row)) + "\r\n" for row in rows)
+    # Where the list separator is ";", unquoted text could be split into a formula. A null is unquoted, unlike "".
+    csv.writer(file, quoting=csv.QUOTE_STRINGS).writerows(map(_csv_cells, rows))
 
 
-def _csv_cell(value: Any) -> str:
-    """A null is unquoted, unlike an empty text. `csv.writer` cannot tell them apart before Python 3.12."""
-    if value is None:
-        return ""
-    cell = str(value).lower() if isinstance(value, bool) else flat(value)
-    return _quoted(cell) if isinstance(cell, str) else str(cell)
-
-
-@lru_cache(maxsize=256)  # most cells repeat the one above, as a council's name does
-def _quoted(text: str) -> str:
-    """Where the list separator is ";", unquoted text could be split into a formula."""
-    return '"' + escape_formula(text).replace('"', '""') + '"'
+def _csv_cells(row: Iterable[Any]) -> list[str | int | float | None]:
+    cells = [str(value).lower() if isinstance(value, bool) else safe_cell(value) for value in row]
+    return [] if cells == [None] else cells  # an empty line; `csv.writer` refuses a row of one null
