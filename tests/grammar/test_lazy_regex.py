@@ -1,5 +1,6 @@
 """Patterns that are compiled on first use or loaded from the precompiled file."""
 
+import marshal
 from importlib import metadata
 
 import pytest
@@ -72,6 +73,11 @@ def test_a_damaged_file_is_ignored_and_not_rewritten(stored, damage):
 def test_programs_of_another_regex_version_are_ignored(stored, monkeypatch):
     monkeypatch.setattr(metadata, "version", lambda _: "0")  # `regex.__version__` stays the same
     assert not is_loaded()
+
+
+def test_programs_that_another_python_stored_are_used(stored, monkeypatch):
+    monkeypatch.setattr(marshal, "version", marshal.version + 1)
+    assert is_loaded()
 
 
 def test_patterns_work_without_the_metadata_of_regex(stored, monkeypatch):

@@ -28,6 +28,7 @@ PatternKey = tuple[str, int]
 _CHECKSUM_BYTES = 4
 _DIGEST_BYTES = 16
 _FILE_FORMAT = 3
+_MARSHAL_FORMAT = 4  # every supported Python reads it, so a wheel that one of them built starts quickly on all
 
 
 def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
@@ -46,13 +47,13 @@ def is_in_use() -> bool:
 def write(keys: Iterable[PatternKey], path: Path) -> None:
     """Store the programs of these patterns. Only those that are not stored yet are compiled."""
     programs = {_digest(key): _compressed_program(key) for key in sorted(keys)}
-    data = marshal.dumps(programs)
+    data = marshal.dumps(programs, _MARSHAL_FORMAT)
     path.write_bytes(_checksum(data) + data)
 
 
 def _compressed_program(key: PatternKey) -> bytes:
     _, arguments = _reduce(compile_pattern(key))
-    return zlib.compress(marshal.dumps(arguments))
+    return zlib.compress(marshal.dumps(arguments, _MARSHAL_FORMAT))
 
 
 def _digest(key: PatternKey) -> bytes:
@@ -76,7 +77,7 @@ def _stored_programs() -> dict[bytes, bytes]:
 
 def _checksum(data: bytes) -> bytes:
     """Cover the data and the versions it depends on: a program is only valid for the engine that made it."""
-    versions = f"{_FILE_FORMAT} {_regex_version()} {marshal.version} {sys.byteorder}".encode()
+    versions = f"{_FILE_FORMAT} {_regex_version()} {sys.byteorder}".encode()
     return zlib.crc32(data, zlib.crc32(versions)).to_bytes(_CHECKSUM_BYTES)
 
 
