@@ -153,7 +153,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     reasons = {report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())}
     if reasons:
         terminalreporter.write_line(f"Skipped: {'; '.join(sorted(reasons))}")
-    if notice := missing_papers_notice():
+    if not leaves_out_slow_tests(terminalreporter.config) and (notice := missing_papers_notice()):
         terminalreporter.write_line(notice)
 
 

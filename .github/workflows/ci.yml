@@ -12,9 +12,12 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        python: ["3.14", "3.15"]
     # Debian, because Ubuntu has Chromium only as a snap.
     container:
-      image: python:3.14-bookworm
+      image: python:${{ matrix.python }}-bookworm
       options: --init --shm-size 2g
     timeout-minutes: 90
     steps:

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from os.path import commonprefix
+from itertools import takewhile
 
 from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line
 from agendaparse.inspection.changes import ProfileComparison
@@ -208,8 +208,9 @@ def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:
 def _common_folder(papers: Sequence[CheckedPaper]) -> str:
     """The absolute path or URL that all the papers are under, with its last separator; empty if there is none."""
     files = [paper.source.rpartition("::")[2] for paper in papers]  # for a member, its zip file
-    start = commonprefix(files)  # noqa: RUF071 (these may be URLs, or paths of another system)
-    folder = _ABSOLUTE_FOLDER.match(start)
+    # These may be URLs, or paths of another system, so `os.path.commonpath` does not apply.
+    shared = takewhile(lambda letters: len(set(letters)) == 1, zip(*files, strict=False))
+    folder = _ABSOLUTE_FOLDER.match("".join(letters[0] for letters in shared))
     return folder[0] if folder else ""
 
 
