@@ -123,7 +123,8 @@ def test_the_paper_is_identified_by_its_hash(tmp_path: Path) -> None:
         assert agendaparse.parse(PAPER, corrections=place).agenda[1].title == "The duck pond"
     other = PAPER.replace(b"Elm", b"Ash")
     assert agendaparse.parse(other, corrections=tmp_path).diagnostics == agendaparse.parse(other).diagnostics
-    assert "correction-unplaced" in codes(agendaparse.parse(other, corrections=tmp_path / "one.json"))
+    with pytest.warns(agendaparse.AgendaParseWarning, match=r"No corrections are applied.*one\.json"):
+        assert "correction-unplaced" in codes(agendaparse.parse(other, corrections=tmp_path / "one.json"))
     (tmp_path / "two.json").write_text("{}")
     with pytest.raises(UsageError, match=r"two\.json"):
         agendaparse.parse(PAPER, corrections=tmp_path)

@@ -34,6 +34,38 @@ def test_a_text_has_the_words_of_a_corrected_clause(index, words, text):
     assert corrected_item(pack(m.Resolution(**WORDED)), made).resolutions[0].text == text
 
 
+def added_clause(label, text):
+    return change("add", f"{DECISION}.clauses", record={"text": TEXT}, value={"label": label, "text": text})
+
+
+def test_the_last_clause_does_not_take_the_words_of_an_added_one():
+    text = field(DECISION, {"text": TEXT}, "text", f"{TEXT.replace('pier', 'quay')} (c) dues fall.")
+    (decision,) = corrected_item(pack(m.Resolution(**WORDED)), text, added_clause("c", "dues fall.")).resolutions
+    assert [clause.text for clause in decision.clauses] == ["the quay be let;", "the fees rise.", "dues fall."]
+
+
+def test_a_text_stays_whole_if_its_clause_is_divided():
+    whole = {"label": "a", "text": TEXT.partition("(a) ")[2]}
+    changes = (field(f"{DECISION}.clauses[0]", whole, "text", CLAUSES[0]["text"]), added_clause(**CLAUSES[1]))
+    assert corrected_item(pack(m.Resolution(text=TEXT, clauses=[whole])), *changes).resolutions[0].text == TEXT
+
+
+@pytest.mark.parametrize(
+    ("printed", "typed", "present", "expected"),
+    [(2, 20, 3, ["vote-count-mismatch"]), (2, 3, 3, []), (2, 20, 0, []), (20, 20, 3, [])],
+)
+def test_only_a_corrected_count_is_compared_with_the_attendance(printed, typed, present, expected):
+    motion = {"text": "that it rain", "vote": {"ayes": {"count": printed}}}
+    attendance = [{"person": {"name": name}, "status": "present"} for name in ("Ash", "Elm", "Oak")[:present]]
+    minutes = m.Minutes(attendance=attendance, items=[{**POND, "motions": [motion]}])
+    count = change(
+        "correct", "minutes[0].items[0].motions[0].vote.ayes.count", record=motion, read=printed, value=typed
+    )
+    title = field("minutes[0].items[0]", POND, "title", "Duck pond")
+    corrected = correct(pack().model_copy(update={"minutes": (minutes,)}), [count, title])
+    assert [code for code in codes(corrected) if code.startswith("vote-")] == expected
+
+
 def test_a_clause_that_is_corrected_beside_its_text_keeps_its_words():
     text = field(DECISION, {"text": TEXT}, "text", TEXT.replace("pier", "quay"))
     clause = field(f"{DECISION}.clauses[1]", CLAUSES[1], "text", "dues rise.")

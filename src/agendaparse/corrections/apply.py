@@ -55,6 +55,9 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
 
     Returns:
         The corrected pack. If a single file was given and is for another paper, a diagnostic says so.
+
+    Warns:
+        AgendaParseWarning: A single file was given and is for another paper.
     """
     if isinstance(given, Mapping) and given and not any(isinstance(saved, Corrections) for saved in given.values()):
         warn_caller(
@@ -69,6 +72,11 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
     if isinstance(given, Mapping) or Path(expand_home(given)).is_dir():
         return pack
     names = ", ".join(repr(corrections.name or corrections.sha256[:12]) for corrections in by_hash.values())
+    paper = repr(pack.source.name) if pack.source.name else "this paper"
+    warn_caller(
+        f"No corrections are applied to {paper}: {os.fspath(given)!r} is for another paper, {names}. "
+        "Corrections apply only to a file with identical content."
+    )
     unplaced = Diagnostic(code="correction-unplaced", message=f"The corrections are for another paper: {names}.")
     return reassessed(pack.model_copy(update={"diagnostics": (*pack.diagnostics, unplaced)}))
 

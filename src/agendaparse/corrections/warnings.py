@@ -1,7 +1,7 @@
 """Which warnings remain after a pack is corrected."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Final
 
 from agendaparse.models import AgendaPack, Diagnostic
@@ -37,7 +37,26 @@ def remaining_diagnostics(
         if times[key] == 1 and key in after and (position := position_of(after[key])):
             kept[index] = linked(diagnostic, position)
     codes = _CONTRADICTIONS | {code for code, _ in resolved if code.endswith("-unclaimed")}
-    return kept + [diagnostic for key, diagnostic in after.items() if key not in before and diagnostic.code in codes]
+    caused = [diagnostic for key, diagnostic in after.items() if key not in before and diagnostic.code in codes]
+    return [*kept, *caused, *_oversized_votes(parsed, corrected)]
+
+
+def _oversized_votes(parsed: AgendaPack, corrected: AgendaPack) -> Iterator[Diagnostic]:
+    """Report a corrected vote with more voters than were present, which is probably a slip in typing.
+
+    A printed count is not compared, because the attendance may not have been read in full.
+    """
+    items = (item for minutes in parsed.minutes for item in minutes.items)
+    printed = {motion.vote.counts for item in items for motion in item.motions if motion.vote}
+    for minutes_index, minutes in enumerate(corrected.minutes):
+        present = sum(entry.status in ("present", "virtual") for entry in minutes.attendance)
+        for item_index, item in enumerate(minutes.items):
+            for vote in (motion.vote for motion in item.motions if motion.vote):
+                voted = sum(filter(None, vote.counts))
+                if vote.counts not in printed and 0 < present < voted:
+                    message = f"Minute {item.number or item.title or '?'}: {voted} voted, {present} listed as present."
+                    diagnostic = Diagnostic(code="vote-count-mismatch", message=message, where=vote.where)
+                    yield linked(diagnostic, (minutes_index, item_index))
 
 
 def _from_records(pack: AgendaPack) -> dict[tuple[str, str], Diagnostic]:

@@ -22,4 +22,5 @@ def browser(request, downloads):
 
 @pytest.fixture
 def user(browser, downloads, tmp_path):
-    return Reviewer(browser, downloads, tmp_path)
+    yield Reviewer(browser, downloads, tmp_path)
+    browser.execute_script("window.storage?.()?.clear()")  # or the next test is told of the files that this one saved

@@ -117,6 +117,18 @@ class Reviewer:
 
         ActionChains(self.browser).send_keys(text).perform()
 
+    def double_click(self, element):
+        from selenium.webdriver import ActionChains
+
+        self.browser.execute_script("arguments[0].scrollIntoView({ block: 'center' })", element)
+        ActionChains(self.browser, duration=0).double_click(element).perform()
+
+    @property
+    def changes(self):
+        """The kind and path of each change."""
+        script = "return savedChanges().map(({ action, path }) => `${action} ${formatPath(path)}`)"
+        return self.browser.execute_script(script)
+
     def click_text(self, words):
         """Click the first block of the paper that has some words. In a PDF, that is a part of a picture."""
         from selenium.webdriver.common.actions.action_builder import ActionBuilder
@@ -140,11 +152,14 @@ class Reviewer:
     def is_new(self, path):
         return self.browser.execute_script("return !originalValue(parsePath(arguments[0]))", path)
 
-    def press(self, path, caption):
-        """Press a button of a list or record."""
+    def button(self, path, caption):
+        """A button of a list or record."""
         fact = self.fact(path)
         self.browser.execute_script("arguments[0].open = true", fact)
-        fact.find_element("xpath", f"./div/button[. = '{caption}']").click()
+        return fact.find_element("xpath", f"./div/button[. = '{caption}']")
+
+    def press(self, path, caption):
+        self.button(path, caption).click()
 
     def save(self, press=None):
         """Press Save, and return the file that the browser wrote."""

@@ -282,3 +282,6 @@ def test_the_corrections_of_another_paper_are_an_error(tmp_path):
     (tmp_path / "minutes.md").write_bytes(joining.markdown(MINUTES))
     ran = run("review", str(tmp_path / "minutes.md"), "--corrections", str(file), "-o", str(tmp_path / "page.html"))
     assert (ran.exit_code, (tmp_path / "page.html").exists()) == (2, False)
+    ran = run("parse", str(tmp_path / "minutes.md"), "--corrections", str(file))
+    assert ran.exit_code == 0
+    assert "No corrections are applied to 'minutes.md'" in ran.stderr

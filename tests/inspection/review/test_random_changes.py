@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.inspection.review.reviewing import html
+from tests.inspection.review.reviewing import DELETE, DOWN, TAB, html
 from tests.split import joining
 
 pytestmark = pytest.mark.extended
@@ -83,23 +83,48 @@ class RandomReviewer:
         name = self.random.choice(LISTS[list_of(parent)])
         if self.random.random() < 0.5:
             self.user.click_text(self.random.choice(["that the pier", "a bench", "The Clerk", "Present"]))
-        self.user.press(f"{parent}.{name}", "Add")
+        self.click(self.user.button(f"{parent}.{name}", "Add"))
         path = self.user.focused_path.rpartition(".")[0]
         for field in list(ENTRIES[name])[: 2 if name == "clauses" else self.random.randint(1, 2)]:
             self.enter(path, field)
 
     def delete(self):
         path = self.choose(ENTRIES.keys() - {"minutes"})
-        self.user.press(path, "Undo" if self.user.is_new(path) else "Delete")
+        before = self.struck()
+        is_new = self.user.is_new(path)
+        self.click(self.user.button(path, "Undo" if is_new else "Delete"))
+        assert self.struck() - before == (set() if is_new else {path})
+
+    def delete_by_key(self):
+        """Select a record, move on, and press Delete. Only a record in focus may go."""
+        heading = self.user.heading(self.choose(ENTRIES.keys() - {"minutes"}))
+        heading.click()  # which also folds it
+        self.user.keys(self.random.choice(["", TAB, DOWN]))
+        if self.user.focused.tag_name in ("input", "textarea", "select"):
+            return
+        path = self.user.focused_path if self.user.focused.tag_name == "summary" else None
+        before = self.struck()
+        self.user.keys(DELETE * self.random.randint(1, 2))
+        assert self.struck() - before <= {path}
+
+    def struck(self):
+        return {change.removeprefix("strike ") for change in self.user.changes if change.startswith("strike ")}
+
+    def click(self, button):
+        if self.random.random() < 0.5:
+            self.user.double_click(button)
+        else:
+            button.click()
 
     def undo(self):
         if self.user.find("#status").is_displayed():
             self.user.find("#status").click()
-            self.random.choice(self.user.find_all("#changes .act")).click()
+            self.click(self.random.choice(self.user.find_all("#changes .act")))
             self.user.browser.execute_script("document.getElementById('changes').hidePopover()")
 
     def work(self):
-        for step in self.random.choices([self.edit, self.add, self.delete, self.undo], [5, 4, 2, 1], k=STEPS):
+        steps = [self.edit, self.add, self.delete, self.delete_by_key, self.undo]
+        for step in self.random.choices(steps, [5, 4, 2, 2, 1], k=STEPS):
             step()
         self.user.paste("minutes[0].venue", "The Quay")  # so that there is something to save
 

@@ -9,17 +9,53 @@ function followWording(path) {
   else followText(path, earlier, text);
 }
 
-// Makes a change. If it is to a clause, the words of deleted clauses leave the whole text, unless the user has typed
-// that. This is a correction of its own, which can be undone where the words belong to the text but are no clause.
+// Makes a change. If it is to a clause, the words of added clauses join the whole text. Those of deleted ones leave it,
+// unless the user has typed it. This is a correction of its own, which can be undone.
 function changeWithText(path, change) {
   if (!path.slice(0, -1).includes("clauses")) return change();
   const record = path.slice(0, path.indexOf("clauses"));
   const text = [...record, "text"];
-  const isFollowing = originalValue(record) && valueAt(text) === textOfKeptClauses(record);
+  const isFollowing = originalValue(record) && valueAt(text) === textOfAllClauses(record);
+  const typed = withoutAddedClauses(record, valueAt(text));
   change();
-  if (!isFollowing) return;
-  correct(text, textOfKeptClauses(record));
+  correct(text, isFollowing ? textOfAllClauses(record) : withAddedClauses(record, typed));
   showConsequence(text);
+}
+
+// The parsed text, without its deleted clauses and with the added ones.
+function textOfAllClauses(path) {
+  const earlier = originalValue(path);
+  const kept = textOfKeptClauses(path);
+  const shown = kept === earlier.text ? textForClauses(path, earlier) : kept;
+  const whole = withAddedClauses(path, shown);
+  return whole === shown ? kept : whole;
+}
+
+// The clauses that the user added, once they have a label and words.
+function addedClauses(path) {
+  const clauses = valueAt([...path, "clauses"]);
+  return clauses.filter((clause, at) => clause?.label && clause.text && !originalValue([...path, "clauses", at]));
+}
+
+// A text that ends with the added clauses, except those that it has already.
+function withAddedClauses(path, text) {
+  const missing = addedClauses(path).filter((clause) => !text.includes(clause.text));
+  return [text, ...missing.map((clause) => printedClause(path, clause))].join(" ").trimStart();
+}
+
+function withoutAddedClauses(path, text) {
+  const endings = addedClauses(path).map((clause) => printedClause(path, clause));
+  return endings.reduceRight((rest, ending) => (rest.endsWith(ending) ? rest.slice(0, -ending.length).trimEnd() : rest), text);
+}
+
+// A clause after its label, which is punctuated like that of the last parsed clause: "c." after "b.".
+function printedClause(path, { label, text }) {
+  if (!/^[\p{L}\p{N}].*(?<![.)])$/u.test(label)) return `${label} ${text}`; // a bullet, or typed with its punctuation
+  const earlier = originalValue(path);
+  const span = earlier && spansOf(earlier).at(-1);
+  const printed = span ? earlier.text.slice(wordBefore(earlier.text, span.start), span.start).trim() : "";
+  const lastLabel = earlier?.clauses.at(-1)?.label;
+  return `${printed.includes(lastLabel) ? printed.split(lastLabel).join(label) : `(${label})`} ${text}`;
 }
 
 // The text without its deleted clauses. It stays whole if all are deleted, which only says that it has no clauses.
@@ -28,7 +64,7 @@ function textOfKeptClauses(path) {
   const spans = spansOf(earlier);
   const kept = [...spans.keys()].filter((at) => actionAt([...path, "clauses", at]) !== "strike");
   if (!kept.length || kept.length === spans.length) return earlier.text;
-  const opening = earlier.text.slice(0, firstLabelAt(earlier.text, spans));
+  const opening = earlier.text.slice(0, wordBefore(earlier.text, spans[0].start));
   const parts = kept.map((at) => {
     const label = earlier.text.slice(at ? spans[at - 1].end : opening.length, spans[at].start);
     const own = at === kept[0] ? label.replace(/^[\s;,.]*((and|or)\s+)?/i, "") : label;
@@ -37,8 +73,9 @@ function textOfKeptClauses(path) {
   return opening + parts.join("") + earlier.text.slice(spans.at(-1).end);
 }
 
-function firstLabelAt(text, spans) {
-  return text.slice(0, Math.max(spans[0].start - 1, 0)).lastIndexOf(" ") + 1;
+// Where the word before some position starts. Before a clause, that is its label.
+function wordBefore(text, position) {
+  return text.slice(0, Math.max(position - 1, 0)).lastIndexOf(" ") + 1;
 }
 
 function textForClauses(path, earlier) {
@@ -47,19 +84,31 @@ function textForClauses(path, earlier) {
     const before = earlier.clauses[at].text;
     const words = actionAt(own) === "strike" ? before : valueAt(own).text;
     const wasCutShort = words.includes(before) && earlier.text.includes(words);
-    return wasCutShort ? text : text.slice(0, start) + words + text.slice(end);
+    const isCutOff = (added) => before.includes(added.text) && !words.includes(added.text);
+    const isDivided = before.includes(words) && addedClauses(path).some(isCutOff);
+    return wasCutShort || isDivided ? text : text.slice(0, start) + words + text.slice(end);
   }, earlier.text);
 }
 
 function followText(path, earlier, text) {
   const clauses = keptPaths([...path, "clauses"]);
-  const texts = cutAtLabels(earlier, text);
+  const texts = cutAtLabels(earlier, beforeAddedClauses(path, text));
   if (texts.length) {
     const untouched = clauses.filter((own) => originalValue(own) && !actionAt([...own, "text"]));
     for (const own of untouched) follow([...own, "text"], texts[own.at(-1)], "Follows the whole text.");
   } else if (!clauses.some(isWritten) && !clauses.every((own) => text.includes(valueAt(own).text))) {
     for (const own of clauses) drop(own, "Goes, because the text no longer has these clauses.");
   }
+}
+
+// A text up to the label of the first added clause, so that the clause before does not take its words.
+function beforeAddedClauses(path, text) {
+  const starts = addedClauses(path).flatMap(({ label, text: words }) => {
+    const at = text.lastIndexOf(words);
+    const start = wordBefore(text, at);
+    return at > 0 && text.slice(start, at).includes(label) ? [start] : [];
+  });
+  return text.slice(0, Math.min(text.length, ...starts)).trimEnd();
 }
 
 // Where each clause is in the text. There are none if any is not in it.
@@ -78,7 +127,7 @@ function cutAtLabels(earlier, text) {
   const spans = spansOf(earlier);
   if (!spans.length) return [];
   const closing = earlier.text.slice(spans.at(-1).end);
-  const first = firstLabelAt(earlier.text, spans);
+  const first = wordBefore(earlier.text, spans[0].start);
   const labels = spans.map((span, at) => findAgain(earlier.text, at ? spans[at - 1].end : first, span.start, text));
   if (!text.endsWith(closing) || labels.includes(null)) return [];
   const texts = labels.map(({ end }, at) => text.slice(end, labels[at + 1]?.start ?? text.length - closing.length).trim());

@@ -76,7 +76,7 @@ function strikeButton(path) {
 }
 
 function removeNewRecord(path) {
-  undo(path);
+  changeWithText(path, () => undo(path));
   const element = elementAt(path);
   const isInList = typeof path.at(-1) === "number";
   const button = isInList ? element.parentElement.lastChild : createButton(path, shapeAt(path));
@@ -103,6 +103,20 @@ function save() {
   } else download();
   showStatus();
 }
+
+// A double click acts once. Its first click moves things, so the second would press whatever has come under the pointer.
+let startedOnButton = false;
+
+function ignoreSecondClick(event) {
+  const isOnButton = Boolean(event.target.closest("button"));
+  if (event.detail <= 1) startedOnButton = isOnButton;
+  else if (startedOnButton || isOnButton) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}
+
+for (const type of ["mousedown", "click"]) document.addEventListener(type, ignoreSecondClick, { capture: true });
 
 // The files of a merged pack are corrected separately.
 document.getElementById("edit").hidden = DATA.pack.source.files.length > 0;

@@ -57,15 +57,15 @@ function selectBox(names, chosen, node) {
   return make("select", {}, ...options);
 }
 
+// The input has the office and the letters too, so that they can be removed.
 function personEditor(path, kind) {
   const person = valueAt(path) ?? emptyRecord(kind);
-  const control = textArea(person.name);
+  const control = textArea(personName(person));
   const read = () => {
-    const typed = typedName(control.value);
-    if (!typed.name) return null;
     const parsed = originalValue(path);
-    const isAsParsed = JSON.stringify({ ...parsed, ...typed }) === JSON.stringify(parsed);
-    return isAsParsed ? parsed : { ...person, ...typed, raw: null };
+    if (control.value.trim() === personName(parsed)) return parsed;
+    const typed = typedName(control.value, parsed ?? person);
+    return typed.name ? { ...person, office: null, post_nominals: [], ...typed, raw: null } : null;
   };
   return { control, read };
 }

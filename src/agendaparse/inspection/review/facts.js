@@ -228,6 +228,7 @@ function recordView(path) {
   if (record.severity) element.classList.add(record.severity);
   showChange(element, path);
   element.firstChild.addEventListener("click", () => select(path));
+  element.firstChild.addEventListener("focus", () => element.matches(".selected") || select(path));
   return element;
 }
 

@@ -8,16 +8,22 @@ document.addEventListener("keydown", (event) => {
   const isTyping = target.isContentEditable || target.matches("input, textarea, select");
   const step = { ArrowDown: 1, ArrowUp: -1 }[key];
   if (key === "Escape") return onEscape(target);
+  if (event.repeat && repeatsAction(event)) return event.preventDefault();
   if (key === "/" && !isTyping) document.getElementById("find").focus();
   else if (key === "s" && (event.ctrlKey || event.metaKey) && !document.getElementById("save").hidden) save();
   else if (key === "Enter" && target.id === "find") stepThroughMatches(event.shiftKey ? -1 : 1);
   else if (step > 0 && target.id === "find") shownMatches[currentMatch ?? 0]?.button.focus();
   else if (step && !event.altKey && target.matches(MOVES_ON)) moveFocus(target.closest(".field") ?? target, step);
   else if (key === "Enter" && target.matches(".field:not(button)")) focusFact(target);
-  else if (key === "Delete" && !isTyping && selected) deleteSelected();
+  else if (key === "Delete" && target.matches(".record > summary")) deleteRecord(target.parentElement);
   else return;
   event.preventDefault();
 });
+
+// A key that is held down acts once, because the focus moves on to the next button.
+function repeatsAction({ key, target, ctrlKey, metaKey }) {
+  return (key === "Enter" && target.matches("button")) || (key === "s" && (ctrlKey || metaKey));
+}
 
 // Moves to the next or previous match, fact or button, and highlights a fact's source.
 function moveFocus(from, step) {
@@ -29,10 +35,10 @@ function moveFocus(from, step) {
   if (next.matches(".field, .record > summary")) select(parsePath(next.closest("[data-path]").dataset.path));
 }
 
-// Deletes the selected record, as its button does.
-function deleteSelected() {
-  const path = selected;
-  if (typeof path.at(-1) !== "number" || !canEdit(path) || !valueAt(path) || actionAt(path) === "strike") return;
+// Deletes a record of a list, as its button does, unless the user has scrolled away from it.
+function deleteRecord(element) {
+  const path = parsePath(element.dataset.path);
+  if (typeof path.at(-1) !== "number" || !canEdit(path) || actionAt(path) === "strike" || !isInView(element)) return;
   reveal(path).querySelector(":scope > .body > .act:last-child").click();
 }
 

@@ -64,14 +64,17 @@ function onPageClick(pageView, event) {
         .filter(([box]) => box && containsPoint(box, x, y))
         .sort((one, other) => area(one[0]) - area(other[0]))[0]
     : event.target.block;
-  const [bbox, text, , number, lines] = block || [];
+  const [bbox, text, state, number, lines] = block || [];
   closeFind();
   forgetClick();
   const paths = page.width ? factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE) : factsFrom(number);
   if (block) rememberClick({ page: page.number, label: page.label, bbox, lines, block: text, number }, paths, event.clientY);
   showClickedBlock(block, paths);
-  if (paths.length) showFact(fieldMatching(paths[0], block), true);
-  else if (bbox) markUnclaimed(page, bbox);
+  if (paths.length) {
+    const element = showFact(fieldMatching(paths[0], block), true);
+    // Delete acts on the record in focus. Shaded text and margins lie inside a record, but do not stand for it.
+    if (editing && state === "claimed" && element?.matches(".record")) focusFact(element);
+  } else if (bbox) markUnclaimed(page, bbox);
   else clearMarks();
 }
 
@@ -168,7 +171,7 @@ function redraw() {
 function isInView(element) {
   const { top, bottom } = document.getElementById("tree").getBoundingClientRect();
   const own = element?.getBoundingClientRect().top;
-  return Boolean(element?.checkVisibility()) && top <= own && own < bottom;
+  return Boolean(element?.checkVisibility()) && top - 1 <= own && own < bottom; // scrolling rounds to whole pixels
 }
 
 // Shows whether the result needs review. A click opens the diagnostic behind the main reason.
@@ -183,6 +186,7 @@ function showQuality() {
 }
 
 showQuality();
+showEarlierFiles();
 showPages();
 restoreChanges();
 showGroups();

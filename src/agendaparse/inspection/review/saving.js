@@ -82,6 +82,7 @@ function download() {
   const now = new Date().toISOString();
   const content = { saved: now, ...correctionsFile() };
   DATA.follows = [...DATA.follows, now]; // the next file supersedes this one
+  rememberFile(now);
   const link = make("a", {
     href: URL.createObjectURL(new Blob([JSON.stringify(content, null, 1)], { type: "application/json" })),
     download: `${(DATA.pack.source.name || "paper").replace(/\.\w+$/, "")}-corrections.json`,

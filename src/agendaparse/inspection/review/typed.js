@@ -33,12 +33,15 @@ function twoDigits(number) {
 }
 
 // "Cllr. Ann Ash OBE" → its `name`, with its `office` and `post_nominals` if it has them.
-function typedName(text) {
-  const spaceAfter = (whole, word) => (DATA.offices.includes(word.toLowerCase()) ? `${whole} ` : whole); // "Cllr.Ash"
+// Those of `known`, the person as parsed, count too, although the lists of offices and letters may lack them.
+function typedName(text, known = null) {
+  const offices = [...DATA.offices, known?.office?.toLowerCase().replace(/\.$/, "")];
+  const allLetters = [...DATA.letters, ...(known?.post_nominals ?? [])];
+  const spaceAfter = (whole, word) => (offices.includes(word.toLowerCase()) ? `${whole} ` : whole); // "Cllr.Ash"
   const words = text.trim().replace(/^(\p{L}+)\.(?=\S)/u, spaceAfter).split(/\s+/);
-  const isOffice = (count) => DATA.offices.includes(words.slice(0, count).join(" ").toLowerCase().replace(/\.$/, ""));
+  const isOffice = (count) => offices.includes(words.slice(0, count).join(" ").toLowerCase().replace(/\.$/, ""));
   const start = [...words.keys()].findLast(isOffice) ?? 0;
-  const last = words.findLastIndex((word) => !DATA.letters.includes(word.replace(/,$/, "")));
+  const last = words.findLastIndex((word) => !allLetters.includes(word.replace(/,$/, "")));
   const end = Math.max(start, last) + 1;
   const letters = words.slice(end).map((word) => word.replace(/,$/, ""));
   return {

@@ -10,7 +10,7 @@ function findWarnings() {
   for (const motion of motions.filter((path) => changed.has(formatPath(path)) || !originalValue(path))) {
     const vote = [...motion, "vote"];
     if (!valueAt(vote) || actionAt(vote) === "strike") continue;
-    const found = [...countWarnings(vote), ...voterWarnings(vote), ...outcomeWarnings(vote)];
+    const found = [...countWarnings(vote), ...turnoutWarnings(vote), ...voterWarnings(vote), ...outcomeWarnings(vote)];
     for (const warning of found) WARNINGS.set(formatPath(warning.path), warning);
   }
 }
@@ -22,6 +22,16 @@ function countWarnings(vote) {
     const differs = valueAt(path) !== null && named > 0 && named !== valueAt(path);
     return differs ? [{ path, note: `${valueAt(path)} counted ${word}, but ${named} named.` }] : [];
   });
+}
+
+// Only a count that the user typed is compared, because the attendance may not have been read in full.
+function turnoutWarnings(vote) {
+  const counts = Object.keys(SIDES).map((side) => [...vote, side, "count"]);
+  const path = counts.find((count) => valueAt(count) && valueAt(count) !== originalValue(count));
+  const voted = counts.reduce((sum, count) => sum + (valueAt(count) ?? 0), 0);
+  const attendance = keptRecords([...vote.slice(0, 2), "attendance"]);
+  const present = attendance.filter(({ status }) => ["present", "virtual"].includes(status)).length;
+  return path && present && voted > present ? [{ path, note: `${voted} voted, but ${present} listed as present.` }] : [];
 }
 
 function voterWarnings(vote) {

@@ -51,8 +51,8 @@ if TYPE_CHECKING:
 
 SCRIPTS = (
     "facts.js", "pages.js", "text.js", "changes.js", "consequences.js", "clauses.js", "votes.js", "validate.js",
-    "typed.js", "editors.js", "saving.js", "status.js", "notes.js", "citing.js", "corrections.js", "quote.js",
-    "find.js", "keys.js", "review.js",
+    "typed.js", "editors.js", "saving.js", "earlier_files.js", "status.js", "notes.js", "citing.js",
+    "corrections.js", "quote.js", "find.js", "keys.js", "review.js",
 )  # fmt: skip
 
 _KINDS_OF_COUNCILLOR = (f"{kind} {title}" for kind in OFFICE_KINDS for title in map(str.lower, MEMBER_TITLES))

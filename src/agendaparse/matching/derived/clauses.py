@@ -35,10 +35,13 @@ def _text_for_clauses[Worded: (Resolution, Recommendation)](
     """The text, with each corrected clause in the place of its earlier words. `origins` has each clause as it was."""
     text = earlier.text
     corrected = {id(origin): clause.text for clause, origin in zip(clauses, origins, strict=True)}
+    added = _added(clauses, origins)
     for origin, span in reversed(list(zip(earlier.clauses, _spans(earlier), strict=False))):
         words = corrected.get(id(origin), origin.text)
         was_cut_short = origin.text in words and words in earlier.text
-        if not was_cut_short:
+        cut_off = (clause for clause in added if clause.text in origin.text and clause.text not in words)
+        is_divided = words in origin.text and any(cut_off)
+        if not was_cut_short and not is_divided:
             text = text[: span.start] + words + text[span.end :]
     return text
 
@@ -50,7 +53,7 @@ def _clauses_for_text[Worded: (Resolution, Recommendation)](
 
     If the text cannot be cut and lacks the words of a clause, all go, because the others would pass for the whole.
     """
-    if texts := _cut_at_labels(earlier, record.text):
+    if texts := _cut_at_labels(earlier, _before_added(record.text, _added(record.clauses, origins))):
         cut = dict(zip(map(id, earlier.clauses), texts, strict=True))
         return tuple(
             clause.model_copy(update={"text": cut[id(origin)]}) if origin and origin.text == clause.text else clause
@@ -58,6 +61,26 @@ def _clauses_for_text[Worded: (Resolution, Recommendation)](
         )
     is_by_user = any(clause != origin for clause, origin in zip(record.clauses, origins, strict=True))
     return record.clauses if is_by_user or all(clause.text in record.text for clause in record.clauses) else ()
+
+
+def _added(clauses: Sequence[AnyClause], origins: Sequence[AnyClause | None]) -> list[AnyClause]:
+    return [clause for clause, origin in zip(clauses, origins, strict=True) if origin is None]
+
+
+def _before_added(text: str, added: Sequence[AnyClause]) -> str:
+    """A text up to the label of the first added clause, so that the clause before does not take its words."""
+    end = len(text)
+    for clause in added:
+        at = text.rfind(clause.text)
+        start = _word_before(text, at)
+        if at > 0 and clause.label in text[start:at]:
+            end = min(end, start)
+    return text[:end].rstrip()
+
+
+def _word_before(text: str, position: int) -> int:
+    """Where the word before some position starts. Before a clause, that is its label."""
+    return text.rfind(" ", 0, max(position - 1, 0)) + 1
 
 
 def _spans[Worded: (Resolution, Recommendation)](record: Worded) -> list[_Span]:
@@ -79,7 +102,7 @@ def _cut_at_labels[Worded: (Resolution, Recommendation)](earlier: Worded, text: 
     if not spans or not text.endswith(closing := earlier.text[spans[-1].end :]):
         return []
     labels: list[_Span] = []
-    start = earlier.text.rfind(" ", 0, max(spans[0].start - 1, 0)) + 1  # the opening words may be corrected too
+    start = _word_before(earlier.text, spans[0].start)  # the opening words may be corrected too
     for span in spans:
         label = _find_again(earlier.text, _Span(start, span.start), text)
         if label is None:
