@@ -47,9 +47,10 @@ def test_a_page_has_every_item_however_large_it_is():
     assert ("Lot 150." in text, "not shown" in text) == (True, False)
 
 
-def test_the_command_writes_a_page_for_one_meeting(tmp_path):
+@pytest.mark.parametrize("name", ["briefing.html", "briefing.htm", "BRIEFING.HTM"])
+def test_the_command_writes_a_page_for_one_meeting(tmp_path, name):
     files = briefing_papers.write(tmp_path)
-    target = tmp_path / "briefing.html"
+    target = tmp_path / name
     assert run("parse", *files, "--merge", "-o", target).exit_code == 0
     assert target.read_text("utf-8") == agendaparse.parse(files).to_html() + "\n"
     assert run("parse", files[1], "--format", "html").stdout.startswith("<!doctype html>")

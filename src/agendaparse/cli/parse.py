@@ -48,7 +48,7 @@ _EXTENSIONS = {
     "html": ".html",
 }  # fmt: skip
 """The formats of `parse`, and their file extensions."""
-_FORMAT_OF_SUFFIX = {".md": "markdown", ".jsonl": "jsonl", ".html": "html"}
+_FORMAT_OF_SUFFIX = {".md": "markdown", ".jsonl": "jsonl", ".html": "html", ".htm": "html"}
 _OTHER_FORMATS = "See --format, or use `agendaparse export` for Excel, CSV and SQLite."
 
 
