@@ -141,7 +141,7 @@ ENTRIES = (
     CatalogueEntry(
         "vote-count-mismatch",
         "warning",
-        "The number of names on one side of a vote differs from its count, or a corrected count exceeds the attendance.",
+        "The names on one side of a vote do not match its count, or a corrected count exceeds the attendance.",
         "Count the names on the cited page.",
         parts=("items",),
     ),
