@@ -51,10 +51,19 @@ from agendaparse.version import VERSION
 if TYPE_CHECKING:
     from agendaparse.api import parse, parse_text
     from agendaparse.archive.open import open_archive
+    from agendaparse.archive.query.history import RagHistories, RagHistory, RagPoint
+    from agendaparse.archive.query.meetings import ArchivedMeeting, MeetingDocument
+    from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest
+    from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
+    from agendaparse.archive.query.tables import TableReader, Tables
+    from agendaparse.archive.query.timeline import Timeline, TimelineEvent
     from agendaparse.archive.reader import Archive
     from agendaparse.archive.vacuum import vacuum
     from agendaparse.batch import remove_papers, run_batch
-    from agendaparse.exporters.pdf import save_pdf
+    from agendaparse.batch.locations import ArchivedFile
+    from agendaparse.batch.removal import Removal
+    from agendaparse.batch.run import Summary
+    from agendaparse.exporters.pdf import SavedPdf, save_pdf
     from agendaparse.extract import (
         extract_agenda,
         extract_membership,
@@ -62,9 +71,15 @@ if TYPE_CHECKING:
         extract_rag_tables,
         extract_reports,
     )
+    from agendaparse.inspection.changes import FactChange, ProfileComparison
+    from agendaparse.inspection.check_report import CheckedPaper, CheckReport, ReviewGroup
     from agendaparse.inspection.evidence import show_evidence
+    from agendaparse.inspection.review.result import ReviewPage
     from agendaparse.inspection.review.write import review
     from agendaparse.inspection.triage.collect import check
+    from agendaparse.matching.people.mentions import Mention, MergeEvidence
+    from agendaparse.model_reader.asking import Usage
+    from agendaparse.model_reader.settings import ModelSettings
     from agendaparse.models import (
         Action,
         AgendaItem,
@@ -117,6 +132,8 @@ if TYPE_CHECKING:
         WorkPlan,
         WorkPlanEntry,
     )
+    from agendaparse.models.citation import Citation
+    from agendaparse.models.lists import RecordGroups, RecordList, RecordTuple
     from agendaparse.profiles import Profile
     from agendaparse.readers.pdf.lock import pdfium_lock
     from agendaparse.runtime.caches import clear_caches
@@ -132,6 +149,9 @@ __all__ = [
     "Application",
     "Attendance",
     "BackgroundPaper",
+    "CheckReport",
+    "CheckedPaper",
+    "Citation",
     "Clause",
     "ClauseVerdict",
     "Consideration",
@@ -144,6 +164,7 @@ __all__ = [
     "EarlierDecision",
     "EncryptedError",
     "EqualityAnswer",
+    "FactChange",
     "Implication",
     "ItemDocument",
     "ItemPapers",
@@ -154,6 +175,7 @@ __all__ = [
     "Minutes",
     "MissingExtraError",
     "ModelError",
+    "ModelSettings",
     "ModelUse",
     "Motion",
     "NotAPdfError",
@@ -162,17 +184,24 @@ __all__ = [
     "Part",
     "Person",
     "Profile",
+    "ProfileComparison",
     "Quality",
     "Quantity",
     "RagPeriod",
     "RagRow",
     "RagTable",
     "Recommendation",
+    "RecordGroups",
+    "RecordList",
+    "RecordTuple",
     "RegisterEntry",
     "Report",
     "ReportParagraph",
     "Resolution",
     "ResolutionClause",
+    "ReviewGroup",
+    "ReviewPage",
+    "SavedPdf",
     "Section",
     "SectionBlock",
     "Signatory",
@@ -206,11 +235,70 @@ __all__ = [
     "show_evidence",
     "vacuum",
 ]
-if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import *` must work without
-    __all__ += ["Archive"]
+if TYPE_CHECKING:  # these need the extra `archive`, and `from agendaparse import *` must work without
+    __all__ += [
+        "Archive",
+        "ArchivedFile",
+        "ArchivedMeeting",
+        "ArchivedPerson",
+        "AttendanceRate",
+        "DeclaredInterest",
+        "Hit",
+        "ItemHits",
+        "MeetingDocument",
+        "Mention",
+        "MergeEvidence",
+        "RagHistories",
+        "RagHistory",
+        "RagPoint",
+        "Removal",
+        "SearchResults",
+        "Summary",
+        "TableReader",
+        "Tables",
+        "Timeline",
+        "TimelineEvent",
+        "Usage",
+    ]
 
-_FUNCTION_MODULES = {
+_ARCHIVE_MODULES = {
+    "Archive": "agendaparse.archive.reader",
+    "ArchivedFile": "agendaparse.batch.locations",
+    "ArchivedMeeting": "agendaparse.archive.query.meetings",
+    "ArchivedPerson": "agendaparse.archive.query.persons",
+    "AttendanceRate": "agendaparse.archive.query.persons",
+    "DeclaredInterest": "agendaparse.archive.query.persons",
+    "Hit": "agendaparse.archive.query.search.hits",
+    "ItemHits": "agendaparse.archive.query.search.hits",
+    "MeetingDocument": "agendaparse.archive.query.meetings",
+    "Mention": "agendaparse.matching.people.mentions",
+    "MergeEvidence": "agendaparse.matching.people.mentions",
+    "RagHistories": "agendaparse.archive.query.history",
+    "RagHistory": "agendaparse.archive.query.history",
+    "RagPoint": "agendaparse.archive.query.history",
+    "Removal": "agendaparse.batch.removal",
+    "SearchResults": "agendaparse.archive.query.search.hits",
+    "Summary": "agendaparse.batch.run",
+    "TableReader": "agendaparse.archive.query.tables",
+    "Tables": "agendaparse.archive.query.tables",
+    "Timeline": "agendaparse.archive.query.timeline",
+    "TimelineEvent": "agendaparse.archive.query.timeline",
+    "Usage": "agendaparse.model_reader.asking",
+}
+_MODULES = {  # of the other names that are not in `agendaparse.models`
+    "CheckReport": "agendaparse.inspection.check_report",
+    "CheckedPaper": "agendaparse.inspection.check_report",
+    "Citation": "agendaparse.models.citation",
+    "FactChange": "agendaparse.inspection.changes",
+    "ModelSettings": "agendaparse.model_reader.settings",
     "Profile": "agendaparse.profiles",
+    "ProfileComparison": "agendaparse.inspection.changes",
+    "RecordGroups": "agendaparse.models.lists",
+    "RecordList": "agendaparse.models.lists",
+    "RecordTuple": "agendaparse.models.lists",
+    "ReviewGroup": "agendaparse.inspection.check_report",
+    "ReviewPage": "agendaparse.inspection.review.result",
+    "SavedPdf": "agendaparse.exporters.pdf",
     "check": "agendaparse.inspection.triage.collect",
     "clear_caches": "agendaparse.runtime.caches",
     "extract_agenda": "agendaparse.extract",
@@ -240,15 +328,15 @@ _configure_logging()
 if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any misspelt name
 
     def __getattr__(name: str) -> object:
-        """Import a public function or model class on first use."""
-        if name == "Archive":
-            with import_module("agendaparse.archive.open").archive_needed():
-                return import_module("agendaparse.archive.reader").Archive
+        """Import a public function or class on first use."""
+        if name in _ARCHIVE_MODULES:
+            with _delaying_forks(), import_module("agendaparse.archive.open").archive_needed():
+                return getattr(import_module(_ARCHIVE_MODULES[name]), name)
         if name not in __all__:
             advice = f". Use agendaparse.{_GUESSED_NAMES[name]}()" if name in _GUESSED_NAMES else ""
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}{advice}")
         with _delaying_forks():
-            value = getattr(import_module(_FUNCTION_MODULES.get(name, "agendaparse.models")), name)
+            value = getattr(import_module(_MODULES.get(name, "agendaparse.models")), name)
         globals()[name] = value
         return value
 

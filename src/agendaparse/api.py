@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import TYPE_CHECKING, Literal, cast
+from typing import TYPE_CHECKING, cast
 
 from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import NotAPdfError, UsageError
@@ -16,7 +16,7 @@ from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.layout.tables.second_reader import TableReader, reread
 from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.model_options import ModelLike, reader_of
 from agendaparse.pipeline.parts import (
     FRONT_PARTS,
     MAX_SHORT_PAGES,
@@ -44,7 +44,6 @@ from agendaparse.utils.pages import PageSelection, select_pages
 if TYPE_CHECKING:
     from agendaparse.corrections import Corrections
     from agendaparse.model_reader.reader import ModelReader
-    from agendaparse.model_reader.settings import ModelFunction
     from agendaparse.profiles import ProfileLike
 
 logger = logging.getLogger(__name__)
@@ -66,13 +65,7 @@ def parse(
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
-    model: str | ModelFunction | ModelReader | None = None,
-    model_url: str | None = None,
-    answers: str | os.PathLike[str] | None = None,
-    model_for: Literal["all", "minutes", "flagged"] = "all",
-    send_exempt: bool = False,
-    max_requests: int | None = None,
-    concurrent_requests: int | None = None,
+    model: ModelLike | ModelReader | None = None,
 ) -> AgendaPack:
     """Parse an agenda pack, or any paper from one.
 
@@ -103,16 +96,8 @@ def parse(
             a supplement that is bound behind the pack adds no items.
         profile: The council's own names and wording: a `Profile`, the path of a TOML file or a mapping.
         model: A language model as a second reader, which may only point at printed text: its name on the server,
-            "manual" for request files, or a function from a request to its answer. Without it nothing is sent.
-        model_url: A server with OpenAI's chat protocol; by default `AGENDAPARSE_MODEL_URL`. The key is read from
-            `AGENDAPARSE_MODEL_KEY`.
-        answers: The folder of stored answers; by default one in the user's cache. Without `model`, its answers are used
-            and no model is called.
-        model_for: Which papers the model is asked about: "all", those that the rules have "flagged" for review, or
-            "minutes", which is all minutes and the other flagged papers.
-        send_exempt: Whether to send papers that are marked confidential or not for publication.
-        max_requests: The most requests to send. The default is no limit.
-        concurrent_requests: The most requests to send at once. The default is 4.
+            "manual" for request files, a function from a request to its answer, or `ModelSettings`. Without it nothing
+            is sent.
 
     Returns:
         The pack. Each record cites its page and box, and `diagnostics` lists anything uncertain.
@@ -131,11 +116,7 @@ def parse(
         password=password, engine=engine, ocr=ocr, pages=select_pages(pages), progress=progress, form=form,
         tables=tables, corrections=corrections, parts=checked_parts(parts), name=name, timeout=timeout,
     )  # fmt: skip
-    options = ModelOptions(
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
-    )  # fmt: skip
-    return files.parse_all(source, profile, options)
+    return files.parse_all(source, profile, model)
 
 
 @checks_types("model", "pages")
@@ -150,13 +131,7 @@ def parse_text(
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
-    model: str | ModelFunction | ModelReader | None = None,
-    model_url: str | None = None,
-    answers: str | os.PathLike[str] | None = None,
-    model_for: Literal["all", "minutes", "flagged"] = "all",
-    send_exempt: bool = False,
-    max_requests: int | None = None,
-    concurrent_requests: int | None = None,
+    model: ModelLike | ModelReader | None = None,
 ) -> AgendaPack:
     """Parse a string of plain text, Markdown, HTML or OCR output.
 
@@ -167,9 +142,7 @@ def parse_text(
     with errors_about_text(text):
         return parse(
             encode_text(text), form=form, pages=pages, corrections=corrections, parts=parts,
-            profile=profile, model=model, model_url=model_url, answers=answers, model_for=model_for,
-            send_exempt=send_exempt, max_requests=max_requests, concurrent_requests=concurrent_requests, name=name,
-            timeout=timeout, progress=progress,
+            profile=profile, model=model, name=name, timeout=timeout, progress=progress,
         )  # fmt: skip
 
 
@@ -207,7 +180,10 @@ class FileParser:
     timeout: float | None = None
 
     def parse_all(
-        self, source: SourceLike | Sequence[SourceLike], profile: ProfileLike | None, options: ModelOptions
+        self,
+        source: SourceLike | Sequence[SourceLike],
+        profile: ProfileLike | None,
+        model: ModelLike | ModelReader | None,
     ) -> AgendaPack:
         """Parse one file, or parse several and merge them."""
         is_list = isinstance(source, list | tuple)
@@ -216,7 +192,7 @@ class FileParser:
             raise UsageError("There is no file to parse.", remedy="Give at least one.")
         parser = self if len(files) == 1 else self._for_whole_papers()
         progress = ParseProgress(self.progress, len(files))
-        with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(options) as reader:
+        with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model) as reader:
             packs = [parser._parse_file(file, reader, progress, is_merged=is_list) for file in self._open_each(files)]
             pack = only_parts(_merged(packs) if is_list else packs[0], self.parts)
             checkpoint()

@@ -7,7 +7,7 @@ import os
 import warnings
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, cast
+from typing import TYPE_CHECKING, Any, TypedDict, Unpack, cast
 
 from agendaparse.api import FileParser, Progress, errors_about_text, parse
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
@@ -15,7 +15,7 @@ from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
 from agendaparse.models.common import describe_start
 from agendaparse.models.lists import RecordTuple
-from agendaparse.pipeline.model_options import ModelOptions
+from agendaparse.pipeline.model_options import ModelLike
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
@@ -31,7 +31,6 @@ from agendaparse.utils.pages import select_pages
 if TYPE_CHECKING:
     from agendaparse.corrections import Corrections
     from agendaparse.model_reader.reader import ModelReader
-    from agendaparse.model_reader.settings import ModelFunction
 
 Sources = SourceLike | Sequence[SourceLike]
 
@@ -54,13 +53,7 @@ class ExtractOptions(TypedDict, total=False):
     tables: Tables
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None
     profile: ProfileLike | None
-    model: str | ModelFunction | ModelReader | None
-    model_url: str | None
-    answers: str | os.PathLike[str] | None
-    model_for: Literal["all", "minutes", "flagged"]
-    send_exempt: bool
-    max_requests: int | None
-    concurrent_requests: int | None
+    model: ModelLike | ModelReader | None
 
 
 @checks_types("source")
@@ -191,11 +184,11 @@ def _parse(
     if text is not None and options.get("form") is None and identify_text(text[:SAMPLE]) == "text/csv":
         file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
     profile = file_options.pop("profile")
-    model_options = {name: file_options.pop(name) for name in ModelOptions.__optional_keys__}
+    model = file_options.pop("model")
     parser = FileParser(**file_options, expected=part)
     sources = _source_of(function.__name__, source, text)
     with nullcontext() if text is None else errors_about_text(text):
-        return parser.parse_all(sources, profile, cast("ModelOptions", model_options))
+        return parser.parse_all(sources, profile, model)
 
 
 def _check_options(function: Callable[..., object], options: ExtractOptions) -> None:

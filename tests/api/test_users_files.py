@@ -1,5 +1,6 @@
 """Nothing that writes deletes or replaces a file of the user's, and "~" is the home folder in every path."""
 
+import io
 import json
 import shutil
 from pathlib import Path
@@ -106,7 +107,7 @@ def test_a_command_only_adds_files(home, command):
         lambda pack: pack.export(Path("~/out.xlsx")),
         lambda pack: agendaparse.save_pdf("~/agenda.pdf", pack.sections, "~/out.pdf", pack=pack),
         lambda _: agendaparse.review("~/minutes.md").save("~/out.html"),
-        lambda _: agendaparse.parse("~/minutes.md", model="manual", answers="~/answers"),
+        lambda _: agendaparse.parse("~/minutes.md", model=agendaparse.ModelSettings("manual", answers="~/answers")),
         lambda _: agendaparse.RagTable(rows=(agendaparse.RagRow(status="red"),)).plot().savefig("~/out.png"),
     ],
     ids=["csv", "excel", "pdf", "review", "requests", "plot"],
@@ -118,10 +119,11 @@ def test_a_function_only_adds_files(home, write):
     assert before.items() < contents(home).items()
 
 
-def test_files_inside_an_archive_survive_all_its_cleaning(home):
+def test_files_inside_an_archive_survive_all_its_cleaning(home, monkeypatch):
     store = open_store("~/archive", create=True)
     own = add_files(home / "archive", *LIKELY_NAMES)
-    assert agendaparse.run_batch("-", "~/archive", lines=["~/minutes.md"], workers=1, ocr=False).parsed == 1
+    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(b"~/minutes.md\n")))
+    assert agendaparse.run_batch("-", "~/archive", workers=1, ocr=False).parsed == 1
     with agendaparse.open_archive("~/archive") as archive:
         assert archive.search("kiosk")
     assert run("query", "~/archive", "from decisions", "-o", "~/archive/tables/mine.csv").exit_code == 0
@@ -135,7 +137,9 @@ def test_files_inside_an_archive_survive_all_its_cleaning(home):
 def test_settings_are_read_from_the_home_folder(home):
     (home / "town.toml").write_text('council = "Harnwell Town Council"')
     (home / "saved").mkdir()
-    pack = agendaparse.parse("~/minutes.md", profile="~/town.toml", corrections="~/saved", answers="~/saved")
+    pack = agendaparse.parse(
+        "~/minutes.md", profile="~/town.toml", corrections="~/saved", model=agendaparse.ModelSettings(answers="~/saved")
+    )
     assert pack.minutes[0].council == "Harnwell Town Council"
     assert "correction-unplaced" not in {diagnostic.code for diagnostic in pack.diagnostics}
 

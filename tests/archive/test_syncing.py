@@ -13,6 +13,7 @@ from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.archive.writing.writer import commit_tables
 from tests.archive.linking import editions
 from tests.batch.samples import shared_engine
+from tests.batch.stand_ins import run_batch
 from tests.matching.papers import report, unnamed
 
 pytestmark = pytest.mark.extended
@@ -33,7 +34,7 @@ def add(archive, folder, *months, **options):
     folder.mkdir(exist_ok=True)
     for month in months:
         (folder / f"{month}.md").write_text(MINUTES.format(month=month), "utf8")
-    return agendaparse.run_batch(folder, archive, engine=shared_engine(), ocr=False, **options)
+    return run_batch(folder, archive, engine=shared_engine(), ocr=False, **options)
 
 
 def counts(folder):

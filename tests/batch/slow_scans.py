@@ -10,12 +10,12 @@ import pikepdf
 from PIL import Image
 
 import agendaparse
-from agendaparse.batch import run_batch
 from agendaparse.batch.jobs import DEFAULT_LIMITS
 from agendaparse.batch.progress import Lines
 from agendaparse.document import Page
 from agendaparse.runtime.deadline import checkpoint
 from tests.batch.archives import content
+from tests.batch.stand_ins import run_batch
 from tests.readers.pdf.build import pdf_of
 from tests.runtime.papers import PDF
 

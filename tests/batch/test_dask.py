@@ -8,12 +8,12 @@ from contextlib import closing
 import pytest
 
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same, table, wait_for_packs
 from tests.batch.samples import LIMITS, archive_of, few_samples
 from tests.batch.slow_scans import check_partial_result_and_retry
+from tests.batch.stand_ins import run_batch
 from tests.profiles.local_wording import MINUTES
 from tests.runtime.papers import needs_ocr
 

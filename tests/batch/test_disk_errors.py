@@ -17,6 +17,7 @@ from agendaparse.archive.storage import lock
 from agendaparse.batch import work
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same
+from tests.batch.stand_ins import run_batch
 from tests.batch.withdrawn_paper import DRAFT, WITHDRAWN, folders_with_secret
 from tests.matching.papers import minutes
 
@@ -38,7 +39,7 @@ def submit(function, *args):
 def batch(root, **options):
     engine = SimpleNamespace(width=1, submit=submit, interrupt=lambda: None)
     papers, archive = root / "papers", root / "archive"
-    agendaparse.run_batch(papers, archive, engine=engine, ocr=False, progress=Progress(), retry=True, **options)
+    run_batch(papers, archive, engine=engine, ocr=False, progress=Progress(), retry=True, **options)
 
 
 def upgrade_and_add(root):

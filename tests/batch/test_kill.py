@@ -28,7 +28,7 @@ pytestmark = pytest.mark.extended
 KILLS = int(os.environ.get("AGENDAPARSE_KILLS", "2"))
 GATED_RUN = """
 import sys
-from agendaparse.batch import run_batch
+from tests.batch.stand_ins import run_batch
 print(run_batch([sys.argv[1]], sys.argv[2], workers=2, parser="tests.batch.parsers:gated", chunk=8).interrupted)
 """
 

@@ -2,18 +2,19 @@
 
 import json
 import threading
+from dataclasses import fields
 
 import pytest
 
 import agendaparse
 from agendaparse import ModelError
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.batch import run_batch
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.model import ModelSetup
 from agendaparse.batch.work import parse_job
 from agendaparse.cli.batch import _closing_lines
 from agendaparse.model_reader.settings import ModelSettings
+from tests.batch.stand_ins import run_batch
 from tests.model_reader.chat_server import answering, chat_server, error
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, pointed
 
@@ -30,9 +31,9 @@ def run(tmp_path, engine):
 
     def batch(server=None, **options):
         served = {"model": "m", "model_url": server.url} if server else {}
-        return run_batch(
-            [str(tmp_path / "papers")], tmp_path / "archive", engine=engine, ocr=False, **served, **options
-        )
+        settings = {field.name: options.pop(field.name) for field in fields(ModelSettings) if field.name in options}
+        model = ModelSettings(**served, **settings)
+        return run_batch(tmp_path / "papers", tmp_path / "archive", engine=engine, ocr=False, model=model, **options)
 
     return batch
 

@@ -8,12 +8,12 @@ import pytest
 
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 from agendaparse.batch.jobs import Job, Outcome
 from agendaparse.batch.progress import Lines, Progress, Terminal
 from agendaparse.batch.versions import is_older
 from agendaparse.errors import UsageError
+from tests.batch.stand_ins import run_batch
 from tests.cli.commands import run
 
 pytestmark = pytest.mark.extended

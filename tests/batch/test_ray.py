@@ -34,7 +34,7 @@ address = Cluster(initialize_head=True, head_node_args=head).address
 
 RUN = """
 import sys
-from agendaparse.batch import run_batch
+from tests.batch.stand_ins import run_batch
 from agendaparse.batch.engines import make_engine
 engine = make_engine("ray", cluster=address)
 for _ in range(2):

@@ -23,6 +23,7 @@ from agendaparse.batch.work import parse_job
 from agendaparse.corrections import Change, Corrections
 from tests.archive.linking.editions import add, rows_of
 from tests.batch.archives import assert_same, content
+from tests.batch.stand_ins import run_batch
 from tests.batch.withdrawn_paper import DECISIONS, DRAFT, SECRET, WITHDRAWN, every_file, folders_with_secret, hits
 from tests.cli.commands import run
 from tests.matching.files import again
@@ -61,7 +62,7 @@ def batch(papers, archive, engine):
         for name, text in (texts or {}).items():
             (papers / name).parent.mkdir(exist_ok=True)
             (papers / name).write_text(text, "utf8")
-        return agendaparse.run_batch(sources, archive, engine=engine, ocr=False, progress=Progress(), **options)
+        return run_batch(sources, archive, engine=engine, ocr=False, progress=Progress(), **options)
 
     return write_and_run
 

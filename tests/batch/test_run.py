@@ -12,11 +12,11 @@ import agendaparse
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.lock import Superseded, check_token, locked
 from agendaparse.archive.storage.manifest import load_catalogue, sweep
-from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from agendaparse.cli.batch import _closing_lines
 from agendaparse.errors import UsageError
 from tests.batch.archives import content, files, table
+from tests.batch.stand_ins import run_batch
 from tests.corrections.changes import PAPER
 
 QUICK = "tests.batch.parsers:quick"

@@ -11,11 +11,11 @@ import pytest
 import agendaparse
 from agendaparse.archive.inputs.sources import digest, find
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.batch import run_batch
 from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from tests.archive import small
 from tests.archive.linking.editions import add
+from tests.batch.stand_ins import run_batch
 from tests.batch.withdrawn_paper import DRAFT, SECRET, WITHDRAWN, folders_with_secret, hits
 
 pytestmark = pytest.mark.extended

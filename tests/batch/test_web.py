@@ -18,9 +18,9 @@ from agendaparse import url_secrets
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Lines, Progress
 from tests.batch.archives import files, table
+from tests.batch.stand_ins import run_batch
 from tests.batch.withdrawn_paper import SECRET, folders_with_secret
 from tests.readers.word.build import packed
 from tests.utils.proxy_settings import set_proxies

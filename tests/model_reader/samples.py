@@ -171,10 +171,11 @@ class Scripted:
         return answer if isinstance(answer, str) else json.dumps(pointed(answer, request.prompt))
 
 
-def parse(text, answer, folder, **options):
+def parse(text, answer, folder, parts=None, **settings):
     """Parse a Markdown text with a model that gives this answer."""
     model = answer if callable(answer) else Scripted(answer)
-    return agendaparse.parse(text.encode(), form="markdown", model=model, answers=folder, **options)
+    model = agendaparse.ModelSettings(model, answers=folder, **settings)
+    return agendaparse.parse(text.encode(), form="markdown", parts=parts, model=model)
 
 
 def with_minute(text, fields, folder, *later):

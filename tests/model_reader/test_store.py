@@ -8,10 +8,11 @@ import pytest
 
 import agendaparse
 from agendaparse import UsageError
+from agendaparse.cli.model import ModelOptions
 from agendaparse.model_reader import Request, text
 from agendaparse.model_reader.settings import ModelSettings
 from agendaparse.model_reader.store import AnswerStore, LocalFiles
-from agendaparse.pipeline.model_options import ModelOptions
+from agendaparse.pipeline.model_options import settings_of
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse, pointed, records
 
 pytestmark = pytest.mark.extended
@@ -28,14 +29,14 @@ def test_a_second_run_is_free_and_identical(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
     first = parse(UNFAMILIAR, model, tmp_path)
     assert parse(UNFAMILIAR, model, tmp_path) == first
-    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
+    assert agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings(answers=tmp_path)) == first
     assert len(model.requests) == 1
 
 
 def test_an_upgrade_reuses_answers(tmp_path, monkeypatch):
     first = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
     renumber(monkeypatch)
-    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
+    assert agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings(answers=tmp_path)) == first
 
 
 def test_another_model_is_asked_again_and_a_damaged_answer_too(tmp_path):
@@ -56,7 +57,9 @@ def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_manual_answers(tmp_path, monkeypatch, encoding):
     def run():
-        return agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path / "manual")
+        return agendaparse.parse(
+            PAPER, form="markdown", model=agendaparse.ModelSettings("manual", answers=tmp_path / "manual")
+        )
 
     model = Scripted(UNFAMILIAR_ANSWER)
     expected = parse(UNFAMILIAR, model, tmp_path)
@@ -87,7 +90,7 @@ def test_manual_answers(tmp_path, monkeypatch, encoding):
 def test_options_that_do_not_fit(options, monkeypatch):
     monkeypatch.delenv("AGENDAPARSE_MODEL_URL", raising=False)
     with pytest.raises(UsageError):
-        agendaparse.parse(PAPER, **options)
+        agendaparse.parse(PAPER, model=ModelSettings(**options))
 
 
 def test_a_bad_reply_does_not_replace_an_answer(tmp_path):
@@ -96,7 +99,7 @@ def test_a_bad_reply_does_not_replace_an_answer(tmp_path):
 
 
 def test_a_model_replaces_an_answer_file_once(tmp_path):
-    agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path)
+    agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings("manual", answers=tmp_path))
     (request,) = tmp_path.iterdir()
     request.with_name(request.name.replace("request.md", "answer.json")).write_text("I cannot.", "utf8")
     model = Scripted(UNFAMILIAR_ANSWER)
@@ -111,10 +114,12 @@ def test_a_failed_write_leaves_no_draft(tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["taken"]
 
 
-def test_every_entry_point_has_the_same_options():
-    names = list(ModelOptions.__annotations__)
-    assert list(inspect.signature(ModelSettings).parameters) == names
-    assert set(names) <= set(inspect.signature(agendaparse.parse).parameters)
+def test_the_commands_have_an_option_for_each_setting():
+    assert list(inspect.signature(ModelSettings).parameters) == list(ModelOptions.__annotations__)
+
+
+def test_settings_without_a_model_or_answers_read_no_stored_answer():
+    assert settings_of(ModelSettings(send_exempt=True)) is None
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])

@@ -47,7 +47,10 @@ def test_the_later_pages_are_cited_as_the_first_meeting():
 
 def test_a_model_is_asked_about_the_whole_minutes(tmp_path):
     model = Scripted("{}")
-    assert numbers(parse(*BOUND, model=model, answers=tmp_path)) == [[21, 22, 23, 24], [5, 6]]
+    assert numbers(parse(*BOUND, model=agendaparse.ModelSettings(model, answers=tmp_path))) == [
+        [21, 22, 23, 24],
+        [5, 6],
+    ]
     (text,) = {one.text for one in model.requests if "berth 24" in one.text and not one.key.endswith("starts")}
     assert "berth 21" in text
     assert "berth 5" not in text

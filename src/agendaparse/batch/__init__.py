@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Unpack
+from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.open import archive_needed
 from agendaparse.errors import MissingExtraError
 from agendaparse.exporters.output_files.paths import check_output
-from agendaparse.pipeline.model_options import ModelOptions, settings_of
-from agendaparse.runtime.arguments import check_option_names, checks_types, wrong_type
+from agendaparse.pipeline.model_options import ModelLike, settings_of
+from agendaparse.runtime.arguments import checks_types, wrong_type
 from agendaparse.url_secrets import without_login
 from agendaparse.utils.paths import expand_home
 from agendaparse.version import PARSER_VERSION
@@ -35,15 +36,14 @@ if TYPE_CHECKING:
 
 __all__ = ["remove_papers", "run_batch"]
 
-PARSER = "agendaparse.api:parse"
+PARSER = "agendaparse.api:parse"  # by name, so that only the workers import it
 
 
-@checks_types("councillors")
+@checks_types("councillors", "model")
 def run_batch(
     sources: str | os.PathLike[str] | Sequence[str | os.PathLike[str]],
     out: str | os.PathLike[str],
     *,
-    lines: Sequence[str] | Iterator[str] = (),
     workers: int | None = None,
     timeout: float | None = None,
     memory: int = 2048,
@@ -53,8 +53,6 @@ def run_batch(
     engine: str | Engine = "local",
     cluster: str | None = None,
     chunk: int | None = None,
-    parser: str = PARSER,
-    version: str = PARSER_VERSION,
     progress: Progress | None = None,
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,
@@ -63,14 +61,13 @@ def run_batch(
     council: str | None = None,
     profile: ProfileLike | None = None,
     councillors: str | os.PathLike[str] | pd.DataFrame | None = None,
-    **model_options: Unpack[ModelOptions],
+    model: ModelLike | None = None,
 ) -> Summary:
     """Parse many files into an archive.
 
     Args:
-        sources: A folder, file, glob, zip file or URL, or a list of them; "-" means `lines`.
+        sources: A folder, file, glob, zip file or URL, or a list of them; "-" reads a list from standard input.
         out: Folder or URL of the archive, which is created if necessary.
-        lines: More sources, one per line.
         workers: Number of files to parse at once on this machine. The default, or -1, is the number of processors.
         timeout: Time limit for parsing one file, and for downloading it, in seconds. The default is 300, plus the time
             that OCR takes, up to two hours. If time runs out during OCR, what was read is stored and flagged.
@@ -81,8 +78,6 @@ def run_batch(
         engine: "local", "dask" or "ray"; or an existing engine, which is left open. Ray needs a running cluster.
         cluster: Address of a running cluster.
         chunk: Number of files that are committed together.
-        parser: The function to call instead of `agendaparse.parse`, as "module:name".
-        version: The parser's version. Files that an older version parsed are parsed again.
         progress: The progress reporter. The default is a bar in a terminal or a notebook, and otherwise log lines.
         storage: Storage options for the archive's fsspec filesystem, such as credentials.
         corrections: A folder of corrections saved from review pages. The archive keeps them for later runs, and
@@ -95,8 +90,8 @@ def run_batch(
             default for the argument `council`.
         councillors: A file or a data frame of the council's members, with their parties and wards. The archive
             keeps it, and nothing is parsed again.
-        **model_options: `model` and the other options of the model reader, as in `parse`. The archive keeps the
-            answers, and later runs use them whether they name a model or not.
+        model: A language model as a second reader, as in `parse`. The archive keeps the answers, and later runs use
+            them whether they name a model or not.
 
     Returns:
         A summary of the run.
@@ -109,43 +104,43 @@ def run_batch(
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
         from agendaparse.archive.councillors.reading import read_councillors
+        from agendaparse.archive.inputs.sources import decode_list
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
-    check_option_names(run_batch, model_options)
     _check_helpers(engine, progress)
     names = _as_names(sources)
     loaded = _load_profile(profile)
     members = None if councillors is None else read_councillors(councillors)
-    settings = settings_of(model_options)
+    settings = settings_of(model)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise MissingExtraError(f"OCR needs {missing}, which is not installed.", remedy=how_to_install_ocr())
-    listed = list(lines)
+    listed = list(decode_list(sys.stdin.buffer.read())) if "-" in names else []
     if "://" not in os.fspath(out):
         check_output(Path(expand_home(out)), "folder", advice="`export` writes an archive in other formats.")
     store = open_store(out, create=True, **(storage or {}))
     uses_ocr = ocr or (ocr is None and ocr_missing() is None)
-    stored_version = f"{version}+ocr" if uses_ocr else version
+    stored_version = f"{PARSER_VERSION}+ocr" if uses_ocr else PARSER_VERSION
     if loaded:
         stored_version += f"{PROFILED}{loaded.digest}"
     limits = replace(DEFAULT_LIMITS, memory_mb=memory) if timeout is None else FileLimits(timeout, memory)
     setup = Setup(
-        store, stored_version, limits, "auto" if ocr is None else ocr, parser,
+        store, stored_version, limits, "auto" if ocr is None else ocr, PARSER,
         corrections=_load_corrections(corrections),
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
     running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
     reporter = progress or suitable()
     try:
-        with reporter, _model(settings, store, parser) as (model, waiting, usage):
+        with reporter, _model(settings, store) as (model_setup, waiting, usage):
             _count_files(reporter, names, listed)
             empty: list[str] = []
             run = BatchRun(
-                replace(setup, model=model), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK, waiting=waiting,
-                sources=[*names, *listed], councillors=members,
+                replace(setup, model=model_setup), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK,
+                waiting=waiting, sources=[*names, *listed], councillors=members,
             )  # fmt: skip
             summary = run.execute(
                 _find_tracking_empty(names, listed, limits.seconds, empty), redo=redo, retry=retry,
@@ -217,12 +212,12 @@ def _check_helpers(engine: object, progress: object) -> None:
 
 
 def _model(
-    settings: ModelSettings | None, store: Store, parser: str
+    settings: ModelSettings | None, store: Store
 ) -> AbstractContextManager[tuple[ModelSetup | None, WaitingFiles[Any] | None, Usage | None]]:
-    """Open the model reader, if the run names a model or the archive has answers that the default parser can use."""
+    """Open the model reader, if the run names a model or the archive has answers."""
     from agendaparse.batch.jobs import ANSWERS_FOLDER
 
-    if settings is None and not (parser == PARSER and store.exists(ANSWERS_FOLDER)):
+    if settings is None and not store.exists(ANSWERS_FOLDER):
         return nullcontext((None, None, None))
     from agendaparse.batch.model import model_of_run
 

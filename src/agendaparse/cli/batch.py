@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Annotated, Literal, Unpack
 
 import typer
 
-from agendaparse.cli.model import usage_lines, with_model_options
+from agendaparse.cli.model import ModelOptions, settings_from, usage_lines, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
-from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.url_secrets import without_login
 from agendaparse.utils.plurals import plural
 
@@ -69,7 +67,8 @@ def batch(
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
     ] = None,
     councillors: Annotated[
-        str | None, typer.Option("--councillors", metavar="FILE", help="A list of members and parties: CSV or Excel.")
+        str | None,
+        typer.Option("--councillors", metavar="FILE", help="Members and parties, as CSV, Excel or HTML."),
     ] = None,
     engine: Annotated[
         Literal["local", "dask", "ray"],
@@ -100,15 +99,13 @@ def batch(
         from agendaparse.batch import run_batch
 
         with archive_needed():
-            from agendaparse.archive.inputs.sources import decode_list
             from agendaparse.batch import arrow_setup  # noqa: F401 (it spares the import of pandas)
 
-        lines = decode_list(sys.stdin.buffer.read()) if "-" in sources else []
         summary = run_batch(
-            sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
+            sources, out, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
             reset_corrections=reset_corrections, restore_removed=restore_removed, councillors=councillors,
-            **model_options,
+            model=settings_from(model_options),
         )  # fmt: skip
         for line in _closing_lines(summary, without_login(out), council):
             typer.echo(escape_controls(line))

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Unpack
 
 import typer
 
-from agendaparse.cli.model import reporting_reader, with_model_options
+from agendaparse.cli.model import ModelOptions, reporting_reader, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
 from agendaparse.cli.output import (
     BomOption,
@@ -25,7 +25,6 @@ from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
 from agendaparse.exporters.output_files.paths import check_output
-from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
     from agendaparse.inspection.check_report import CheckReport

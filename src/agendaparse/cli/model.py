@@ -1,22 +1,77 @@
 """The options of the model reader, and the lines that report its work."""
 
-from __future__ import annotations
-
 import inspect
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, Annotated
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Literal, NamedTuple, TypedDict
 
 import typer
 
 from agendaparse.display.console import print_message, status_line
-from agendaparse.pipeline.model_options import Flag, ModelOptions, reader_of
+from agendaparse.pipeline.model_options import reader_of
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.asking import Usage
     from agendaparse.model_reader.reader import ModelReader
+    from agendaparse.model_reader.settings import ModelSettings
+
+ModelFor = Literal["all", "minutes", "flagged"]
+
+
+class Flag(NamedTuple):
+    """An option as the commands offer it: its type there, its help, and its lowest value if it is a number."""
+
+    kind: object
+    help: str
+    metavar: str | None = None
+    default: object = None
+    least: int | None = None
+
+
+class ModelOptions(TypedDict, total=False):
+    """The options of the commands, which are the fields of `ModelSettings`."""
+
+    model: Annotated[
+        str | None,
+        Flag(
+            str | None,
+            "A language model as a second reader, or manual to write request files. Without it nothing is sent.",
+            "NAME",
+        ),
+    ]
+    model_url: Annotated[
+        str | None,
+        Flag(
+            str | None,
+            "A server with OpenAI's chat protocol; or set AGENDAPARSE_MODEL_URL. The key is AGENDAPARSE_MODEL_KEY.",
+            "URL",
+        ),
+    ]
+    answers: Annotated[
+        Path | None,
+        Flag(Path | None, "The model's stored answers. Without --model, no model is called.", "DIR"),
+    ]
+    model_for: Annotated[
+        ModelFor,
+        Flag(ModelFor, "Ask about all papers, minutes and flagged papers, or only flagged papers.", default="all"),
+    ]
+    send_exempt: Annotated[
+        bool, Flag(bool, "Also send papers that are marked confidential or not for publication.", default=False)
+    ]
+    max_requests: Annotated[int | None, Flag(int | None, "The most requests to send to the model.", "N", least=0)]
+    concurrent_requests: Annotated[int | None, Flag(int | None, "Requests to send at once. [default: 4]", "N", least=1)]
+
+
+def settings_from(options: ModelOptions) -> ModelSettings | None:
+    """Check the options. Return None, without importing the model reader, if they name no model and no answers."""
+    if all(options.get(name) is None for name in ("model", "model_url", "answers")):
+        return None
+    from agendaparse.model_reader.settings import ModelSettings
+
+    return ModelSettings(**options)
 
 
 def with_model_options[Command: Callable[..., None]](command: Command) -> Command:
@@ -37,7 +92,7 @@ def _parameter(name: str, flag: Flag) -> inspect.Parameter:
 @contextmanager
 def reporting_reader(options: ModelOptions) -> Iterator[ModelReader | None]:
     """Open the reader that a command's files share. Show what it waits for, and afterwards what it asked."""
-    with reader_of(options) as reader:
+    with reader_of(settings_from(options)) as reader:
         if reader and reader.ask and reader.status and sys.stderr.isatty():
             reader = replace(reader, ask=status_line(reader.status)(reader.ask))
         yield reader

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Unpack
 
 import typer
 
-from agendaparse.cli.model import reporting_reader, with_model_options
+from agendaparse.cli.model import ModelOptions, reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
@@ -37,7 +37,6 @@ from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_eac
 from agendaparse.display.console import escape_controls, render_text
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
-from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName

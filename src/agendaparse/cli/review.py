@@ -7,7 +7,7 @@ from typing import Annotated, Any, Unpack
 
 import typer
 
-from agendaparse.cli.model import reporting_reader, with_model_options
+from agendaparse.cli.model import ModelOptions, reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     FileArgument,
@@ -22,7 +22,6 @@ from agendaparse.cli.output import Output, OutputOption, exit_codes, stem
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import PageBar, escape_controls
 from agendaparse.errors import UsageError
-from agendaparse.pipeline.model_options import ModelOptions
 
 _SCORES = {"agreed": "right", "needed": "wrong", "outdated": "otherwise", "unplaced": "lost"}  # of the parser
 

@@ -45,7 +45,21 @@ class Selection:
 
 @dataclass(frozen=True, slots=True)
 class ModelSettings:
-    """The options as `parse` and `run_batch` take them. Creating it raises `UsageError` if they do not fit together."""
+    """A language model with its options, for the argument `model`.
+
+    Creating it raises `UsageError` if they do not fit together.
+
+    Attributes:
+        model: Its name on the server, "manual" for request files, or a function from a request to its answer.
+        model_url: A server with OpenAI's chat protocol; by default `AGENDAPARSE_MODEL_URL`.
+        answers: The folder of stored answers; by default one in the user's cache. Without `model`, its answers are used
+            and no model is called.
+        model_for: Which papers the model is asked about: "all", those that the rules have "flagged" for review, or
+            "minutes", which is all minutes and the other flagged papers.
+        send_exempt: Whether to send papers that are marked confidential or not for publication.
+        max_requests: The most requests to send. The default is no limit.
+        concurrent_requests: The most requests to send at once. The default is 4.
+    """
 
     model: str | ModelFunction | None = None
     model_url: str | None = field(default=None, repr=False)
@@ -108,7 +122,9 @@ def _check_count(name: str, value: object, *, least: int) -> None:
 
 
 def _check_url(url: object) -> None:
-    remedy = f"Give --model-url or set {URL_VARIABLE}, for example to http://localhost:11434/v1."
+    remedy = (
+        f"Give --model-url or ModelSettings(model_url=...), or set {URL_VARIABLE}, such as http://localhost:11434/v1."
+    )
     if not url:
         raise UsageError(
             "The model has no server. There is no default, so that no text is sent unasked.", remedy=remedy

@@ -54,6 +54,9 @@ _SYNONYMS: Final = (
 _OTHER_CALLS: Final = {("parse", "text"): "For a string of text, call parse_text(text)."}
 """A function and an argument that it lacks → the call that takes such a value."""
 
+_MODEL_SETTINGS: Final = ("model_url", "answers", "model_for", "send_exempt", "max_requests", "concurrent_requests")
+"""The commands have an option for each of these, so users expect an argument too."""
+
 
 def describe_values(annotation: object) -> str:
     """The values of a type in words: `Literal["auto"] | bool` gives "'auto', True or False"."""
@@ -88,6 +91,8 @@ def suggest_argument(function: str, typed: str, known: Sequence[str]) -> str:
 
     if call := _OTHER_CALLS.get((function, typed)):
         return call
+    if typed in _MODEL_SETTINGS and "model" in known:
+        return f"Give it as a setting of the model: model=agendaparse.ModelSettings(..., {typed}=...)."
     synonyms = [name for group in _SYNONYMS if typed in group for name in group if name in known]
     nearest = synonyms or get_close_matches(typed.lower(), known, n=1, cutoff=0.7)
     listed = f"Its arguments are: {', '.join(known)}." if known else "It has no arguments."

@@ -66,12 +66,6 @@ def wrong_type(function: Callable[..., object], name: str, value: object, allowe
     return UsageError(f"The argument {name!r} of {function.__name__}() cannot be {shown}.", remedy=f"Give {allowed}.")
 
 
-def check_option_names(function: Callable[..., object], names: Iterable[str]) -> None:
-    """Raise `UsageError` for an unknown name among a function's `**options`."""
-    if message := describe_unknown(function, names):
-        raise UsageError(message, remedy="Correct the name, or leave the argument out.")
-
-
 def describe_unknown(function: Callable[..., object], names: Iterable[str]) -> str | None:
     """Describe the first name that a function does not take, with the nearest that it does. None if it takes all."""
     known = _argument_names(inspect.unwrap(function))

@@ -13,7 +13,7 @@ from importlib.resources import files
 from itertools import count
 from pathlib import Path
 from string import Template
-from typing import TYPE_CHECKING, Unpack, cast
+from typing import TYPE_CHECKING, cast
 
 from agendaparse import __version__
 from agendaparse.corrections import Corrections, compare_all, load_corrections
@@ -34,13 +34,13 @@ from agendaparse.inspection.review.result import ReviewPage
 from agendaparse.matching.substantive import source_of_wording
 from agendaparse.models import AgendaPack, Motion
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.model_options import ModelLike, reader_of
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, papers_in, read
 from agendaparse.readers.source import Source, SourceLike, open_source
-from agendaparse.runtime.arguments import check_option_names, checks_types, describe_unknown
+from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
@@ -60,7 +60,7 @@ _OFFICES = sorted({office.rstrip(".") for office in (*OFFICES, *SHORT_MEMBER_TIT
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
 
-@checks_types("source", "profile")
+@checks_types("source", "profile", "model")
 def review(
     source: SourceLike | Source | AgendaPack | Sequence[SourceLike | Source],
     *,
@@ -73,7 +73,7 @@ def review(
     corrections: str | os.PathLike[str] | None = None,
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
-    **model_options: Unpack[ModelOptions],
+    model: ModelLike | ModelReader | None = None,
 ) -> ReviewPage:
     """Make a page that shows a document next to its parsed data, for checking and correcting.
 
@@ -89,7 +89,7 @@ def review(
         corrections: Corrections saved from an earlier review, to continue from: a file, or a folder of them.
         profile: The council's own names and wording, as in `parse`.
         progress: Called after each page is rendered, with the number of pages done and the total.
-        **model_options: `model` and the other options of the model reader, as in `parse`.
+        model: A language model as a second reader, as in `parse`.
 
     Returns:
         A self-contained HTML page, as a string. A notebook shows it, and its `save` writes a file for a browser.
@@ -99,13 +99,10 @@ def review(
         AgendaParseError: The same errors as `parse`.
     """
     if isinstance(source, AgendaPack):
-        if message := describe_unknown(review, model_options):
-            warn_caller(message)
         return _render_html(ReviewData(source, []), corrections, page)
-    check_option_names(review, model_options)
     parts: list[ReviewData] = []
     block_numbers = count(1)
-    with using_profile(profile), reader_of(model_options) as reader, nullcontext() if reader else collector_paused():
+    with using_profile(profile), reader_of(model) as reader, nullcontext() if reader else collector_paused():
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         if not given:
             raise UsageError("There is no file to review.", remedy="Give at least one.")

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Unpack
+from typing import TYPE_CHECKING
 
 from pydantic import ValidationError
 
@@ -35,10 +35,10 @@ from agendaparse.models.pack import load_json
 from agendaparse.models.seriousness import warnings_in
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries, unmatched_in
 from agendaparse.pipeline.checks.votes import absent_voters
-from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.model_options import ModelLike, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
-from agendaparse.runtime.arguments import check_option_names, checks_types, wrong_type
+from agendaparse.runtime.arguments import checks_types, wrong_type
 from agendaparse.runtime.interruptions import is_from_signal_handler, reraise_interruption
 from agendaparse.utils.advice import warn_caller
 from agendaparse.utils.paths import expand_home
@@ -54,14 +54,14 @@ _ARCHIVE_FILES = ("packs/??/*.json.zst", "recovery/*.json.zst", "tables/files/*.
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
 
 
-@checks_types("profile")
+@checks_types("profile", "model")
 def check(
     *sources: str | os.PathLike[str] | AgendaPack | Archive,
     parser: Parser | None = None,
     password: str | None = None,
     profile: ProfileLike | None = None,
     compare: bool = False,
-    **model_options: Unpack[ModelOptions],
+    model: ModelLike | None = None,
 ) -> CheckReport:
     """Find out which results need review. The minutes in an archive are also compared with the council's others.
 
@@ -74,7 +74,7 @@ def check(
         profile: The council's own names and wording, as in `parse`, for the default parser.
         compare: Also parse each paper without the profile, and put the differences in the report's `comparison`. Your
             own `parser` is then called with the keyword `profile` too.
-        **model_options: `model` and the other options of the model reader, as in `parse`, for the default parser.
+        model: A language model as a second reader, as in `parse`, for the default parser.
 
     Returns:
         The report. A file that cannot be parsed, or a stored result that is damaged, is in it as a paper that needs
@@ -84,15 +84,14 @@ def check(
         SourceError: A source does not exist.
         UsageError: A JSON file that was named is not the output of `parse`, or an argument is invalid.
     """
-    check_option_names(check, model_options)
     if not sources:
         warn_caller('Nothing was checked. Give papers, a folder or an archive, as in check("minutes").')
     if compare and profile is None:
         raise UsageError("There is no profile to compare with.", remedy="Give one with --profile or `profile=`.")
-    if parser is not None and ((profile is not None and not compare) or model_options):
+    if parser is not None and ((profile is not None and not compare) or model is not None):
         raise UsageError("A profile or model applies only to the default parser.", remedy="Give it to your parser.")
     loaded = None if profile is None else as_profile(profile)
-    with reader_of(model_options) as reader:
+    with reader_of(model) as reader:
         default = partial(_parse, password=password, profile=loaded, model=reader)
         if not compare or loaded is None:
             return _check(sources, _FileChecker(parser or default, password, loaded))
