@@ -17,7 +17,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
 )
-from agendaparse.grammar.names.surnames import may_be_surname
+from agendaparse.grammar.names.surnames import PLAIN_SURNAME, may_be_surname
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
 
@@ -35,7 +35,6 @@ _ENTRY_BREAK = regex.compile(
     r"|\s(?<=\sWard\s)(?=\p{Lu}\S*\s\p{Lu})"  # "North Ward Bob Elm", but not "North Ward Member"
     rf"|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)"  # "Ann Ash Cllr Elm", but not "County Cllr Elm"
 )
-_PLAIN_SURNAME = "Ash"  # stands in for an unusual name while the brackets and posts after it are read
 _LAST_WORD_OF_ENTRY = regex.compile(r"\p{Lu}\p{Ll}++(?=\.?$|\s*[(,;\t]|\s(?:[-–&]|and)\s)")
 _OWN_TITLE = regex.compile(rf"{CLLR}\.?\s.*+(?<![,&]|\sand)")
 _DESCRIBED = regex.compile(  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
@@ -144,9 +143,9 @@ def _with_surname(person: PersonText, lines: Sequence[str]) -> PersonText:
         word = _LAST_WORD_OF_ENTRY.match(after)
         if word is None or not may_be_surname(word.group()):
             continue
-        plain = f"{person.name} {_PLAIN_SURNAME}"
+        plain = f"{person.name} {PLAIN_SURNAME}"
         printed = f"{person.name} {word.group()}"
-        for other in read_entry(before + name + _PLAIN_SURNAME + after[word.end() :]):
+        for other in read_entry(before + name + PLAIN_SURNAME + after[word.end() :]):
             if other.name == plain:
                 return replace(other, name=printed, office=person.office, raw=other.raw.replace(plain, printed))
     return person
@@ -177,7 +176,7 @@ def read_inverted(found: regex.Match[str]) -> list[PersonText]:
     """Read "Ash, A.B. (Chair)". The name keeps its printed order."""
     initials = found["initials"]
     name = f"{found['surname']}, {initials if initials.count('.') > 1 else initials.rstrip('.')}"
-    placeholder = f"{found['office'] or 'Mr'} {_PLAIN_SURNAME}"
+    placeholder = f"{found['office'] or 'Mr'} {PLAIN_SURNAME}"
     people = people_listed(placeholder + found["rest"])[:1]
     raw = found.group().partition("\t")[0]
     return [replace(person, name=name, honorific=None, raw=raw, end=len(raw)) for person in people]

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import pairwise, takewhile
+from statistics import mode
 
 from agendaparse.document.rows import group_into_columns, in_one_column
 from agendaparse.extractors.minutes.attendance.list_lines import is_staff_label, is_unknown_label
@@ -35,8 +36,10 @@ from agendaparse.grammar.names.person import (
     parse_role,
     post_kind,
 )
+from agendaparse.grammar.names.surnames import has_form_of_name
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC, NOBLE_HONORIFIC
 from agendaparse.grammar.paragraph_starts import deciding_rule
+from agendaparse.utils.grouping import group_pairs
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
@@ -66,6 +69,7 @@ class GridCell:
         column: The index of its column.
         last_right: The right edge of its last line. That of `span` is the right edge of its longest line.
         posts: The cells that describe it, such as a job title or a ward.
+        is_like_names: Whether only its place among names shows it to be one.
     """
 
     span: ListSpan
@@ -74,6 +78,7 @@ class GridCell:
     column: int
     last_right: float
     posts: list[GridCell] = field(default_factory=list)
+    is_like_names: bool = False
 
     def append(self, line: ListSpan, row: int) -> None:
         """Add the next line of the cell."""
@@ -104,6 +109,7 @@ def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> 
     columns = _columns(rows)
     headers = [span for span in top if is_column_header(span.text)] if columns else []
     cells = _join_wrapped(rows, columns)
+    _mark_odd_names(cells)
     described = _description_columns(cells, columns, headers)
     names = _in_reading_order(_attach_posts(cells, described))
     return AttendanceGrid(
@@ -285,6 +291,21 @@ def _without_office(text: str) -> str:
     return titled["name"] if titled is not None else text.partition(" (")[0]
 
 
+def _mark_odd_names(cells: Sequence[GridCell]) -> None:
+    """Mark the cells that are printed like the names around them, but whose surname is a word: "Tom Northern".
+
+    A cell that is alone in its row may be a heading, such as the name of a ward.
+    """
+    names = [cell for cell in cells if is_name_cell(cell.span.text)]
+    rows = {cell.row for cell in names}
+    lengths = group_pairs((cell.column, len(cell.span.text.split())) for cell in names)
+    usual_length = {column: mode(own) for column, own in lengths.items()}
+    for cell in cells:
+        text = cell.span.text
+        if cell.row in rows and len(text.split()) == usual_length.get(cell.column) and not is_name_cell(text):
+            cell.is_like_names = has_form_of_name(text)
+
+
 def _description_columns(
     cells: Sequence[GridCell], columns: Sequence[ListSpan], headers: Sequence[ListSpan]
 ) -> set[int]:
@@ -344,7 +365,8 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
             pending = []
         text = cell.span.text
         beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
-        describes = beside and (_is_linked(names[-1], cell) or (is_description(text) and not is_prose(text)))
+        is_other_text = beside and not cell.is_like_names and is_description(text) and not is_prose(text)
+        describes = is_other_text or (beside and _is_linked(names[-1], cell))
         is_alike = beside and _has_own_post(text) and _has_own_post(names[-1].span.text)
         if _is_standalone(cell, described) or is_alike or not (cell.column in described or describes):
             cell.posts = pending

@@ -252,7 +252,7 @@ def _section_lines(cells: Sequence[GridCell], key: MarkKey) -> Iterator[ListLine
         span = cell.span
         if is_unrecorded(span.mark):
             continue
-        is_entry = is_one_person(span.text)
+        is_entry = cell.is_like_names or is_one_person(span.text)
         status = marked_status(span.mark, key) if span.mark else None
         if is_entry and marks and not span.mark:
             if any(mark.isalpha() for mark in marks):
