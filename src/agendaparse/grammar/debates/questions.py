@@ -30,6 +30,7 @@ _QUESTION = regex.compile(
               (?<!without\s)                                      # not "without amendment"
               (?<!\b(?:defeat|loss|withdrawal)\sof\sthe\s)        # not "the defeat of the amendment"
               (?: amendment                                       # "the amendment"
+                  (?!\)\s(?:\([^()]{1,30}\)\s){0,3}\(?(?:regulations|act|order|rules)\b)  # not in the title of a law
                 | (?<=\b(?:both|all)\s(?:\w+\s){0,2})amendments   # "both amendments", but not "minor amendments"
                 | amendments(?=\swere\s(?:put\sto\s\w+\svote\sand\s)?(?:were\s)?(?:declared\s)?lost)
                 | gwelliant | addendum                            # "the addendum"

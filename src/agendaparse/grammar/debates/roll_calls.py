@@ -13,7 +13,7 @@ from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.voters import has_remark, is_name_list, names_end, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import last_sentence, sentences
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
@@ -142,6 +142,22 @@ _MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that
     r"\b(?:vot|abst|opposed\W*$|(?:aye|yes|yea)s?[:;,]|w(?:as|ere)\sin\sfavo"
     r"|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
+_ANNOUNCES_LIST = regex.compile(r"(?r)(?::|[-–—]|\b(?:as\sfollows|namely|below)\.?)$", regex.IGNORECASE)
+_SIDE_IN_SENTENCE = regex.compile(
+    r"""\b (?: (?P<noes> against | oppos(?:ed|ing) | not\sin\sfavou?r | noes )
+             | (?P<abstentions> abst(?:ain|ention)\w* )
+             | (?P<ayes> in\sfavou?r | in\ssupport | support(?:ed|ing) | ayes
+                 | for (?<=\b(?:vot(?:es?|ed|ing)|those|members|cast)\sfor)     # not "a request for a named vote"
+             ) ) \b""",
+    regex.IX,
+)
+_NOT_VOTING = regex.compile(  # members who speak, or who support the request for a named vote
+    r"\b(?: speak | spoke | support\w*\s(?:of\s)?(?:an?|the)\s(?:request|call|recorded|named) | vote\swas\ssupported )",
+    regex.IX,
+)
+_COUNT_OF_VOTERS = regex.compile(  # "with 11 Members", "the following four councillors"
+    rf"(?!a\b)(?P<count>{NUMBER})\s(?:members?|{ANY_CLLR}|votes?|voting|voted|abst\w+|against|in\sfavou?r)\b", regex.I
+)
 HEADING_WINDOW = 40  # characters at the start of a paragraph in which the word for the side is expected
 
 
@@ -229,6 +245,21 @@ def parse_side(text: str) -> SideText | None:
     roll = find_roll(text.strip()) if _starts_like_heading(text) or VOTE_WORDS.added else None
     fills_text = roll is not None and roll.start == 0 and roll.end >= len(text.strip())
     return roll.sides[0] if roll is not None and fills_text and len(roll.sides) == 1 else None
+
+
+def find_introduced_side(text: str) -> SideText | None:
+    """Return the side whose names a paragraph announces: "It was put to the vote, 4 voting in favour as follows:".
+
+    Its last sentence must name one side only. The paragraph must speak of voting, as speakers are "against" too.
+    """
+    if not _ANNOUNCES_LIST.match(text) or not contains_any(text.lower(), ("vot", "abst", "division", "roll call")):
+        return None
+    sentence = last_sentence(text)
+    sides = {side for match in _SIDE_IN_SENTENCE.finditer(sentence) for side in SIDES if match[side]}
+    if len(sides) != 1 or _NOT_VOTING.search(sentence):
+        return None
+    counts = [parse_number(match["count"]) for match in _COUNT_OF_VOTERS.finditer(sentence)]
+    return SideText(sides.pop(), counts[0] if len(counts) == 1 else None, reference=reference_in(sentence))
 
 
 def parse_described_side(text: str) -> SideText | None:

@@ -6,14 +6,18 @@ from dataclasses import replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, parse_number
 from agendaparse.grammar.names.attendees import CLOSED_LIST, is_confirmed, is_mostly_names, people_listed, surname
-from agendaparse.grammar.names.entries import read_as_members, read_entry, without_descriptions
+from agendaparse.grammar.names.cells import forename_last
+from agendaparse.grammar.names.entries import read_as_members, read_entry, surname_first, without_descriptions
 from agendaparse.grammar.names.known import find_holder
+from agendaparse.grammar.names.members import is_vacancy
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
+from agendaparse.grammar.names.surnames import may_be_surname
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, CLLR, VICE
 from agendaparse.grammar.names.words import CHAIR_WORDS
 from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.text import contains_any, fold, stems_of
+from agendaparse.grammar.values import has_digits
 
 MAX_NAME_WORDS = 4  # unless the attendance has the whole name
 
@@ -23,6 +27,9 @@ OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESID
 
 OFFICE_STEMS: tuple[str, ...] = stems_of([*CHAIR_WORDS, "mayor", "provost", "leader"])
 """One of these is in every office, in lower case: a cheap test before the pattern."""
+
+TITLE_ONLY: regex.Pattern[str] = regex.compile(rf"{ANY_CLLR}\W*", regex.IGNORECASE)
+"""A title above or beside the names of a side: "Councillors"."""
 
 # An office that is a whole entry: "the Mayor, Ash and Elm", but not one before its holder: "the Mayor, Councillor Ash".
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*{CLLR}\b)|and\b|$))[;,]?\s*")
@@ -70,6 +77,27 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     return [*officers, *(person for person in people if not casts_no_vote(person.raw))]
 
 
+def find_listed_voters(
+    entries: Sequence[str], count: int | None, attending: Sequence[PersonText], *, is_titled: bool
+) -> list[list[PersonText]]:
+    """Read each entry of a list that has one in each line or column.
+
+    The entries are read alike. All are voters if a title heads them, if they are as many as the count, or if most are
+    confirmed by their form or by the attendance. Otherwise none is.
+    """
+    found = [forename_last(entry) or find_voters(entry, None, attending) for entry in entries]
+    if not (is_titled or len(entries) == count or 2 * sum(map(bool, found)) > len(entries)):
+        return [[] for _ in entries]
+    return [people or _unconfirmed_voter(entry) for entry, people in zip(entries, found, strict=True)]
+
+
+def _unconfirmed_voter(entry: str) -> list[PersonText]:
+    if casts_no_vote(entry) or is_vacancy(entry):
+        return []
+    name = without_brackets(entry).strip()
+    return read_entry(entry) or ([PersonText(name=name, raw=entry)] if may_be_surname(name.split()[-1]) else [])
+
+
 def _may_be_voters(text: str, count: int | None) -> bool:
     """Return whether the words before any count are names, and not the label of another figure: "Spoilt: 1"."""
     is_label = count is not None and (text.lower() == "total" or (text.endswith(":") and not _SEPARATOR.search(text)))
@@ -101,6 +129,14 @@ def is_name_list(text: str) -> bool:
     if _ORDINARY_WORD.search(names):
         return names.count(",") + names.count(";") > 1 and is_mostly_names(names, people_listed(names))
     return any(map(str.isupper, names)) and not _SIDE_ONLY.fullmatch(names)
+
+
+def is_one_voter(text: str) -> bool:
+    """Return whether a line or cell has the form of one name, whatever its words: "South", "Elm, B", "Cllr A Ash"."""
+    name = _LEADING_TITLE.sub("", without_brackets(text)).strip(" ,;")
+    if len(name.split()) > MAX_NAME_WORDS or has_digits(name) or ":" in name or not is_name_list(name):
+        return False
+    return _SEPARATOR.search(name) is None or surname_first(name) is not None or bool(forename_last(name))
 
 
 def has_remark(text: str) -> bool:

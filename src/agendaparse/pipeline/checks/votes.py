@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from agendaparse.grammar.debates.dissent import find_dissent
+from agendaparse.grammar.debates.roll_calls import find_introduced_side
 from agendaparse.grammar.debates.votes import Side, names_special_majority, outcome_by_majority
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.spellings import names_agree
@@ -36,7 +37,7 @@ def _check_item(item: MinuteItem, minutes: Minutes) -> Iterator[Diagnostic]:
     for motion in item.motions:
         if (vote := motion.vote) is None:
             continue
-        for mismatch in _count_mismatches(vote, minute):
+        for mismatch in _count_mismatches(vote, item, minute):
             if vote.ayes.people or not any(any(find_dissent(paragraph.text)) for paragraph in item.paragraphs):
                 yield mismatch  # not if only those who asked are named
         yield from _voters_on_two_sides(vote, [attendee.person.name for attendee in minutes.attendance], minute)
@@ -50,11 +51,21 @@ def _sides(vote: Vote) -> dict[Side, VoteSide]:
     return {"ayes": vote.ayes, "noes": vote.noes, "abstentions": vote.abstentions}
 
 
-def _count_mismatches(vote: Vote, minute: str) -> Iterator[Diagnostic]:
+def _count_mismatches(vote: Vote, item: MinuteItem, minute: str) -> Iterator[Diagnostic]:
     for name, side in _sides(vote).items():
-        if side.count is not None and side.people and len(side.people) != side.count:
+        if side.count is None or len(side.people) == side.count:
+            continue
+        if side.people or _should_have_names(name, vote, item):
             message = f"{minute}: {side.count} are counted {_SIDE_NAMES[name]}, {len(side.people)} are named."
             yield Diagnostic(code="vote-count-mismatch", message=message, where=side.where or vote.where)
+
+
+def _should_have_names(name: Side, vote: Vote, item: MinuteItem) -> bool:
+    """Whether a side is announced as a list, or is the noes while all ayes are named. Many minutes name only noes."""
+    if name == "noes" and vote.ayes.people and len(vote.ayes.people) == vote.ayes.count:
+        return True
+    announced = filter(None, (find_introduced_side(paragraph.text) for paragraph in item.paragraphs))
+    return any((side.side, side.count) == (name, _sides(vote)[name].count) for side in announced)
 
 
 def _voters_on_two_sides(vote: Vote, attending: Iterable[str], minute: str) -> Iterator[Diagnostic]:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, RoleName, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.debate.events import Ballot, Division
 from agendaparse.extractors.minutes.debate.tally import MAX_VOTES, Tally, TallySide, VoteSource
@@ -16,12 +16,15 @@ from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import (
     SideText,
+    find_introduced_side,
     find_roll,
     parse_described_side,
     parse_division_column,
     parse_side,
 )
 from agendaparse.grammar.debates.voters import (
+    TITLE_ONLY,
+    find_listed_voters,
     find_voters,
     is_known,
     is_name_list,
@@ -31,7 +34,6 @@ from agendaparse.grammar.debates.voters import (
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.members import is_vacancy
 from agendaparse.grammar.names.parse import PersonText, is_person_name, starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import parse_int
 
@@ -42,7 +44,6 @@ MAX_ENTRY_CHARS = 80  # of one voter with a remark
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
-_TITLE_ONLY = regex.compile(rf"{ANY_CLLR}\W*", regex.IGNORECASE)  # a sub-heading within a side
 _TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 _VOTE_WORDS = ("vot", "ballot", "show of hands")
 
@@ -166,7 +167,11 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
         return in_rows
     if _heads_division(body[start : start + 2]):
         return read_sides(body, start, attending, _column_headings_in)
-    return _read_described(body, start, attending) or read_sides(body, start, attending, headings_in)
+    return (
+        _read_described(body, start, attending)
+        or read_sides(body, start, attending, headings_in)
+        or _read_introduced(body, start, attending)
+    )
 
 
 def mentions_vote(blocks: Sequence[Block]) -> bool:
@@ -204,6 +209,23 @@ def _read_described(body: Sequence[Block], start: int, attending: Sequence[Perso
         return None
     may_be_speakers = first.may_be_survey and roll.event.tally.sides["ayes"].count is None
     return None if may_be_speakers else roll
+
+
+def _read_introduced(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
+    """Read a vote whose first names follow a sentence. The sentence may also say what was put, so it is read too."""
+    sentence = body[start]
+    side = find_introduced_side(sentence.text) if sentence.table is None else None
+    if side is None:
+        return None
+
+    def find_headings(block: Block, attending: Sequence[PersonText]) -> Headings:
+        return (block.text, [side], "") if block is sentence else headings_in(block, attending)
+
+    roll = read_sides(body, start, attending, find_headings)
+    if roll is None or not isinstance(roll.event, Ballot):
+        return None
+    introduced = next(iter(roll.event.tally.sides.items()), None)
+    return roll if introduced is not None and introduced[0] == side.side and introduced[1].voters else None
 
 
 def _any_headings_in(block: Block, attending: Sequence[PersonText]) -> Headings:
@@ -254,7 +276,7 @@ def read_sides(
 
 def _is_filler(block: Block) -> bool:
     is_page_number = not block.text and not _TOTAL.fullmatch(block.full_text)
-    return is_page_number or _TITLE_ONLY.fullmatch(block.text) is not None
+    return is_page_number or TITLE_ONLY.fullmatch(block.text) is not None
 
 
 def _take_total(block: Block, side: RollSide, roll: Roll) -> Block:
@@ -371,6 +393,8 @@ def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
 def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) -> bool:
     """Add a block or a table of names to a side that still lacks some, and return whether that was possible."""
     votes = side.votes
+    if block.attached(RoleName.VOTE):
+        return _add_listed_names(votes, block, attending)
     text = _names_in(block.table) if block.table is not None else block.text
     if not votes.voters and text.strip(" .").lower() in ("none", "nil", "0"):
         votes.add(block.sources, 0)
@@ -388,6 +412,17 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
         text = block.full_text  # an initial
     return lacks_names and not _is_part_of_motion(text) and add_voters(votes, text, block.sources, attending)
+
+
+def _add_listed_names(votes: TallySide, block: Block, attending: Sequence[PersonText]) -> bool:
+    """Add the names that `join_voter_lists` attached to a block, and return whether they are voters."""
+    entries = block.attached(RoleName.VOTE)
+    is_titled = TITLE_ONLY.fullmatch(block.text.partition(" ")[0]) is not None
+    found = find_listed_voters([entry.text for entry in entries], votes.count, attending, is_titled=is_titled)
+    for entry, voters in zip(entries, found, strict=True):
+        if voters:
+            votes.add(entry.sources, voters=voters)
+    return any(found)
 
 
 def _is_within_list(roll: Roll, side: RollSide, lines: Sequence[Block], attending: Sequence[PersonText]) -> bool:

@@ -39,6 +39,7 @@ from agendaparse.extractors.minutes.flatten.layout_tables import (
 from agendaparse.extractors.minutes.flatten.merged_lines import split_merged_paragraphs
 from agendaparse.extractors.minutes.flatten.split_blocks import join_split_blocks
 from agendaparse.extractors.minutes.flatten.vote_rows import join_vote_rows, mixes_votes_and_text
+from agendaparse.extractors.minutes.flatten.voter_lists import join_voter_lists
 from agendaparse.extractors.minutes.headings.business import return_serial_numbers
 from agendaparse.extractors.minutes.headings.meeting_pages import mark_listed_items
 from agendaparse.extractors.minutes.headings.minute_numbers import (
@@ -69,7 +70,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     body = body_style(blocks_in(items))
     blocks = [part for block in _flattened(items, body) for part in split_merged_paragraphs(block)]
     blocks = [block for block in blocks if block.label or not is_page_count(block.text)]  # typed outside the margins
-    blocks = join_vote_rows(blocks)
+    blocks = join_voter_lists(join_vote_rows(blocks))
     clear_body_emphasis(blocks)
     blocks = split_at_missing_numbers(join_wrapped_numbers(blocks))
     number_by_series(blocks)
