@@ -36,6 +36,16 @@ def is_numeric(text: str) -> bool:
     return _NUMERIC.fullmatch(text.strip()) is not None
 
 
+def is_figure(text: str) -> bool:
+    """Whether a text is a number with digits, and not a year or "£000", which may be a header."""
+    return is_numeric(text) and any(map(str.isdecimal, text)) and not _YEAR_OR_SCALE.fullmatch(text.strip())
+
+
+def has_word(text: str) -> bool:
+    """Whether a text has several letters, unlike a figure with its scale or a symbol."""
+    return sum(map(str.isalpha, text)) > 1
+
+
 def is_number_or_date(text: str) -> bool:
     """Whether a text is a number or a short date, which a spreadsheet aligns on the right."""
     return is_numeric(text) or _SHORT_DATE.fullmatch(text.strip()) is not None

@@ -1,17 +1,20 @@
 """How many header rows a table has, which of their cells are one, and whether its continuation repeats them."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.layout.tables.columns import is_amount, is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADER_ROWS = 4
 MIN_HEADERS = 3  # texts in a row that names columns, unlike a title or a field with its label
 IDENTICAL_SHARE = 0.4  # of the columns of a repeated header; the others may have lost their first lines
+
+_SERIAL = re.compile(r"\b(?:[A-Z]?\d\d?(?:\.\d\d?)?[A-Za-z]?|[A-Z])\b")  # "2", "2a", "A1", "B"
 
 
 def count_header_rows(table: Table) -> int:
@@ -36,6 +39,33 @@ def _count_emphasised(rows: Sequence[Sequence[Cell]], width: int) -> int:
         if not (bold if fill is None else all(cell.fill == fill for cell in row)):
             return count
     return len(rows)
+
+
+def without_false_header(table: Table) -> Table:
+    """The table without the header tags of a first row that is an entry. Word processors tag any first row so."""
+    if len(table.rows) < 2 or not any(cell.header for cell in table.rows[0]):
+        return table
+    first, second = table.rows[:2]
+    if len(first) != len(second) or not all(map(_has_same_style, first, second, strict=True)):
+        return table
+    has_amounts = any(
+        is_amount(upper.text) and is_amount(lower.text) for upper, lower in zip(first, second, strict=True)
+    )
+    if not has_amounts and not _are_in_series(first[0].text, second[0].text):
+        return table
+    entry = [replace(upper, header=lower.header) for upper, lower in zip(first, second, strict=True)]
+    return replace(table, cells=[*entry, *(cell for cell in table.cells if cell.row)])
+
+
+def _has_same_style(cell: Cell, below: Cell) -> bool:
+    if cell.text and below.text and cell.bold != below.bold:
+        return False
+    return (cell.column, cell.colspan, cell.fill) == (below.column, below.colspan, below.fill)
+
+
+def _are_in_series(text: str, below: str) -> bool:
+    """Whether two labels differ only in their number or letter: "Appendix 1" and "Appendix 2a"."""
+    return text != below and _SERIAL.search(text) is not None and _SERIAL.sub("#", text) == _SERIAL.sub("#", below)
 
 
 def join_group_headers(cells: list[Cell]) -> list[Cell]:

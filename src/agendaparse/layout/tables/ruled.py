@@ -10,6 +10,7 @@ from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.joined_grids import join_grids
+from agendaparse.layout.tables.outer_labels import with_outer_labels
 from agendaparse.layout.tables.parted_grids import parted
 from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns, with_continued_rows
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
@@ -43,7 +44,9 @@ def find_ruled_tables(
     grids = [part for grid in _without_bands(grids) for part in parted(grid)]
     grids = join_grids(grids, runs, page.number)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
-    closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
+    closed = (
+        with_outer_labels(grid, runs, grids) for grid in grids if not _is_strip(grid, rules) and could_be_table(grid)
+    )
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
     tables = (fill_grid(subdivided(grid, runs, wording), runs, page.number) for grid in continued)
     found = [

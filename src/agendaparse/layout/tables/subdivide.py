@@ -5,11 +5,12 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
-from agendaparse.layout.lines import text_of
+from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import (
     extent,
     find_gaps,
+    is_figure,
     is_numeric,
     merge_intervals,
     overlapping,
@@ -100,17 +101,28 @@ def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]
 
 
 def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
-    """A grid of fills with its columns continued through unshaded rows and bands, wherever their text has a gap."""
-    if grid.ruled or len(grid.regions) == len(grid.region_indices):
+    """A grid with its columns continued through unshaded rows and bands, wherever their text has a gap.
+
+    Where rules divide the other rows, a cell without them is merged on purpose, unless it is a line of figures.
+    """
+    if len(grid.regions) == len(grid.region_indices):
         return grid
     merged = group_pairs((index, run) for run, index in runs_in_cells(grid, runs) if grid.regions[index].colspan > 1)
     added: list[Edge] = []
     for index, inside in merged.items():
+        if grid.ruled and not _is_line_of_figures(inside):
+            continue
         box = grid.box_of(grid.regions[index])
         gaps = find_gaps(map(extent, inside), len(runs_by_line(inside)))
         if any(start <= x <= end for x in grid.xs for start, end in gaps):
             added += vertical_edges(inside, [x for x in grid.xs if box.x0 < x < box.x1], [box.top, box.bottom])
     return replace(grid, vertical=sorted([*grid.vertical, *added])) if added else grid
+
+
+def _is_line_of_figures(runs: Sequence[Run]) -> bool:
+    """Whether text is one line with a figure beside a wide gap, as a total on a band of colour is."""
+    lines = lines_of(runs, 0)
+    return len(lines) == 1 and len(lines[0].segments) > 1 and any(is_figure(part.text) for part in lines[0].segments)
 
 
 def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
