@@ -1,9 +1,11 @@
 """Detecting headings by style, and centred blocks."""
 
+from dataclasses import replace
+
 import pytest
 
 from agendaparse.document import Block, Link, Run
-from tests.layout.build import BODY, blocks, layout_pages, page, run, wrapped
+from tests.layout.build import BODY, blocks, layout_pages, page, run, style, tag, wrapped
 
 
 def first_block(*runs: Run, links: list[Link] | None = None) -> Block:
@@ -69,3 +71,24 @@ def test_heading_levels_are_consistent_across_pages() -> None:
 )
 def test_centred(runs: list[Run], centred: bool) -> None:
     assert first_block(*runs).centred is centred
+
+
+@pytest.mark.parametrize(
+    ("line", "kind"),
+    [
+        (run("2.9 The grant for the pier consists of:", mcid=0), "list_item"),
+        (run("The grants are:", mcid=0), "paragraph"),
+        (run("of the pier and the slipway", mcid=0), "paragraph"),
+        (run("• Mooring fees", mcid=0), "list_item"),
+        (run(" ".join(["Fee"] * 21), mcid=0), "paragraph"),
+        (run("Mooring fees", mcid=0), "heading"),
+        (run("Mooring fees:", mcid=0), "heading"),
+        (run("The grants are:", mcid=0, bold=True), "heading"),
+        (run("The grants are:", mcid=0, size=13), "heading"),
+        (replace(run("The grants are:", mcid=0), style=style(colour=0x003366)), "heading"),
+    ],
+)
+def test_a_tagged_heading_that_is_printed_as_text_is_a_paragraph(line: Run, kind: str) -> None:
+    text = [replace(part, mcid=1) for part in wrapped(BODY, y=300, width=430)]
+    (layout,) = layout_pages(page([replace(line), *text]), tags=[tag("H2", 0), tag("P", 1)])
+    assert blocks(layout)[0].kind == kind

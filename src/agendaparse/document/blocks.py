@@ -90,6 +90,7 @@ class Block:
         style: The style of most of its characters.
         bold, italic, underlined, capitals: Whether all of it, punctuation aside, has that style.
         centred: Whether it is centred between the margins.
+        in_chart: Whether it is the title, a label or the key of a drawn chart.
         indent: Left edge of its text, in points from the left edge of the page.
         lead: The bold or underlined words at its start, if the rest is plain.
         bold_spans: Each span of bold words, if not all of it is bold.
@@ -121,6 +122,7 @@ class Block:
     underlined: bool = False
     capitals: bool = False
     centred: bool = False
+    in_chart: bool = False
     indent: float = 0.0
     lead: str = ""
     bold_spans: tuple[str, ...] = ()

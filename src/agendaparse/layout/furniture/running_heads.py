@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
 from agendaparse.layout.aligned_tables.rated import rated_header_runs
+from agendaparse.layout.furniture.banners import are_in_banners
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.lines import lines_of
@@ -35,6 +36,7 @@ from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
+MIN_BANNER_PAGES = 3  # on which words in a box must repeat
 MAX_COINCIDENCES = 3  # pages that may start with the same line by chance
 MIN_PROSE_SPACES = 9  # in a line
 MAX_HEAD_BLOCKS = 5
@@ -83,9 +85,12 @@ def running_heads(
         repeats_on = _pages_with_head(copies, by_number, papers, sizes, wording)
         if repeats_on and _are_body_text(copies, by_number, prose, wording):
             repeats_on = set()
+        is_banner = len(repeats_on) >= MIN_BANNER_PAGES and are_in_banners(copies, by_number)
         for strip in copies:
             is_candidate = (strip.page in repeats_on or strip.on_tagged_page) and id(strip) not in title_rows
-            if not is_candidate or _is_part_of_text(strip, by_number[strip.page], grids):
+            if not is_candidate or _PART_OF_TEXT.search(strip.text):
+                continue
+            if not is_banner and grids.encloses(by_number[strip.page], strip.box):
                 continue
             if strip.on_tagged_page:
                 yield strip
@@ -182,10 +187,6 @@ def _are_fields(above: MarginStrip, below: MarginStrip) -> bool:
     """Whether two lines are rows of one title block, whose first rows are the same in every report to a meeting."""
     is_near = above.at_top and below.box.top - above.box.bottom < MAX_FIELD_GAP_EM * above.run.style.size
     return is_near and _FIELD.match(above.text) is not None and _FIELD.match(below.text) is not None
-
-
-def _is_part_of_text(strip: MarginStrip, page: Page, grids: GridCache) -> bool:
-    return _PART_OF_TEXT.search(strip.text) is not None or grids.encloses(page, strip.box)
 
 
 def _paper_of_page(pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]]) -> dict[int, int]:

@@ -1,0 +1,104 @@
+"""Find the charts that are drawn on a page, whose titles and labels look like headings."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from math import isclose
+
+from agendaparse.document import Block, Box, Item, Page, Run, Shape
+from agendaparse.layout.tolerances import ALIGNED_PT
+from agendaparse.utils.grouping import group_by
+
+MIN_TICKS = 4  # of a scale
+MIN_BARS = 3  # of different lengths
+MIN_PLOT_PT = 40.0  # the width and the height of a pie or of a plotted line
+MIN_FRAME_PT = 90.0  # the width and the height of a chart
+MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a background
+MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
+MAX_TITLE_WORDS = 20
+
+_TICK = re.compile(r"(?P<minus>-)?£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?")
+
+
+def mark_chart_text(items: Iterable[Item], page: Page) -> None:
+    """Set `in_chart` on the blocks that are printed inside a chart."""
+    blocks = [item for item in items if isinstance(item, Block) and item.lines]
+    if not page.shapes or not blocks:
+        return
+    for chart in chart_boxes(page):
+        inside = [block for block in blocks if _is_inside(block.lines[0].box, chart)]
+        if all(block.word_count <= MAX_TITLE_WORDS for block in inside):  # otherwise it is a panel of text
+            for block in inside:
+                block.in_chart = True
+
+
+def chart_boxes(page: Page) -> set[Box]:
+    """The areas of a page's charts: the frame around a scale, bars or a plot, or else the space beside a scale."""
+    frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
+    charts: set[Box] = set()
+    for scale in _scales(page.runs):
+        beside = Box(scale.x1, scale.top - MAX_TITLE_RISE_PT, page.width, scale.bottom)
+        charts.add(_frame_around(scale, frames) or beside)
+    if frames:
+        plots = (*_bars(page.shapes), *(shape.box for shape in page.shapes if _is_plot(shape)))
+        charts.update(frame for plot in plots if (frame := _frame_around(plot, frames)))
+    return charts
+
+
+def _may_frame_chart(shape: Shape, page: Page) -> bool:
+    box = shape.box
+    if shape.kind not in ("area", "frame") or min(box.width, box.height) < MIN_FRAME_PT:
+        return False
+    return box.width * box.height <= MAX_FRAME_SHARE * page.width * page.height
+
+
+def _frame_around(box: Box, frames: Sequence[Box]) -> Box | None:
+    """The outermost frame, because the plot area may have one of its own below the title."""
+    around = (frame for frame in frames if _is_inside(box, frame) and not _is_inside(frame, box))
+    return max(around, key=lambda frame: frame.height, default=None)
+
+
+def _is_inside(box: Box, frame: Box) -> bool:
+    return frame.contains(box.x0, box.top, ALIGNED_PT) and frame.contains(box.x1, box.bottom, ALIGNED_PT)
+
+
+def _is_plot(shape: Shape) -> bool:
+    return shape.kind == "drawing" and min(shape.box.width, shape.box.height) >= MIN_PLOT_PT
+
+
+def _bars(shapes: Sequence[Shape]) -> Iterator[Box]:
+    """The groups of fills that rise from one axis, upright or sideways, with one thickness and different lengths."""
+    fills = [shape.box for shape in shapes if shape.kind == "area"]
+    upright = group_by(fills, lambda box: (round(box.bottom), round(box.width)))
+    sideways = group_by(fills, lambda box: (round(box.x0), round(box.height)))
+    for bars in (*upright.values(), *sideways.values()):
+        if len({round(bar.width + bar.height) for bar in bars}) >= MIN_BARS:
+            yield Box.around(bars)
+
+
+def _scales(runs: Sequence[Run]) -> Iterator[Box]:
+    """The columns of numbers that fall in equal steps at equal distances. Numbered rows and years rise instead."""
+    ticks = [(run, value) for run in runs if not run.rotation and (value := _tick_value(run.text)) is not None]
+    ticks.sort(key=lambda tick: tick[0].baseline)
+    columns = (
+        *group_by(ticks, lambda tick: round(tick[0].box.x1 / ALIGNED_PT)).values(),
+        *group_by(ticks, lambda tick: round(tick[0].box.x0 / ALIGNED_PT)).values(),
+    )
+    for column in columns:
+        steps = [(lower.baseline - upper.baseline, high - low) for (upper, high), (lower, low) in pairwise(column)]
+        if len(column) >= MIN_TICKS and all(_is_same_fall(step, steps[0]) for step in steps):
+            yield Box.around(run.box for run, _ in column)
+
+
+def _is_same_fall(step: tuple[float, float], first: tuple[float, float]) -> bool:
+    """Whether two steps of a scale, each a distance and a fall in value, are equal."""
+    distance, fall = step
+    return fall > 0 and isclose(fall, first[1]) and abs(distance - first[0]) <= ALIGNED_PT
+
+
+def _tick_value(text: str) -> float | None:
+    match = _TICK.fullmatch(text.strip())
+    if match is None:
+        return None
+    value = float(match["number"].replace(",", ""))
+    return -value if match["minus"] else value

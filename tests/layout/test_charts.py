@@ -1,0 +1,52 @@
+"""The text inside drawn charts."""
+
+import pytest
+
+from agendaparse.document import Box, Shape
+from tests.layout.build import BODY, blocks, layout_pages, page, rule, run, wrapped
+
+FRAME = Shape("frame", Box(80, 200, 520, 480), stroke=0)
+PLOT_AREA = Shape("area", Box(95, 245, 500, 460), fill=0xEEEEEE)
+BANNER = Shape("area", Box(190, 205, 350, 280), fill=0xEEEEEE)
+AXIS = rule(130, 400, 420)
+PIE = Shape("drawing", Box(200, 280, 340, 420), fill=0x3366CC)
+
+
+def column(*values, step=40):
+    return [run(value, x=100, y=260 + step * at, size=9) for at, value in enumerate(values)]
+
+
+def bars(*lengths, sideways=False):
+    if sideways:
+        return [Shape("area", Box(140, 270 + 40 * at, 140 + n, 290 + 40 * at), fill=1) for at, n in enumerate(lengths)]
+    return [Shape("area", Box(140 + 50 * at, 420 - n, 160 + 50 * at, 420), fill=1) for at, n in enumerate(lengths)]
+
+
+SCALE = column("30%", "20%", "10%", "0%")
+
+
+@pytest.mark.parametrize(
+    ("shapes", "runs", "expected"),
+    [
+        pytest.param([FRAME], SCALE, True, id="a scale in a frame"),
+        pytest.param([FRAME, PLOT_AREA], SCALE, True, id="a plot area below the title"),
+        pytest.param([AXIS], SCALE, True, id="a scale without a frame"),
+        pytest.param([AXIS], column("£1,000", "£500", "£0", "-£500"), True, id="a scale of sums"),
+        pytest.param([FRAME, PIE], [], True, id="a pie"),
+        pytest.param([FRAME, *bars(40, 90, 70)], [], True, id="upright bars"),
+        pytest.param([FRAME, *bars(40, 90, 70, sideways=True)], [], True, id="sideways bars"),
+        pytest.param([FRAME], [], False, id="only a frame"),
+        pytest.param([FRAME], column("10", "20", "30", "40"), False, id="numbers that rise"),
+        pytest.param([FRAME], column("90", "70", "60", "10"), False, id="a column of figures"),
+        pytest.param([FRAME], [*SCALE[:3], run("0%", x=100, y=450, size=9)], False, id="rows of different heights"),
+        pytest.param([FRAME, *bars(90, 90, 90, sideways=True)], [], False, id="shaded rows"),
+        pytest.param([FRAME, PIE], wrapped(BODY, x=90, y=435, width=420), False, id="a panel with a logo"),
+        pytest.param([Shape("frame", Box(30, 30, 565, 812), stroke=0), PIE], [], False, id="the border of a page"),
+        pytest.param([BANNER, Shape("drawing", Box(290, 230, 335, 275))], [], False, id="a banner with an icon"),
+    ],
+)
+def test_the_title_of_a_chart_is_marked(shapes, runs, expected):
+    headings = [run("Harbour Income", y=180, bold=True), run("Fees by Year", x=220, y=225, bold=True)]
+    (only,) = layout_pages(page([*headings, *runs], shapes=shapes))
+    marked = {block.text: block.in_chart for block in blocks(only)}
+    assert (marked["Harbour Income"], marked["Fees by Year"]) == (False, expected)
