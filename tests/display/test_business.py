@@ -69,7 +69,7 @@ def test_every_view_of_a_vote_has_its_result_in_sight_and_all_its_names_folded()
 
 def test_a_minute_prints_its_debate_in_order():
     assert str(debate.item(74)).split("\n")[:8] == [
-        "Full council · 20 Feb 2031 · Minute 74 · line 5",
+        "Elmbury Town Council · Full council · 20 Feb 2031 · Minute 74 · line 5",
         "Budget",
         "",
         "[RESOLVED] that the budget be approved.",
@@ -169,7 +169,7 @@ def test_actions_and_applications_stay_in_a_meeting():
 
 def test_a_list_from_several_meetings_names_each():
     decisions = debate.pack().minutes[0].decisions()
-    assert str(decisions).startswith("Full council · 20 Feb 2031\n74  Budget · line")
+    assert str(decisions).startswith("Elmbury Town Council · Full council · 20 Feb 2031\n74  Budget · line")
     assert "75  Harbour Plan · Full council · 20 Feb 2031" in str(
         decisions + in_pack(resolutions=[{"text": "x"}]).resolutions
     )
@@ -267,7 +267,7 @@ def test_an_action_says_which_of_several_decisions_it_repeats():
     ("kind", "moved", "voted", "expected"),
     [
         ("amendment", {"page": 5}, {"page": 6}, "PDF pp. 5–6"),
-        ("amendment", {"page": 5, "label": "3"}, {"page": 7, "label": "5"}, "pp. 3–5"),
+        ("amendment", {"page": 5, "label": "3"}, {"page": 7, "label": "5"}, "pp. 3–5 (PDF pp. 5–7)"),
         ("amendment", {"page": 5, "label": "3"}, {"page": 6}, "PDF pp. 5–6"),
         ("amendment", {"page": 5}, {"page": 5}, "PDF p. 5"),
         ("amendment", {"lines": (5, 6)}, {"lines": (8, 9)}, "line 5"),

@@ -54,7 +54,7 @@ LISTS = {
     ),
     "any other type": (
         [m.RegisterEntry(title="Audit", exempt=False, cells={"Title": "Audit"}, where=example.HERE)],
-        ["title | exempt", "Audit | no | p. 1"],
+        ["title | exempt", "Audit | no | p. 1 (PDF p. 3)"],
     ),
 }
 
@@ -68,7 +68,7 @@ RECORDS = {
     "no cells": (m.RagRow(title="Pier"), ["RagRow", "title | Pier"]),
     "cells": (
         m.RagRow(title="Pier", cells={"Work": "Pier"}, where=example.HERE),
-        ["RagRow · p. 1", "title | Pier", "", "cells", "Work | Pier"],
+        ["RagRow · p. 1 (PDF p. 3)", "title | Pier", "", "cells", "Work | Pier"],
     ),
     "dictionary": (
         m.RagRow(ratings={"Cost": "red", "Time": "green"}),

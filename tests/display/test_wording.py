@@ -15,9 +15,10 @@ MAY, JUNE = dt.date(2031, 5, 6), dt.date(2031, 6, 3)
     [
         ([], "", ""),
         ([{"file": "a.pdf"}, {"page": 7, "file": "a.pdf"}], "PDF p. 7", "PDF p. 7"),
-        ([{"page": 7, "label": "5"}, {"page": 7, "label": "5"}], "p. 5", "p. 5"),
-        ([{"page": 8, "label": "6"}, {"page": 7, "label": "5"}], "p. 6", "pp. 5–6"),
-        ([{"page": 7, "label": "5"}, {"page": 8}], "p. 5", "PDF pp. 7–8"),
+        ([{"page": 7, "label": "5"}, {"page": 7, "label": "5"}], "p. 5 (PDF p. 7)", "p. 5 (PDF p. 7)"),
+        ([{"page": 8, "label": "6"}, {"page": 7, "label": "5"}], "p. 6 (PDF p. 8)", "pp. 5–6 (PDF pp. 7–8)"),
+        ([{"page": 7, "label": "7"}, {"page": 8, "label": "8"}], "p. 7", "pp. 7–8"),
+        ([{"page": 7, "label": "5"}, {"page": 8}], "p. 5 (PDF p. 7)", "PDF pp. 7–8"),
         ([{"page": 7}, {"page": 8, "label": "6"}, {}], "PDF p. 7", "PDF pp. 7–8"),
         ([{"page": 7, "file": "a.pdf"}, {"page": 8, "file": "b.pdf"}], "PDF p. 7", "PDF p. 7"),
         ([{"page": 1, "lines": (3, 4)}, {"page": 2, "lines": (5, 6)}], "line 3", "line 3"),
@@ -32,12 +33,14 @@ def test_evidence_is_cited_by_its_first_place_or_by_all_its_pages(where, first, 
     ("fields", "text"),
     [
         ({}, "Ash"),
+        ({"person": {"name": "Ann Ash", "office": "COUNCILLOR"}}, "Councillor Ann Ash"),
+        ({"person": {"name": "ANN ASH", "office": "COUNCILLOR"}}, "COUNCILLOR ANN ASH"),
         ({"role": "vice_chair", "position": "Deputy Mayor"}, "Ash (Vice-Chair, Deputy Mayor)"),
         ({"substituting_for": {"name": "Elm"}}, "Ash (for Elm)"),
     ],
 )
 def test_an_attendee_has_their_role(fields, text):
-    assert wording.attendee(m.Attendance(person={"name": "Ash"}, status="present", **fields)) == text
+    assert wording.attendee(m.Attendance(**{"person": {"name": "Ash"}, "status": "present", **fields})) == text
 
 
 @pytest.mark.parametrize(

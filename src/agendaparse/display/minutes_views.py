@@ -32,6 +32,7 @@ from agendaparse.display.wording import (
     attendee,
     body_name,
     cited,
+    council_and_meeting_of,
     counted,
     declarer,
     interest_details,
@@ -90,7 +91,7 @@ def meeting_view(
     )
     facts = (joined((long_date(date), _times(minutes), minutes.venue)), Line(joined(counts), "faint"))
     main: list[Content] = [
-        Heading(joined((kind, council)), body or "Meeting", facts),
+        Heading(joined((kind, council)), body or "Meeting", facts, short_date(date)),
         _attendance(minutes),
         *map(_item_entry, minutes.items),
         Line(f"Next meeting: {long_date(minutes.next_meeting)}") if minutes.next_meeting else None,
@@ -241,7 +242,7 @@ def item_view(item: MinuteItem) -> DisplayPart:
     number = f"Minute {item.number or ''}".strip()
     about = joined((item.group, item.agenda_item and f"Agenda item {item.agenda_item}"))
     heading = Heading(
-        joined((meeting_of(item), number, cited(item.where))),
+        joined((council_and_meeting_of(item), number, cited(item.where))),
         joined((item.title or number, *_marks(item))),
         [Line(about, "faint")],
     )
@@ -301,7 +302,7 @@ def business_view(record: Business) -> DisplayPart:
     """A whole motion, vote or decision, under the title of its minute."""
     number = record.minute_number and f"Minute {record.minute_number}"
     place = cited(record.where) if isinstance(record, Resolution) else None  # the others cite their own
-    context = joined((meeting_of(record), number, place))
+    context = joined((council_and_meeting_of(record), number, place))
     heading = Heading(context, record.minute_title or number or "Minute") if context or record.minute_title else None
     return DisplayPart("", [heading, warning_line(record), _block(record), source_line(record)])
 
@@ -316,7 +317,7 @@ def business_list_view(records: Sequence[Business]) -> DisplayPart:
         body = [warning_line(own[0]), *(_block(record, own) for record in own)]
         place = cited(own[0].where) if isinstance(own[0], Resolution) else None
         entries.append(Entry(title or "", body, number or "", "" if has_one_meeting else meeting, place, "ruled"))
-    context = Line(meeting_of(shown[0]), "faint") if has_one_meeting else None
+    context = Line(council_and_meeting_of(shown[0]), "faint") if has_one_meeting else None
     noun = "decision" if isinstance(shown[0], Resolution) else type(shown[0]).__name__.lower()
     return DisplayPart("", [context, *entries, not_shown(len(records) - MAX_ROWS, noun)])
 

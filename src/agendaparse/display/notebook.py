@@ -6,6 +6,7 @@ separators and indents (class `unstyled`) that the style sheet hides.
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from lxml import html
 from lxml.builder import ElementMaker
@@ -30,11 +31,14 @@ from agendaparse.display.view import (
     Tally,
     is_empty,
     margin_width,
+    shortened,
 )
 from agendaparse.display.wording import counted
 
 MAX_NARROW_COLUMNS = 3  # a table with prose and more columns is wide
 MIN_FOLDED_LINES = 2  # one line takes hardly more space than its fold
+MIN_ROUTINE_ENTRIES = 3  # fewer take hardly more space than their fold
+MAX_ROUTINE_TITLE_CHARS = 50  # in that fold's title
 MAX_DEPTH = 4  # of an indent
 MAX_GUTTER_CHARS = 14  # a longer margin is wrapped
 MAX_UNWRAPPED_CHARS = 16  # shorter cells (dates, numbers, pages) are not wrapped
@@ -95,13 +99,28 @@ def _part(part: DisplayPart) -> HtmlElement:
         return E.div(E.h4(_NOT_IN_CONTENTS, part.title, *note), *body)
     note = [E.span({"class": "faint aside"}, _unstyled(" · "), part.note)] if part.note else []
     if part.is_folded:
-        return E.details(E.summary(part.title, *note), *body)
+        kind = _classes(part.is_screen_only and "screen-only", part.is_flagged and "warnings")
+        return E.details(kind, E.summary(part.title, *note), *body)
     return E.details({"open": "open"}, E.summary({"class": "strong"}, part.title, *note), *body)
 
 
 def _body(body: Sequence[Content]) -> list[HtmlElement]:
     gutter = min(margin_width(body), MAX_GUTTER_CHARS)
-    return [element for content in body for element in _elements(content, gutter)]
+    elements: list[HtmlElement] = []
+    for is_routine, (*run,) in groupby(body, lambda content: isinstance(content, Entry) and content.style == "routine"):
+        rendered = [element for content in run for element in _elements(content, gutter)]
+        if is_routine and len(run) >= MIN_ROUTINE_ENTRIES:
+            titles = _run_in_titles([entry for entry in run if isinstance(entry, Entry)])
+            rendered = [E.details({"class": "routine"}, titles, *rendered)]
+        elements += rendered
+    return elements
+
+
+def _run_in_titles(entries: Sequence[Entry]) -> HtmlElement:
+    """The numbers and titles of some entries in one paragraph. Once they are unfolded, it only counts them."""
+    titles = (f"{entry.margin}\u00a0{shortened(entry.title_line.text, MAX_ROUTINE_TITLE_CHARS)}" for entry in entries)
+    run_in = E.span({"class": "titles"}, " · ".join(title.strip() for title in titles))
+    return E.summary(run_in, E.span({"class": "count"}, _unstyled(" · "), counted(len(entries), "item")))
 
 
 def _elements(content: Content, gutter: int = 0) -> Iterator[HtmlElement]:
@@ -195,9 +214,10 @@ def _with_voters(tally: Tally, kind: str, *title: HtmlElement) -> HtmlElement:
 def _entry(entry: Entry, gutter: int) -> HtmlElement:
     wording = _wording_above_voters(entry)
     content = [*_entry_title(entry, wording), *_body(entry.body[1:] if wording else entry.body)]
+    style = "ruled" if entry.style == "routine" else entry.style
     if not gutter:
-        return E("blockquote" if entry.style == "nested" else "div", _classes("entry", entry.style), *content)
-    attributes = _classes("entry", "gutter", entry.style) | {"style": f"--gutter:{gutter}ch"}
+        return E("blockquote" if style == "nested" else "div", _classes("entry", style), *content)
+    attributes = _classes("entry", "gutter", style) | {"style": f"--gutter:{gutter}ch"}
     return E.dl(attributes, E.dt(entry.margin or "\u00a0"), E.dd(*content))
 
 

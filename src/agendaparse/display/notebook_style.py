@@ -17,7 +17,7 @@ _TEXT = """
 & b, & .strong { font-weight: 600; }
 & .faint, & dt, & th, & .clause-label { color: var(--faint); font-weight: normal; }
 & .faint { font-size: .92em; }
-& .flagged { border-left: 4px solid #f2a900; padding-left: .6em; }
+& .flagged, & details.warnings { border-left: 4px solid #f2a900; padding-left: .6em; }
 & .badge { width: fit-content; padding: .05em .5em; border-radius: .3em; font-size: .88em; font-weight: 600;
   background: rgba(66,133,244,.18); }
 & .unstyled { display: none; }
@@ -32,11 +32,11 @@ _TEXT = """
 & summary::before, & .opener::before { content: ""; position: absolute; left: .1em; top: .4em; width: .5em;
   height: .62em; background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
 & [open] > summary::before, & [open] > summary .opener::before { transform: rotate(90deg); }
-& summary:has(> .aside) { padding-right: 6.5em; }
-& summary > .aside { position: absolute; top: .1em; right: 0; }
+& summary:has(> .aside) { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline;
+  gap: 0 1em; }
 & .aside { white-space: nowrap; }
 & details { margin: 0; }
-& details:not(.rest, .full-text) > :not(summary) { margin-left: 1.1em; }
+& details:not(.rest, .full-text, .routine) > :not(summary) { margin-left: 1.1em; }
 & details[open] > :last-child { margin-bottom: .6em; }
 & details > .heading h3 { display: none; }
 & .facts { display: grid; gap: .2em 1.2em; grid-template-columns: fit-content(35%) minmax(0, 1fr); margin: .35em 0; }
@@ -76,7 +76,8 @@ _ENTRIES = """
 & .gutter { display: grid; width: auto; grid-template-columns: calc(var(--gutter) + 1em) minmax(0, 1fr); }
 & .gutter > dt { padding-right: .5em; }
 & .ruled { margin: 0; padding: .45em 0; border-top: 1px solid var(--rule); }
-& .ruled + :not(.ruled) { margin-top: 0; padding-top: .4em; border-top: 1px solid var(--rule); max-width: 52em; }
+& .ruled + :not(.ruled, .routine) { margin-top: 0; padding-top: .4em; border-top: 1px solid var(--rule);
+  max-width: 52em; }
 & div.ruled > :not(:first-child) { margin-left: 1.2em; }
 & :is(div.ruled, .ruled > dd) > :last-child { margin-bottom: .1em; }
 & .entry.leaf { margin-block: .25em; padding-left: 1.1em; }
@@ -92,7 +93,11 @@ _ENTRIES = """
 & details:is(.voters, .full-text) > summary { padding: 0; }
 & details:is(.voters, .full-text) > summary::before { display: none; }
 & .opener { position: relative; padding-left: 1em; white-space: nowrap; }
-& details.full-text > summary > .aside { position: static; }
+& details.full-text > summary { flex-wrap: nowrap; }
+& .routine { border-top: 1px solid var(--rule); max-width: 52em; }
+& .routine > summary { margin: .45em 0; color: var(--faint); font-size: .92em; }
+& .routine[open] > summary > .titles, & .routine:not([open]) > summary > .count { display: none; }
+& details.routine[open] > :last-child { margin-bottom: 0; }
 & details.full-text > div { margin-top: .3em; padding: .1em .7em; background: rgba(128,128,128,.08); }
 """
 
@@ -136,7 +141,7 @@ _NARROW = """
 @container (max-width: 400px) {
   & .facts, & .gutter:not(.ruled) { display: block; }
   & .printed { --indent: 1.8em; }
-  & .ruled .entry-title { flex-wrap: wrap; }
+  & .ruled .entry-title, & details.full-text > summary { flex-wrap: wrap; }
 }
 """
 

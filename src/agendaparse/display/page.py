@@ -4,6 +4,7 @@ from functools import singledispatch
 
 from lxml import html
 
+from agendaparse.display.for_readers import for_readers
 from agendaparse.display.notebook import E, to_element
 from agendaparse.display.pack_views import pack_view
 from agendaparse.display.view import DisplayPart, Heading
@@ -15,7 +16,7 @@ from agendaparse.models.lists import RecordSequence, RecordTuple
 
 _POLICY = "default-src 'none'; style-src 'unsafe-inline'"  # the page loads nothing and runs nothing
 
-# Paper cannot be unfolded. It has what is in sight, and none of the folds that would only be titles there.
+# Paper cannot be unfolded, so it has a fold open or not at all. Of a minute's text and of voters it has only the title.
 _STYLE = """
 html { color-scheme: light dark; -webkit-text-size-adjust: 100%; }
 body { font: 16px system-ui, sans-serif; max-width: 52em; margin: 0 auto; padding: 1em; }
@@ -28,11 +29,14 @@ div.agendaparse .rest > summary { display: none !important; }
   body { font-size: 10pt; max-width: none; padding: 0; print-color-adjust: exact; }
   div.agendaparse { display: block !important; overflow: visible !important; }
   div.agendaparse > * { container-type: normal !important; }
-  :is(.entry, .ruled > dd, :has(> details[open])) > details:not([open], .voters, .full-text),
-  .ruled ~ details:not([open]), .opener, .opener + span { display: none; }
+  details:not(.voters, .full-text)::details-content { content-visibility: visible; }
+  div.agendaparse :is(.screen-only, .routine > summary, .opener, .opener + span) { display: none !important; }
+  div.agendaparse details:not([open]):has(> .heading) > summary { font-weight: 600; }
+  div.agendaparse .routine { border: 0 !important; }
   summary::before { visibility: hidden; }
-  tr, .clause, .entry-title { break-inside: avoid; }
-  h4, .entry-title, .badge, p:has(+ table), .printed > :not(.clause):has(+ .clause) { break-after: avoid; }
+  tr, .clause, .entry-title, .heading { break-inside: avoid; }
+  h4, summary, .heading, thead, .badge, p:has(+ table), .printed > :not(.clause):has(+ .clause),
+  :is(.entry, .entry > dd) > :first-child:not(dt, :last-child) { break-after: avoid; }
 }
 """
 
@@ -62,7 +66,7 @@ def _public_records(records: RecordSequence) -> Displayed:
 
 def to_page(view: DisplayPart) -> str:
     """Render a view whole, however large it is. All its text is escaped."""
-    content = to_element(view)
+    content = to_element(for_readers(view))
     for rest_of_text in content.find_class("rest"):
         rest_of_text.set("open", "open")
     head = E.head(
@@ -77,6 +81,6 @@ def to_page(view: DisplayPart) -> str:
 
 def _title(view: DisplayPart) -> str:
     heading = next(iter(view.body), None)
-    if not view.title and isinstance(heading, Heading):
-        return joined((heading.title, heading.context))
+    if isinstance(heading, Heading):
+        return joined((heading.title, heading.context, heading.date))
     return view.title or "agendaparse"

@@ -113,7 +113,7 @@ def coloured_tables(tables: Iterable[Table]) -> list[DisplayPart]:
 
 def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
     rows = [
-        (diagnostic.severity, diagnostic.code, diagnostic.message, cited(diagnostic.where))
+        (diagnostic.severity, Line(diagnostic.code, for_readers=""), diagnostic.message, cited(diagnostic.where))
         for diagnostic in diagnostics
     ]
     return DisplayTable(("severity", "code", "message", ""), rows)
@@ -128,7 +128,9 @@ def sections_table(sections: Iterable[Section]) -> DisplayTable:
             section.kind.replace("_", " "),
             section.agenda_item,
             section.title,
-            next(iter(section.quality.reasons), None) if section.quality else None,
+            Line(section.quality.reasons[0], for_readers="yes")
+            if section.quality and section.quality.reasons
+            else None,
         )
         for section in sections
     ]

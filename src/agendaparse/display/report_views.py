@@ -21,7 +21,15 @@ from agendaparse.display.view import (
     section,
     shortened,
 )
-from agendaparse.display.wording import cited, contact_line, joined, meeting_of, short_date, source_line, titled
+from agendaparse.display.wording import (
+    cited,
+    contact_line,
+    council_and_meeting_of,
+    joined,
+    short_date,
+    source_line,
+    titled,
+)
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Part, Recommendation, Report
 from agendaparse.models.common import Record
@@ -39,7 +47,10 @@ _KEY_DECISION = {True: "Key decision", False: "Not a key decision", None: None}
 def report_view(report: Report) -> DisplayPart:
     """A report: its summary and recommendations, and then its headings, which unfold to their paragraphs."""
     place = cited(report.where)
-    kind = f"Report to {report.committee}" if report.committee else report.title and "Report"
+    origin = origin_of(report)
+    committee = report.committee or origin.committee
+    kind = f"Report to {committee}" if committee else report.title and "Report"
+    context = joined((report.council or origin.council, kind, short_date(report.date or origin.date), place))
     particulars = joined(_particulars(report))
     summary = report.executive_summary or report.purpose or ""
     proposals = _proposals(report)
@@ -51,7 +62,7 @@ def report_view(report: Report) -> DisplayPart:
         ]
     )
     body: list[Content] = [
-        Heading(joined((kind, short_date(report.date), place)), report.title or "Report", [Line(particulars, "faint")]),
+        Heading(context, report.title or "Report", [Line(particulars, "faint")]),
         _opening(report, summary),
         _purpose(report),
         *proposals,
@@ -130,7 +141,9 @@ def _part(part: Part, under: Sequence[Content] = ()) -> Content:
 def recommendation_view(recommendation: Recommendation) -> DisplayPart:
     """A whole recommendation, under the title of its report."""
     title = _report_title(recommendation)
-    heading = Heading(joined((meeting_of(recommendation), cited(recommendation.where))), title) if title else None
+    heading = (
+        Heading(joined((council_and_meeting_of(recommendation), cited(recommendation.where))), title) if title else None
+    )
     return DisplayPart("", [heading, recommendation_outline(recommendation), source_line(recommendation)])
 
 

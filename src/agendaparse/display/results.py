@@ -56,8 +56,8 @@ def view_of(result: object) -> DisplayPart:
         )
     if isinstance(result, AgendaItem) and result.number and origin_of(result).is_in_pack:
         view = fields_view(result)
-        pointer = Line("For its reports and what they ask, call papers_for(item) on its pack or meeting.", "faint")
-        return view._replace(body=[*view.body, pointer])
+        pointer = "For its reports and what they ask, call papers_for(item) on its pack or meeting."
+        return view._replace(body=[*view.body, Line(pointer, "faint", for_readers="")])
     return part_of(result) or fields_view(result)
 
 

@@ -52,7 +52,8 @@ def _part(part: DisplayPart) -> Iterator[Row]:
         title = f"{part.title} ({part.note})" if part.is_section and part.note else joined((part.title, part.note))
         if printed:
             yield _BLANK
-        yield Row("", Line(title, "strong" if printed else "faint"))
+        line = Line(title, "strong" if printed else "faint")
+        yield Row("", line._replace(style="flagged") if part.is_flagged else line)
     yield from _body(printed)
 
 

@@ -38,12 +38,16 @@ class SymbolCell(NamedTuple):
 
 
 class Line(NamedTuple):
-    """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted."""
+    """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted.
+
+    If it has a code or a call, `for_readers` is what a saved page says instead, which may be nothing.
+    """
 
     text: str
     style: Literal["", "strong", "faint", "flagged", "badge", "code"] = ""
     link: str | None = None
     pieces: Sequence[tuple[str, bool]] = ()
+    for_readers: str | None = None
 
 
 Cell = str | StatusCell | ColouredCell | SymbolCell | Line | list[str] | list[Line] | None
@@ -95,11 +99,15 @@ class DisplayTable(NamedTuple):
 
 
 class Heading(NamedTuple):
-    """The start of a view: what it belongs to, its title, and a few lines of facts."""
+    """The start of a view: what it belongs to, its title, and a few lines of facts.
+
+    If only the facts have its `date`, that is given again for the browser's tab.
+    """
 
     context: str
     title: str
     facts: Sequence[str | Line] = ()
+    date: str = ""
 
 
 class OutlineLine(NamedTuple):
@@ -226,6 +234,7 @@ class Entry(NamedTuple):
         style: "ruled" has a rule above it, and "nested" is indented. "leaf" is aligned with the folds beside it.
             "stop" has a hollow dot on the line of a timeline, and "decided" a filled one.
             "member" has a member's side or part in its margin, in bold.
+            "routine" is ruled too, but several in a row are folded into one paragraph of their titles.
         full_text: The printed text, to which its title unfolds. Text prints only the title of this part.
     """
 
@@ -234,7 +243,7 @@ class Entry(NamedTuple):
     margin: str = ""
     detail: str = ""
     note: str | Tally | None = None
-    style: Literal["", "ruled", "nested", "leaf", "stop", "decided", "member"] = ""
+    style: Literal["", "ruled", "routine", "nested", "leaf", "stop", "decided", "member"] = ""
     full_text: DisplayPart | None = None
 
     @property
@@ -254,7 +263,9 @@ class DisplayPart(NamedTuple):
         is_section: Whether its title is a subheading, which cannot be clicked.
         note: A count or a page, beside the title.
         call: The code that gives whatever is left out of it for lack of space.
-        is_screen_only: Whether text leaves it out, because its title says nothing where it cannot be opened.
+        is_screen_only: Whether text and paper leave it out. Paper has any other fold open.
+        is_flagged: Whether its title is marked as a warning.
+        audience: A part for a "programmer" is left out of a saved page, and one for a "reader" is shown only there.
     """
 
     title: str
@@ -265,6 +276,8 @@ class DisplayPart(NamedTuple):
     note: str = ""
     call: str = ""
     is_screen_only: bool = False
+    is_flagged: bool = False
+    audience: Literal["everyone", "programmer", "reader"] = "everyone"
 
     def folded(self) -> DisplayPart:
         """The same part, folded."""
@@ -295,6 +308,8 @@ def is_empty(content: Content) -> bool:
         return not content.rows
     if isinstance(content, Outline):
         return not content.lines and not content.cue
+    if isinstance(content, DisplayPart):
+        return content.audience == "reader"  # until `for_readers` turns the view into that of a page
     return content is None
 
 
@@ -304,9 +319,14 @@ def fold(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | N
 
 
 def screen_fold(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
-    """A folded part that text leaves out altogether; None if it would be empty."""
+    """A folded part that text and paper leave out; None if it would be empty."""
     part = fold(title, body, note)
     return part and part._replace(is_screen_only=True)
+
+
+def for_programmers(part: DisplayPart | None) -> DisplayPart | None:
+    """A part that a saved page leaves out."""
+    return part and part._replace(audience="programmer")
 
 
 def section(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
@@ -343,7 +363,8 @@ def not_shown(count: int, noun: str, call: str = "") -> Line | None:
     if count <= 0:
         return None
     remedy = f"For all of them, use {call}." if call else "For all of a list, use its to_frame()."
-    return Line(f"… {count:,} more {plural(noun, count)} not shown. {remedy}", "faint")
+    omission = f"… {count:,} more {plural(noun, count)} not shown."
+    return Line(f"{omission} {remedy}", "faint", for_readers=omission)
 
 
 def shortened(text: str | None, limit: int = MAX_TEXT_CHARS) -> str:

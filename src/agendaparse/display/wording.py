@@ -55,7 +55,11 @@ def warning_line(record: object) -> Line | None:
 
 def review_line(codes: str | None, messages: Mapping[str, str]) -> Line | None:
     """The same mark for some `warning_codes`, given their messages."""
-    return Line(needs_review(codes.split("; "), messages), "flagged") if codes else None
+    if not codes:
+        return None
+    listed = codes.split("; ")
+    in_words = " ".join(messages[code] for code in listed if code in messages) or "Some of this may have been misread."
+    return Line(needs_review(listed, messages), "flagged", for_readers=f"Needs review: {in_words}")
 
 
 def needs_review(codes: Iterable[str], messages: Mapping[str, str]) -> str:
@@ -73,6 +77,11 @@ def meeting_of(record: object) -> str:
     """The body and the date of a record's meeting, or nothing if it is in no pack."""
     origin = origin_of(record)
     return joined((body_name(origin.committee, origin.council), short_date(origin.date)))
+
+
+def council_and_meeting_of(record: object) -> str:
+    """The same after the name of the council, for a heading, which may be sent on without its pack."""
+    return joined((origin_of(record).council, meeting_of(record)))
 
 
 def source_line(record: Record) -> Line:
@@ -167,9 +176,11 @@ def cited_range(where: Iterable[Where]) -> str:
     if len({place.page for place in paged}) < 2:
         return cited(places)
     first, *_, last = sorted(paged, key=lambda place: place.page or 0)
-    if first.label and last.label:
-        return f"pp.\u00a0{first.label}–{last.label}"
-    return f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
+    in_pdf = f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
+    if not (first.label and last.label):
+        return in_pdf
+    printed = f"pp.\u00a0{first.label}–{last.label}"
+    return printed if (first.label, last.label) == (str(first.page), str(last.page)) else f"{printed} ({in_pdf})"
 
 
 def citation_line(cited: Citation) -> Line:
@@ -193,9 +204,13 @@ def without_pipes(excerpt: str) -> str:
 
 
 def page_name(page: int | None, label: str | None, line: int | None = None) -> str:
-    """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none. A text file gives "line 212"."""
+    """Cite a page: "p. 12 (PDF p. 14)", "p. 12" if a viewer counts it so too, or "PDF p. 14" if it has no number.
+
+    A text file gives "line 212".
+    """
     if line:
         return f"line\u00a0{line}"
-    if label:
-        return f"p.\u00a0{label}"
-    return f"PDF\u00a0p.\u00a0{page}" if page else ""
+    in_pdf = f"PDF\u00a0p.\u00a0{page}" if page else ""
+    if not label:
+        return in_pdf
+    return f"p.\u00a0{label} ({in_pdf})" if page and label != str(page) else f"p.\u00a0{label}"

@@ -40,7 +40,10 @@ class Person(Record, WithParent):
 
     def __str__(self) -> str:
         """Return the name with its office and letters: "Cllr. Ann Ash OBE"."""
-        return " ".join((*filter(None, (self.office, self.name)), *self.post_nominals))
+        office = self.office
+        if office and office.isupper() and not self.name.isupper():  # it is from a heading, such as "COUNCILLORS"
+            office = office.title()
+        return " ".join((*filter(None, (office, self.name)), *self.post_nominals))
 
     def __eq__(self, other: object) -> bool:
         """Compare only the names, so that sets and counters count people and not mentions."""

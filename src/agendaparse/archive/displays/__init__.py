@@ -86,7 +86,7 @@ def _table(table: TableReader) -> DisplayPart:
     names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
     rows = [[_preview_cell(name, row[name]) for name in names] for row in first]
     shown = f"{len(rows)} of {total:,} {plural('row', total)} and {len(names)} of {len(table.columns)} columns"
-    note = Line(f"Showing {shown}; to_frame(brief=False) has them all.", "faint")
+    note = Line(f"Showing {shown}; to_frame(brief=False) has them all.", "faint", for_readers=f"Showing {shown}.")
     return DisplayPart(title, [DisplayTable(tuple(names), rows), note, omission, all_columns])
 
 

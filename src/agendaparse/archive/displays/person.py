@@ -73,11 +73,19 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
         for index, person in enumerate(people)
     ]  # fmt: skip
     heading = ("", "name", "council", "committees", "meetings", "first", "last", "attendance")
-    why_apart = Line(LISTED_APART, "flagged") if any(LISTED_APART in person.warnings for person in people) else None
-    advice = Line("Take one by its index, such as [0], to see their attendance, motions and votes.", "faint")
+    why_apart = warning_about_name(LISTED_APART) if any(LISTED_APART in person.warnings for person in people) else None
+    advice = Line(
+        "Take one by its index, such as [0], to see their attendance, motions and votes.", "faint", for_readers=""
+    )
     entries = [_brief_entry(index, person) for index, person in enumerate(people[:MAX_ROWS])]
     printed = [*entries, not_shown(len(people) - MAX_ROWS, "row"), why_apart, advice]  # the table is too wide for text
     return DisplayPart("", [DisplayTable(heading, rows), why_apart, advice], printed)
+
+
+def warning_about_name(warning: str) -> Line:
+    """One of a person's `warnings`. A reader is not told the command that joins people who are listed apart."""
+    reason = f"{warning.partition('. ')[0]}." if warning == LISTED_APART else None
+    return Line(warning, "flagged", for_readers=reason)
 
 
 def _brief_entry(index: int, person: ArchivedPerson) -> Entry:
@@ -96,7 +104,7 @@ def person_view(person: ArchivedPerson) -> DisplayPart:
     spellings = [Line("; ".join(person.spellings)), *(Line(str(evidence), "faint") for evidence in person.evidence)]
     body = [
         _heading(person),
-        *(Line(warning, "flagged") for warning in person.warnings),
+        *map(warning_about_name, person.warnings),
         _attendance(attendance, person.council),
         _interests(person, tables),
         *_business(person, tables),
@@ -228,7 +236,8 @@ def _business(person: ArchivedPerson, tables: Tables | None) -> list[Content]:
         with suppress(SourceError):  # the archive has been rewritten or removed since the query
             return _motions_and_votes(person, tables)
     if any(mention.part in _MOVED or mention.part in _VOTED for mention in person.mentions):
-        return [Line("To see their motions and votes, look them up again with archive.person().", "faint")]
+        advice = "To see their motions and votes, look them up again with archive.person()."
+        return [Line(advice, "faint", for_readers="Their motions and votes are not shown.")]
     return []
 
 

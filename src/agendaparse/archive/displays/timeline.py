@@ -24,6 +24,7 @@ from agendaparse.display.view import (
     Line,
     Outline,
     fold,
+    for_programmers,
     not_shown,
     section,
     shortened,
@@ -75,13 +76,14 @@ def timeline_view(timeline: Timeline, *, is_whole: bool = False) -> DisplayPart:
     matters = list(_matters(timeline, is_whole=is_whole))
     numbers = _matter_numbers(timeline, is_whole=is_whole)
     in_sight = items if is_whole else (about or others)[-limit:]
-    left_out = f"Matches left out because no item was found for them: {timeline.left_out:,}. A search lists them."
+    left_out = f"Matches left out because no item was found for them: {timeline.left_out:,}."
+    left_out_line = Line(f"{left_out} A search lists them.", "faint", for_readers=left_out)
     body = [
         _heading(timeline, about, has_numbers=any(item[0].matter_id in numbers for item in in_sight)),
         *entries.latest(about, limit),
         passing,
-        entries.fold("Follow one matter", matters),
-        Line(left_out, "faint") if timeline.left_out and not is_whole else None,
+        for_programmers(entries.fold("Follow one matter", matters)),
+        left_out_line if timeline.left_out and not is_whole else None,
     ]
     return DisplayPart(joined((timeline.title, timeline.council)), body, call=_CALL)
 

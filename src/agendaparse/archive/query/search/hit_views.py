@@ -16,7 +16,8 @@ def results_view(found: SearchResults) -> DisplayPart:
     """The matches, followed by a spelling to try and the near matches."""
     body: list[Content] = [_by_item(found) if found else Line(f"No matches. {found.searched or ''}")]
     if found.more:
-        body.append(Line(f"{found.more:,} more not shown; raise the limit or narrow the search."))
+        omission = f"{found.more:,} more not shown"
+        body.append(Line(f"{omission}; raise the limit or narrow the search.", for_readers=f"{omission}."))
     if found.suggestion:
         body.append(Line(f"Did you mean: {found.suggestion}"))
     if found.near:
