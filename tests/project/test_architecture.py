@@ -53,7 +53,7 @@ MAY_IMPORT = {
     "model_reader": {"document", "models"},
     "pipeline": PARSING - {"corrections"},
     "corrections": {"models", "matching", "readers", "pipeline"},
-    "exporters": {"models", "document", "readers"},
+    "exporters": {"models", "matching", "document", "readers"},
     "tabular": {"models", "matching", "exporters"},
     "display": {"models", "matching", "exporters", "tabular"},
     "archive": (PARSING | OUTPUTS) - {"layout", "split", "extractors"},

@@ -27,9 +27,9 @@ from agendaparse.grammar.reports.restatements import restates
 from agendaparse.grammar.reports.wards import names_wards
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
+from agendaparse.matching.meeting_papers import MeetingPapers
 from agendaparse.models import EarlierDecision, ItemPapers, Recommendation, Report, Section
 from agendaparse.models.exempt import LEFT_OUT, is_stand_in
-from agendaparse.models.item_papers import MeetingPapers
 from agendaparse.models.navigation import file_name
 
 MAX_COST_CHARS = 600  # of the sentence on the cost; a longer one is usually a table

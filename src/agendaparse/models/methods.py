@@ -22,6 +22,7 @@ _FUNCTIONS: Final = {
     "pack_frame": ("agendaparse.tabular.pack_frames", "pack_frame"),
     "linked_frame": ("agendaparse.archive.pack_methods", "linked_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
+    "papers_for": ("agendaparse.matching.meeting_papers", "papers_for"),
     "upgrade": ("agendaparse.matching.upgrade", "upgrade"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),

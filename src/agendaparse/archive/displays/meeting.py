@@ -26,10 +26,10 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.wording import body_name, citation_line, counted, joined, long_date, page_name, short_date
 from agendaparse.errors import SourceError
+from agendaparse.matching.meeting_papers import MeetingPapers
 from agendaparse.models import Minutes
 from agendaparse.models.citation import Citation
 from agendaparse.models.exempt import is_marked, public_minutes
-from agendaparse.models.item_papers import MeetingPapers
 
 
 def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> DisplayPart:

@@ -13,10 +13,10 @@ from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
+from agendaparse.matching.attachments import PlacedReport, as_appendix
+from agendaparse.matching.meeting_papers import FiledRecords, ListedItem, MeetingPapers
 from agendaparse.models import EarlierDecision, Minutes, Section
-from agendaparse.models.attachments import PlacedReport, as_appendix
 from agendaparse.models.exempt import is_marked, is_private, is_stand_in, marked_sections, stand_in, withheld_of_item
-from agendaparse.models.item_papers import FiledRecords, ListedItem, MeetingPapers
 from agendaparse.models.navigation import SectionIndex
 
 

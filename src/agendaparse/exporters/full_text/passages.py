@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.exporters.full_text.item_starts import TextPosition, agenda_end, item_starts
+from agendaparse.matching.item_starts import TextPosition, agenda_end, item_starts
 from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import SectionIndex, file_of

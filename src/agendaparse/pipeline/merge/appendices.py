@@ -1,7 +1,7 @@
 """Treat the files that are appendices as a bound pack treats its appendices: as sections, and not as reports."""
 
+from agendaparse.matching.attachments import PlacedReport, is_draft_decision, may_be_report, reports_of_item
 from agendaparse.models import AgendaPack, Report
-from agendaparse.models.attachments import PlacedReport, is_draft_decision, may_be_report, reports_of_item
 from agendaparse.models.navigation import SectionIndex, meeting_date
 from agendaparse.utils.grouping import group_by
 

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from agendaparse.matching.attachments import as_appendix
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import FileMatches, match_meeting
 from agendaparse.matching.papers import MeetingName, appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, Section
-from agendaparse.models.attachments import as_appendix
 
 
 def assign_items(files: Sequence[MeetingFile], meeting: Meeting | None) -> tuple[list[Item], list[MeetingFile]]:

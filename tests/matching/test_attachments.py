@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse import Report, Section
-from agendaparse.models.attachments import PlacedReport, reports_of_item, reports_without_item
+from agendaparse.matching.attachments import PlacedReport, reports_of_item, reports_without_item
 from tests.display import briefing_papers
 
 TODAY = dt.date(2031, 3, 11)
