@@ -168,6 +168,7 @@ class Report(MarkdownMixin, Record, WithParent, WithRecordTuples):
         description="True if it marks itself exempt, confidential or restricted, in whole or in part; false if it "
         "marks itself public; otherwise null.",
     )
+    in_exempt_section: bool = Field(default=False, description="True if its section is exempt.")
     where: Evidence = ()
 
     @property

@@ -52,6 +52,7 @@ class SectionBlock(Record):
             "Each point at which the block goes to another page: the index in its `full_text`, and that PDF page."
         ),
     )
+    exempt: bool = Field(default=False, description="True in an exempt section or in private business.")
     where: Evidence = ()
 
     @property
@@ -114,6 +115,7 @@ class Section(MarkdownMixin, Record, WithParent, WithRecordTuples):
             "The result's `meeting` and `agenda` then do not apply to it."
         ),
     )
+    exempt: bool = Field(default=False, description="True if it, its file, its item or its report is marked as exempt.")
     where: Evidence = ()
 
     @property

@@ -28,6 +28,7 @@ class Table(MarkdownMixin, Record):
         default=(),
         description="For each cell of `rows`, the colour of its fill or mark ('red'), or null. Empty if none has one.",
     )
+    exempt: bool = Field(default=False, description="True in an exempt section or in private business.")
     where: Evidence = ()
 
     def to_records(self) -> list[dict[str, str]]:

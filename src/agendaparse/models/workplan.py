@@ -54,4 +54,5 @@ with warnings.catch_warnings():
         register: Records[RegisterEntry] = Field(
             default=EMPTY, description="Its rows, when it is printed as a forward-plan register."
         )
+        in_exempt_section: bool = Field(default=False, description="True if its section is exempt.")
         where: Evidence = ()
