@@ -7,7 +7,9 @@ see the text rendering mode, clipping paths or the marked-content id of a form X
 import logging
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from dataclasses import dataclass
+from itertools import islice, starmap
+from typing import Any, Self
 
 import pdfplumber
 from pdfminer.layout import LTChar, LTContainer
@@ -27,6 +29,7 @@ from agendaparse.readers.pdf.geometry import (
     rotation_of,
     text_box,
 )
+from agendaparse.readers.pdf.letters import MAX_LETTER_GAP
 from agendaparse.readers.pdf.matrix import Matrix, apply
 from agendaparse.readers.source import Source
 from agendaparse.runtime.interruptions import reraise_interruption
@@ -36,6 +39,34 @@ logging.getLogger("pdfminer").addHandler(logging.NullHandler())
 MAX_CHARACTERS = 200_000
 _MAX_DEPTH = 8
 _UNMAPPED = regex.compile(r"\(cid:\d+\)")  # pdfminer's placeholder for a glyph without Unicode
+
+
+@dataclass(slots=True)
+class _Phrase:
+    """Characters that continue each other. `right` is the right edge of the last that is not a space."""
+
+    first: LTChar
+    in_form: bool
+    text: str
+    right: float
+
+    @classmethod
+    def of(cls, letter: LTChar, in_form: bool) -> Self:
+        return cls(letter, in_form, letter.get_text(), letter.x1)
+
+    def extend(self, letter: LTChar) -> bool:
+        """Append a character in the same style if it plainly follows, and return whether it did."""
+        text = letter.get_text()
+        has_space = self.text.endswith(" ")
+        if text == " ":
+            self.text += "" if has_space else " "
+            return True
+        widest = MAX_GAP if has_space else MAX_LETTER_GAP
+        if not -MIN_SPACE * letter.height < letter.x0 - self.right < widest * letter.height:
+            return False
+        self.text += text
+        self.right = max(self.right, letter.x1)
+        return True
 
 
 class PlumberReader:
@@ -76,36 +107,37 @@ class PlumberReader:
             plumber_page = self._pages[page.number - 1]
         except IndexError:
             raise ValueError(f"pdfplumber finds no page {page.number}.") from None
-        letters: list[Run] = []
         problem: str | None = None
         try:
             frame = _PageTransform(plumber_page.page_obj)
-            for count, (letter, form) in enumerate(_characters(plumber_page.layout, 0)):
-                if count >= MAX_CHARACTERS:
-                    problem = f"The page has more than {MAX_CHARACTERS} characters; the rest was not read."
-                    break
-                if run := self._run(letter, frame, form):
-                    letters.append(run)
+            characters = list(islice(_characters(plumber_page.layout, 0), MAX_CHARACTERS + 1))
+            if len(characters) > MAX_CHARACTERS:
+                problem = f"The page has more than {MAX_CHARACTERS} characters; the rest was not read."
+                characters.pop()
+            # Invisible text is dropped letter by letter, so its page keeps them apart.
+            phrases = starmap(_Phrase.of, characters) if page.invisible else _phrases(characters, frame)
+            pieces = [run for phrase in phrases if (run := self._run(phrase, frame))]
         except Exception as error:  # see above
             reraise_interruption(error)
             raise ValueError(f"pdfplumber cannot read the page: {error or type(error).__name__}.") from error
         finally:
             plumber_page.close()  # otherwise its characters stay in memory until the document is closed
         runs: list[Run] = []
-        for run in _without_invisible(letters, page.invisible):
+        for run in _without_invisible(pieces, page.invisible):
             if not (runs and _append(runs[-1], run)):
                 runs.append(run)
         page.runs = [run for run in runs if run.text.strip()]
         page.problem = problem
         page.width, page.height = frame.width, frame.height
 
-    def _run(self, letter: LTChar, frame: _PageTransform, form: bool) -> Run | None:
-        text = _UNMAPPED.sub("", letter.get_text()).replace("\x00", "").replace("\xa0", " ")
+    def _run(self, phrase: _Phrase, frame: _PageTransform) -> Run | None:
+        letter, form = phrase.first, phrase.in_form
+        text = _UNMAPPED.sub("", phrase.text).replace("\x00", "").replace("\xa0", " ")
         if not text:
             return None
         a, b, c, d, e, f = letter.matrix
         rotation = rotation_of(a, -b)
-        ink = frame.box(letter)
+        ink = frame.box(letter, phrase.right)
         size = round(ink.height if rotation in (0, 180) else ink.width, 2)
         x, y = frame.point(e, f)
         box = text_box(ink, x, y, size, rotation)
@@ -160,10 +192,14 @@ class _PageTransform:
         """Convert a point in pdfminer's coordinates."""
         return x - self._left, self._top - y
 
-    def box(self, item: Any) -> Box:
-        """Convert the box of a pdfminer layout item."""
-        x0, bottom = self.point(item.x0, item.y0)
-        x1, top = self.point(item.x1, item.y1)
+    def spans(self, letter: LTChar) -> bool:
+        """Whether a character is clear of the left and right edges of the page."""
+        return self._left + 1 < letter.x0 and letter.x1 < self._left + self.width - 1
+
+    def box(self, letter: LTChar, right: float) -> Box:
+        """Convert the box of a character, extended to `right`."""
+        x0, bottom = self.point(letter.x0, letter.y0)
+        x1, top = self.point(right, letter.y1)
         return Box(round(x0, 2), round(top, 2), round(x1, 2), round(bottom, 2))
 
 
@@ -174,6 +210,26 @@ def _characters(container: Iterable[Any], depth: int) -> Iterator[tuple[LTChar, 
             yield item, depth > 0
         elif isinstance(item, LTContainer) and depth < _MAX_DEPTH:
             yield from _characters(item, depth + 1)
+
+
+def _phrases(characters: Iterable[tuple[LTChar, bool]], frame: _PageTransform) -> Iterator[_Phrase]:
+    """Join level characters in one style, because to make a run of each would add a third to pdfplumber's time."""
+    phrase = last_state = None
+    for letter, in_form in characters:
+        a, b, c, d, _, baseline = letter.matrix
+        text = letter.get_text()
+        state = None
+        if a > 0 and b == 0 and len(text) == 1 and text.isprintable() and frame.spans(letter):
+            style = letter.fontname, letter.y0, letter.y1, c, d, letter.graphicstate.ncolor
+            state = style, baseline, in_form, getattr(letter, "mcid", None)
+        if phrase and state and state == last_state and phrase.text != " " and phrase.extend(letter):
+            continue
+        if phrase:
+            yield phrase
+        phrase = _Phrase.of(letter, in_form)
+        last_state = state
+    if phrase:
+        yield phrase
 
 
 def _without_invisible(letters: list[Run], invisible: Sequence[Run]) -> list[Run]:
