@@ -8,6 +8,7 @@ from pypdfium2 import PdfDocument
 
 from agendaparse.readers import read
 from agendaparse.readers.pdf.scanner import PageScanner
+from agendaparse.readers.pdf.text_objects import TextReader
 from tests.readers.pdf.build import page_of, pdf_of, small_objects, text
 from tools.folders import FIXTURES
 
@@ -199,10 +200,20 @@ def test_icons_lose_their_outlines_only_after_a_page_has_very_many_points(monkey
     assert [(shape.kind, shape.box) for shape in limited] == [(shape.kind, shape.box) for shape in whole]
 
 
-def test_the_appearances_of_stretched_words_do_not_pile_up_from_page_to_page() -> None:
+def counting(add_appearance, stored):
+    def add(reader, state):
+        stored.append(len(reader._appearances))
+        return add_appearance(reader, state)
+
+    return add
+
+
+def test_the_appearances_of_stretched_words_do_not_pile_up_from_page_to_page(monkeypatch) -> None:
+    stored = []
+    monkeypatch.setattr(TextReader, "_add_appearance", counting(TextReader._add_appearance, stored))
     with PdfDocument.new() as document:
         for stretch in (90, 95, 105):
             document.import_pages(PdfDocument(pdf_of(text("Cabinet", more=f"{stretch} Tz"))))
         scanner = PageScanner(document)
         assert [scanner.read(index).runs[0].text for index in range(3)] == ["Cabinet"] * 3
-    assert len(scanner._appearances) == 1
+    assert stored == [0, 0, 0]

@@ -29,8 +29,8 @@ def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
     return bound
 
 
-def out_buffer(kind: str, size: int) -> tuple[Any, tuple[int, ...]]:
-    """Allocate `size` numbers for output parameters, and return a view of them and the address of each.
+def out_buffer(kind: str, size: int) -> tuple[Any, tuple[object, ...]]:
+    """Allocate `size` numbers for output parameters, and return a view of them and a `pointer` to each.
 
     `kind` is a `struct` code: "f", "d", "i" or "I". A view unpacks several times as fast as a ctypes array.
     """
@@ -38,22 +38,17 @@ def out_buffer(kind: str, size: int) -> tuple[Any, tuple[int, ...]]:
     start = ctypes.addressof(array)
     step = ctypes.sizeof(array) // size
     view: Any = memoryview(array).cast("B")
-    return view.cast(kind), tuple(start + i * step for i in range(size))
+    return view.cast(kind), tuple(pointer(start + i * step) for i in range(size))
 
 
 form_object = _bind(c.FPDFFormObj_GetObject, _PTR, _PTR, c_int)
 count_form_objects = _bind(c.FPDFFormObj_CountObjects, c_int, _PTR)
 kind_of = _bind(c.FPDFPageObj_GetType, c_int, _PTR)
-get_matrix = _bind(c.FPDFPageObj_GetMatrix, c_int, _PTR, _PTR)
-get_bounds = _bind(c.FPDFPageObj_GetBounds, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
-get_fill = _bind(c.FPDFPageObj_GetFillColor, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
-get_stroke = _bind(c.FPDFPageObj_GetStrokeColor, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
 get_stroke_width = _bind(c.FPDFPageObj_GetStrokeWidth, c_int, _PTR, _PTR)
 set_active = _bind(c.FPDFPageObj_SetIsActive, c_int, _PTR, c_int)
 mcid_of = _bind(c.FPDFPageObj_GetMarkedContentID, c_int, _PTR)
 
 font_of = _bind(c.FPDFTextObj_GetFont, _PTR, _PTR)
-get_font_size = _bind(c.FPDFTextObj_GetFontSize, c_int, _PTR, _PTR)
 render_mode = _bind(c.FPDFTextObj_GetTextRenderMode, c_int, _PTR)
 get_font_name = _bind(c.FPDFFont_GetBaseFontName, ctypes.c_size_t, _PTR, _PTR, ctypes.c_size_t)
 
@@ -71,6 +66,11 @@ get_point = _bind(c.FPDFPathSegment_GetPoint, c_int, _PTR, _PTR, _PTR)
 # Converting the arguments of these would take as long as the call. They declare no types, so each handle and output
 # parameter must be a `pointer`.
 page_object = _bind(c.FPDFPage_GetObject, _PTR)
+get_matrix = _bind(c.FPDFPageObj_GetMatrix, c_int)
+get_bounds = _bind(c.FPDFPageObj_GetBounds, c_int)
+get_fill = _bind(c.FPDFPageObj_GetFillColor, c_int)
+get_stroke = _bind(c.FPDFPageObj_GetStrokeColor, c_int)
+get_font_size = _bind(c.FPDFTextObj_GetFontSize, c_int)
 get_glyph_width = _bind(c.FPDFFont_GetGlyphWidth, c_int)
 character_owner = _bind(c.FPDFText_GetTextObject, _PTR)
 character = _bind(c.FPDFText_GetUnicode, c_uint)

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Box, Run
 from agendaparse.document.geometry import new_box
-from agendaparse.readers.pdf.geometry import VerticalEdge, has_edge_between, text_middle
+from agendaparse.readers.pdf.geometry import EDGE_SLACK_PT, VerticalEdge, has_edge_between, text_middle
 from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
 
@@ -106,6 +106,17 @@ def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequ
     """Split a run at a column, a tab, the gap after a label, or one of the page's vertical `edges`."""
     run, raw, _ = part
     return _split(part, _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges), {})
+
+
+def split_at_edges(part: Part, characters: TextPage, to_page: Matrix, edges: Sequence[VerticalEdge]) -> list[Part]:
+    """Split a run at the word spaces that one of the page's vertical `edges` runs through."""
+    run, _, _ = part
+    middle = text_middle(run)
+    inset = 2 * EDGE_SLACK_PT  # the edges of its cell or page may touch its ends
+    if not has_edge_between(edges, run.box.x0 + inset, run.box.x1 - inset, middle):
+        return [part]
+    gaps = _gaps_in(part, characters, to_page)
+    return _split(part, [gap for gap in gaps if has_edge_between(edges, gap.x0, gap.x1, middle)], {})
 
 
 def split_at_typed_spaces(part: Part, spaces: TypedSpaces, characters: TextPage, to_page: Matrix) -> list[Part]:

@@ -57,31 +57,37 @@ class ObjectReader:
 
     def matrix(self, handle: int, container: Matrix) -> Matrix:
         """The transformation from the object's own space to the page."""
-        bindings.get_matrix(handle, self._float_addresses[0])
+        bindings.get_matrix(bindings.pointer(handle), self._float_addresses[0])
         return compose(self._floats, container)
 
     def bounds(self, handle: int, container: Matrix) -> Box:
         """The bounding box on the page."""
-        bindings.get_bounds(handle, *self._rect_addresses)
+        bindings.get_bounds(bindings.pointer(handle), *self._rect_addresses)
         return box_of(container, self._rect)
+
+    def has_ink(self, handle: int) -> bool:
+        """Whether a text object draws anything. A space has no height."""
+        bindings.get_bounds(bindings.pointer(handle), *self._rect_addresses)
+        left, bottom, right, top = self._rect
+        return bool(left < right and bottom < top)
 
     def have_same_size(self, handle: int, other: int) -> bool:
         """Whether two objects of one container are equally wide and equally high."""
         sizes = []
         for one in (handle, other):
-            bindings.get_bounds(one, *self._rect_addresses)
+            bindings.get_bounds(bindings.pointer(one), *self._rect_addresses)
             left, bottom, right, top = self._rect
             sizes.append((right - left, top - bottom))
         return all(isclose(side, same, rel_tol=SAME_SIZE_SHARE) for side, same in zip(*sizes, strict=True))
 
     def font_size(self, handle: int) -> float:
         """The font size of a text object, before its matrix is applied."""
-        bindings.get_font_size(handle, self._float_addresses[0])
+        bindings.get_font_size(bindings.pointer(handle), self._float_addresses[0])
         return float(self._floats[0])
 
     def colour(self, getter: Callable[..., int], handle: int) -> int | None:
         """The fill or stroke colour as 0xRRGGBB; None if it is fully transparent."""
-        if not getter(handle, *self._colour_addresses):
+        if not getter(bindings.pointer(handle), *self._colour_addresses):
             return None
         red, green, blue, alpha = self._colour
         return red << 16 | green << 8 | blue if alpha else None

@@ -124,7 +124,9 @@ def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> 
             right = start + len(raw) - len(raw.lstrip(BLANK))
             if not characters.has_written_space(left + 1, right):
                 width = _advance_gap(last, left, right, characters, upright)
-                joints.append(_Joint(position, width, left == last_start and len(raw.strip(BLANK)) == 1))
+                is_single = left == last_start or characters.is_in_phrase(left)
+                is_before_single = len(raw.strip(BLANK)) == 1 or characters.is_in_phrase(right)
+                joints.append(_Joint(position, width, is_single and is_before_single))
     return joints, columns
 
 
@@ -217,7 +219,8 @@ def _letter_spaced(joints: Sequence[_Joint], parts: Sequence[Part]) -> Iterator[
     for _, group in groupby(enumerate(singles), key=lambda entry: entry[1].position - entry[0]):
         chain = [joint for _, joint in group]
         first, last = chain[0].position - 1, chain[-1].position
-        if _touch(parts, first - 1) or _touch(parts, last):  # the spaces around initials: "Cllr J R Hale"
+        has_word = any(len(raw.strip(BLANK)) > 1 for _, raw, _ in parts[first : last + 1])
+        if has_word or _touch(parts, first - 1) or _touch(parts, last):  # the spaces around initials: "Cllr J R Hale"
             continue
         text = "".join(run.text for run, _, _ in parts[first : last + 1])
         tracking = median_low(joint.width for joint in chain)

@@ -28,10 +28,8 @@ _SAMPLE = 2000  # characters that show how a page is written
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
 # PDFium writes its results here. The lock around it protects them.
-_DOUBLES, _DOUBLE_ADDRESSES = bindings.out_buffer("d", 4)
-_FLOATS, _FLOAT_ADDRESSES = bindings.out_buffer("f", 4)
-_LEFT, _BOTTOM, _RIGHT, _TOP = map(bindings.pointer, _DOUBLE_ADDRESSES)
-_FIRST_FLOAT = bindings.pointer(_FLOAT_ADDRESSES[0])
+_DOUBLES, (_LEFT, _BOTTOM, _RIGHT, _TOP) = bindings.out_buffer("d", 4)
+_FLOATS, (_FIRST_FLOAT, *_) = bindings.out_buffer("f", 4)
 
 
 class Copy(NamedTuple):
@@ -56,6 +54,7 @@ class TextPage:
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
         copies: The copies of each text object that has any.
+        phrases: For each letter that is read as one run with its neighbours, the text objects of them all.
     """
 
     def __init__(self, page: c.FPDF_PAGE) -> None:
@@ -64,6 +63,7 @@ class TextPage:
         self.address = bindings.pointer(bindings.address_of(self._handle))
         self.after_space: set[int] = set()
         self.copies: dict[int, list[Copy]] = {}
+        self.phrases: dict[int, tuple[int, ...]] = {}
         count = c.FPDFText_CountChars(self._handle) if self._handle else 0
         self.chars = self._characters(count) if count > 0 else ""
 
@@ -101,6 +101,10 @@ class TextPage:
         if not bindings.get_char_origin(self.address, index, _LEFT, _BOTTOM):
             return None
         return _DOUBLES[0], _DOUBLES[1]
+
+    def is_in_phrase(self, index: int) -> bool:
+        """Whether a character is drawn on its own, and is read as one run with its neighbours."""
+        return bindings.character_owner(self.address, index) in self.phrases
 
     def is_generated(self, index: int) -> bool:
         """Whether PDFium inserted the character for a gap."""

@@ -1,0 +1,132 @@
+"""Pages that draw each letter as a text object of its own, as Google Docs and Chromium do."""
+
+import pytest
+from reportlab.pdfbase.pdfmetrics import stringWidth
+
+from agendaparse.readers import read
+from agendaparse.readers.pdf.text_objects import TextReader
+from tests.readers.pdf.build import page_of, pdf_of, text
+
+ENGINES = pytest.mark.parametrize("engine", ["pdfium", "pdfplumber"])
+
+
+def width(words):
+    return stringWidth(words, "Helvetica", 10)
+
+
+def letters(words, x=100, y=700, more="", *, tracking=0.0, spaces=True):
+    """A content stream with a text object for each letter."""
+    drawn = []
+    for letter in words:
+        if spaces or letter != " ":
+            drawn.append(text(letter, x, y, more))
+        x += width(letter) + tracking
+    return "".join(drawn)
+
+
+def line(*pieces):
+    """Letters in a row. Each piece is its words, and the operators that apply to them alone."""
+    content = ""
+    x = 100
+    for words, operators in pieces:
+        content += f"q {operators} {letters(words, x)} Q\n"
+        x += width(words)
+    return content
+
+
+def shown(content, engine="pdfium", **options):
+    (page,) = read(pdf_of(content, **options), engine=engine, ocr=False).pages
+    return [run.text.strip() for run in page.runs if not run.hidden]
+
+
+@ENGINES
+@pytest.mark.parametrize("spaces", [True, False])
+def test_a_line_of_letters_is_the_run_that_one_object_gives(engine, spaces):
+    words = "That the pier be let, for 15 years."
+    (page,) = read(pdf_of(letters(words, spaces=spaces)), engine=engine).pages
+    (run,), (expected,) = page.runs, page_of(text(words)).runs
+    assert (run.text, run.baseline, run.style) == (expected.text, expected.baseline, expected.style)
+    assert run.box == pytest.approx(expected.box, abs=1.5)
+
+
+def test_the_letters_of_a_line_are_not_read_one_by_one(monkeypatch):
+    monkeypatch.delattr(TextReader, "_read_object")
+    assert shown(letters("That the pier be let") + letters("for a year", y=688)) == [
+        "That the pier be let",
+        "for a year",
+    ]
+
+
+@ENGINES
+@pytest.mark.parametrize(
+    "second",
+    [
+        f"1 0 0 rg {letters('master', 100 + width('Harbour'))}",
+        letters("master", 100 + width("Harbour"), more="/B 10 Tf"),
+        letters("master", 100 + width("Harbour"), more="/F1 9 Tf"),
+        letters("master", 100 + width("Harbour"), y=701),
+        f"/P <</MCID 1>> BDC {letters('master', 100 + width('Harbour'))} EMC",
+        letters("master", 100 + width("Harbour") + 9),
+        letters(" ", 100 + width("Harbour")) + letters("master", 100 + width("Harbour") + 9),
+        letters("master", 100 + width("Harbour") - 12),
+    ],
+    ids=["colour", "font", "size", "baseline", "tag", "gap", "gap after a space", "step back"],
+)
+def test_letters_that_differ_are_separate_runs(second, engine):
+    assert shown(letters("Harbour") + second, engine) == ["Harbour", "master"]
+
+
+def test_letters_in_a_form_are_separate_from_those_of_the_page():
+    assert shown(letters("Harbour") + "/X Do", form=letters("master", 100 + width("Harbour"))) == ["Harbour", "master"]
+
+
+def test_a_rule_through_a_space_divides_the_letters():
+    x = 100 + width("1,200") + width(" ") / 2
+    assert shown(letters("1,200 3,400 in all") + f"{x} 690 m {x} 715 l S") == ["1,200", "3,400 in all"]
+
+
+@pytest.mark.parametrize(
+    "hiding",
+    ["3 Tr", "1 g", "0 0 50 50 re W n"],
+    ids=["invisible mode", "white", "clipped"],
+)
+def test_hidden_letters_inside_a_word_are_left_out(hiding):
+    page = page_of(line(("Tenant[", ""), ("Quillfeather", hiding), ("]pays", "")))
+    assert [run.text.strip() for run in page.runs if not run.hidden] == ["Tenant[", "]pays"]
+
+
+def test_the_end_of_a_line_that_is_clipped_off_is_left_out():
+    content = f"0 0 {100 + width('The tenant is')} 800 re W n {letters('The tenant is Quillfeather')}"
+    assert shown(content) == ["The tenant is"]
+
+
+def test_letters_under_a_bar_are_left_out_and_their_neighbours_stay():
+    bar = f"{99 + width('The tenant ')} 696 {width('Quillfeather') + 2} 13 re f"
+    page = page_of(letters("The tenant Quillfeather pays rent") + bar)
+    assert " ".join(run.text for run in page.runs).split() == ["The", "tenant", "pays", "rent"]
+    assert [run.text.strip() for run in page.invisible] == ["Quillfeather"]
+
+
+def test_only_a_word_that_is_drawn_twice_is_bold():
+    x = 100 + width("The fee is ")
+    runs = page_of(letters("The fee is due") + letters("due", x + 0.3) + letters(" today", x + width("due"))).runs
+    assert [(run.text.strip(), run.style.bold) for run in runs] == [
+        ("The fee is", False),
+        ("due", True),
+        ("today", False),
+    ]
+
+
+def test_letter_spacing_is_closed():
+    assert shown(letters("MINUTES", tracking=2.5)) == ["MINUTES"]
+
+
+def test_initials_between_words_stay_apart():
+    assert shown(letters("Cllr J R B Hale", spaces=False)) == ["Cllr J R B Hale"]
+
+
+def test_letters_that_run_down_the_page_are_read():
+    content = f"0 1 -1 0 800 0 cm {letters('Harbour dues', 100, 500)}"
+    assert "".join(shown(content)).replace(" ", "") == "Harbourdues"
+    assert {run.rotation for run in page_of(content).runs} == {270}
+    assert len(page_of(content).runs) == len("Harbourdues")
