@@ -61,6 +61,7 @@ BRIEFING = """\
    1 other paper
 3  Quarterly Performance Report · pp. 7-10
    [Recommendation to Cabinet · line 15] Cabinet is asked to note the results.
+   No financial implications were read.
    1 red of 3 rated rows · 1 fell from green to amber
    In Quarterly Performance Report.md:
    red    line 26  Bins emptied · 71%, target 95% · was amber

@@ -5,7 +5,8 @@ from itertools import groupby, zip_longest
 
 from agendaparse.display.business import recommendation_outline
 from agendaparse.display.concerns import concerns
-from agendaparse.display.printed_lines import printed_lines, split_lines
+from agendaparse.display.costs import cost
+from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.record_tables import applications_table
 from agendaparse.display.verdicts import verdict_lines
 from agendaparse.display.view import (
@@ -17,26 +18,23 @@ from agendaparse.display.view import (
     Outline,
     OutlineLine,
     fold,
+    is_empty,
     screen_fold,
     section,
     shortened,
 )
-from agendaparse.display.wording import cited, cited_range, counted, file_and_page, joined, short_date
-from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.display.wording import cited, counted, file_and_page, joined, short_date
 from agendaparse.grammar.reports.restatements import restates
 from agendaparse.grammar.reports.wards import names_wards
-from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.meeting_papers import MeetingPapers
-from agendaparse.models import EarlierDecision, ItemPapers, Recommendation, Report, Section
+from agendaparse.models import Application, EarlierDecision, ItemPapers, Recommendation, Report, Section
 from agendaparse.models.exempt import LEFT_OUT, is_stand_in
 from agendaparse.models.navigation import file_name
 
-MAX_COST_CHARS = 600  # of the sentence on the cost; a longer one is usually a table
 MAX_SUMMARY_CHARS = 300  # of a summary that stands in for a recommendation
 MAX_TITLE_CHARS = 100  # of an attached paper
 LINES_OF_EARLIER_DECISION = 4
-_FINANCE = ("financ", "resource", "ariannol")  # in the heading of an implication
 _MINUTES = frozenset(("minutes", "minute", "cofnodion"))
 
 
@@ -60,20 +58,23 @@ def item_entry(papers: ItemPapers, *, expects_papers: bool = False) -> Entry:
     body = [_missing_papers(papers) if expects_papers else None, *item_body(papers)]
     text = DisplayPart("Agenda text", [Line(item.description)], is_screen_only=True) if item.description else None
     title = Line(item.title or "No title was read", "strong" if papers.reports else "")
-    return Entry(title, body, item.number or "", note=str(item.pages or ""), style="ruled", full_text=text)
+    entry = Entry(title, body, item.number or "", note=str(item.pages or ""), style="ruled", full_text=text)
+    return entry._replace(style="routine") if expects_papers and all(map(is_empty, body)) else entry
 
 
 def item_body(papers: ItemPapers) -> Iterator[Content]:
     """What the papers of an item ask and report, and where to read them."""
     yield Line(joined(_marks(papers)), "badge")
-    yield applications_table(papers.item.applications, "note")
     yield from verdict_lines(papers.verdicts)
-    is_judged = bool(papers.verdicts)
+    title = papers.item.title
+    if not any(report.applications for report in papers.reports) or len(papers.item.applications) > 1:
+        yield _applications(papers.item.applications, "note", [title])
     if len(papers.reports) == 1:
-        yield from _asked(papers.reports[0], is_judged)
+        yield from _asked(papers.reports[0], [title])
     else:
         for report in papers.reports:
-            body = [Line(joined(_report_marks(report)), "badge"), *_asked(report, is_judged), *_further_reading(report)]
+            asked = _asked(report, [title, report.title])
+            body = [Line(joined(_report_marks(report)), "badge"), *asked, *_further_reading(report)]
             yield Entry(report.title or "Report", body, style="nested")
     yield from concerns(papers.rag_tables, file_name(papers.item))
     yield from _earlier(papers.earlier)
@@ -116,25 +117,24 @@ def _report_marks(report: Report, *, is_item_exempt: bool = False) -> Iterator[s
     yield f"Wards: {report.wards}" if report.wards and names_wards(report.wards) else None
 
 
-def _asked(report: Report, is_judged: bool) -> Iterator[Content]:
-    """What a report recommends or records, and its cost. Its summary is in sight only if there is nothing else."""
+def _asked(report: Report, titles: Sequence[str | None]) -> Iterator[Content]:
+    """What a report under some titles recommends or records, and its cost; its summary only if it does neither."""
     for index, recommendation in enumerate(report.recommendations):
         outline = recommendation_outline(recommendation)
         place = cited(recommendation.where)
         if any(_is_repeat(recommendation, first) for first in report.recommendations[:index]):
             yield screen_fold("Printed again, in other words", [outline], place)
-        elif is_judged:  # the verdicts have its clauses
-            yield screen_fold("Recommendation as printed", [outline], place)
         else:
             yield outline._replace(cue=joined((outline.cue, place)))
     if report.decision:
         yield Outline(printed_lines(report, report.decision), "Decision", style="decided")
-    yield applications_table(report.applications, "recommended")
+    recommended = [recommendation.full_text for recommendation in report.recommendations]
+    yield _applications(report.applications, "recommended", [*titles, *recommended])
     if not _asks(report):
         yield Line("No recommendation was read.", "faint")
         if summary := _summary(report):
             yield Outline([OutlineLine(shortened(summary, MAX_SUMMARY_CHARS))], "Summary")
-    yield _cost(report)
+    yield cost(report)
 
 
 def _further_reading(report: Report) -> Iterator[Content]:
@@ -159,14 +159,18 @@ def _is_repeat(recommendation: Recommendation, first: Recommendation) -> bool:
     return is_for_same_body and restates(recommendation.text, first.text)
 
 
-def _cost(report: Report) -> Outline | None:
-    """The first sentence with a sum in the financial implications. A report may have a hundred other sums."""
-    for implication in report.implications:
-        if any(word in implication.kind.casefold() for word in _FINANCE):
-            texts = (text for line in printed_lines(report, implication.text) for _, text in sentences(line.text))
-            if cost := next(filter(sums_in, (shortened(text, MAX_COST_CHARS) for text in texts)), None):
-                return Outline([OutlineLine(cost)], joined((implication.kind, cited_range(implication.where))))
-    return None
+def _applications(
+    applications: Sequence[Application], outcome_header: str, in_sight: Sequence[str | None]
+) -> DisplayTable:
+    """Some applications. A sole one is its item's subject, and has only what the texts that are in sight lack."""
+    if len(applications) != 1:
+        return applications_table(applications, outcome_header)
+    case = applications[0]
+    printed = {name: getattr(case, name) for name in ("reference", "site", "proposal", "outcome_raw")}
+    new = {name: text for name, text in printed.items() if not any(contains_wording(own, text) for own in in_sight)}
+    if not any(new.values()):
+        return applications_table((), outcome_header)
+    return applications_table([case.model_copy(update=dict.fromkeys(printed.keys() - new.keys()))], outcome_header)
 
 
 def _earlier(decisions: Sequence[EarlierDecision]) -> Iterator[Content]:

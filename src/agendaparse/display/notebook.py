@@ -99,7 +99,7 @@ def _part(part: DisplayPart) -> HtmlElement:
         return E.div(E.h4(_NOT_IN_CONTENTS, part.title, *note), *body)
     note = [E.span({"class": "faint aside"}, _unstyled(" · "), part.note)] if part.note else []
     if part.is_folded:
-        kind = _classes(part.is_screen_only and "screen-only", part.is_flagged and "warnings")
+        kind = _classes((part.is_screen_only or not part.is_on_paper) and "screen-only", part.is_flagged and "warnings")
         return E.details(kind, E.summary(part.title, *note), *body)
     return E.details({"open": "open"}, E.summary({"class": "strong"}, part.title, *note), *body)
 

@@ -263,7 +263,8 @@ class DisplayPart(NamedTuple):
         is_section: Whether its title is a subheading, which cannot be clicked.
         note: A count or a page, beside the title.
         call: The code that gives whatever is left out of it for lack of space.
-        is_screen_only: Whether text and paper leave it out. Paper has any other fold open.
+        is_screen_only: Whether text and paper leave it out, because its title says nothing where it cannot be opened.
+        is_on_paper: Whether a printout has it. A fold is printed open.
         is_flagged: Whether its title is marked as a warning.
         audience: A part for a "programmer" is left out of a saved page, and one for a "reader" is shown only there.
     """
@@ -276,6 +277,7 @@ class DisplayPart(NamedTuple):
     note: str = ""
     call: str = ""
     is_screen_only: bool = False
+    is_on_paper: bool = True
     is_flagged: bool = False
     audience: Literal["everyone", "programmer", "reader"] = "everyone"
 
