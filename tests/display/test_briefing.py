@@ -135,7 +135,7 @@ def test_only_the_financial_implications_give_the_cost():
 def test_each_of_several_reports_has_its_own_title_and_marks():
     lido = {"title": "Lido", "agenda_item": "1", "key_decision": True, "recommendations": [{"text": "To shut it."}]}
     pack = AgendaPack(source=SOURCE, agenda=pack_with().agenda, reports=[*pack_with().reports, lido])
-    lines = [line.strip() for line in briefing(pack).splitlines() if "Read:" not in line]
+    lines = [line.strip() for line in briefing(pack).splitlines() if "Read:" not in line and "financial" not in line]
     assert lines == [
         "1  Pier",
         "Pier",

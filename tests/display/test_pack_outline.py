@@ -106,7 +106,7 @@ def test_the_parts_of_a_pack_are_in_order_and_only_its_agenda_is_open():
 
 def test_the_papers_of_an_item_are_folded_below_what_they_ask():
     papers = example.pack().papers_for(7)
-    assert lines(papers)[:2] == ["Item 7 · Budget · pp. 7-36", "To set it."]
+    assert [line for line in lines(papers) if line][1:3] == ["Item 7 · Budget", "To set it."]
     assert papers.reports[0].recommendations[0].clauses[0].text in in_sight(papers)
     assert ("The law asks for it." in in_sight(papers), "Plant trees" in in_sight(papers)) == (False, True)  # it is red
     assert "The law asks for it." in page(papers).text_content()

@@ -18,7 +18,7 @@ def test_a_page_declares_its_encoding_and_has_the_name_of_its_meeting(tmp_path):
     page = html.fromstring(text)
     assert text.startswith("<!doctype html>")
     assert page.xpath("//meta/@charset") == ["utf-8"]
-    assert page.findtext(".//title") == "Cabinet · Elmbury Borough Council"
+    assert page.findtext(".//title") == "Cabinet · Elmbury Borough Council · 11 Mar 2031"
     assert "The works will cost £275,000." in page.text_content()
 
 

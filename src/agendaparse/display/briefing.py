@@ -6,6 +6,7 @@ from itertools import groupby, zip_longest
 from agendaparse.display.business import recommendation_outline
 from agendaparse.display.concerns import concerns
 from agendaparse.display.costs import cost
+from agendaparse.display.minutes_views import decided_entry
 from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.record_tables import applications_table
 from agendaparse.display.verdicts import verdict_lines
@@ -23,6 +24,7 @@ from agendaparse.display.view import (
     section,
     shortened,
 )
+from agendaparse.display.warnings import warnings_of_item
 from agendaparse.display.wording import cited, counted, file_and_page, joined, short_date
 from agendaparse.grammar.reports.restatements import restates
 from agendaparse.grammar.reports.wards import names_wards
@@ -65,7 +67,8 @@ def item_entry(papers: ItemPapers, *, expects_papers: bool = False) -> Entry:
 def item_body(papers: ItemPapers) -> Iterator[Content]:
     """What the papers of an item ask and report, and where to read them."""
     yield Line(joined(_marks(papers)), "badge")
-    yield from verdict_lines(papers.verdicts)
+    yield warnings_of_item(papers)
+    yield from verdict_lines(papers)
     title = papers.item.title
     if not any(report.applications for report in papers.reports) or len(papers.item.applications) > 1:
         yield _applications(papers.item.applications, "note", [title])
@@ -76,6 +79,7 @@ def item_body(papers: ItemPapers) -> Iterator[Content]:
             asked = _asked(report, [title, report.title])
             body = [Line(joined(_report_marks(report)), "badge"), *asked, *_further_reading(report)]
             yield Entry(report.title or "Report", body, style="nested")
+    yield from map(decided_entry, papers.minuted)
     yield from concerns(papers.rag_tables, file_name(papers.item))
     yield from _earlier(papers.earlier)
     if len(papers.reports) == 1:

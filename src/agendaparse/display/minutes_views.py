@@ -35,6 +35,7 @@ from agendaparse.display.wording import (
     council_and_meeting_of,
     counted,
     declarer,
+    file_and_page,
     interest_details,
     joined,
     long_date,
@@ -138,6 +139,21 @@ def _item_entry(item: MinuteItem) -> Entry:
     title = " ".join((item.title or "No title was read", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
     return Entry(line, body, item.number or "", note=cited(item.where), style="ruled", full_text=_item_text(item))
+
+
+def decided_entry(item: MinuteItem) -> Entry:
+    """The minute of an agenda item, below what its papers asked. It says so if no decision was read."""
+    entry = _item_entry(item)
+    is_undecided = not item.resolutions and not item.exempt
+    place = file_and_page(item)
+    body = [
+        *entry.body,
+        Line("No decision was read.", "faint") if is_undecided else None,
+        Line(place and f"Minutes: {place}", "faint"),
+    ]
+    title = " ".join(("In the minutes", *(f"({mark})" for mark in _marks(item))))
+    number = item.number and f"minute {item.number}"
+    return entry._replace(title=title, body=body, margin="", detail=number or "", note=None, style="")
 
 
 def _item_text(item: MinuteItem) -> DisplayPart | None:

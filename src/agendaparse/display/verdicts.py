@@ -2,21 +2,24 @@
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, fold, shortened
+from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
 from agendaparse.display.wording import counted, joined, page_name
-from agendaparse.models import ClauseVerdict
+from agendaparse.models import ClauseVerdict, ItemPapers
 
 MAX_CLAUSE_CHARS = 300  # of a clause or its evidence, at the start of a meeting's view
+_NO_VERDICT = "No verdict on any clause. Compare the recommendation with the minutes."
 
 
-def verdict_lines(verdicts: Sequence[ClauseVerdict]) -> Iterator[Content]:
-    """The adopted clauses in one line, and each of the others in full."""
-    adopted = [clause for clause in verdicts if clause.verdict == "adopted"]
-    labels = ", ".join(clause.label or "" for clause in adopted) if all(map(_is_numbered, adopted)) else ""
-    title = f"Adopted: {counted(len(adopted), 'clause')}" + (f" ({labels})" if labels else "")
-    if adopted:
-        yield fold(title, [Outline([OutlineLine(clause.clause, _label(clause)) for clause in adopted])])
-    yield from (_clause_entry(clause) for clause in verdicts if clause.verdict != "adopted")
+def verdict_lines(papers: ItemPapers) -> Iterator[Content]:
+    """How many clauses of an item were adopted, and each of the others in full."""
+    if not papers.verdicts:
+        is_asked = any(report.recommendations for report in papers.reports)
+        yield Line(_NO_VERDICT, "flagged") if is_asked and papers.minuted else None
+        return
+    if adopted := [clause for clause in papers.verdicts if clause.verdict == "adopted"]:
+        labels = ", ".join(clause.label or "" for clause in adopted) if all(map(_is_numbered, adopted)) else ""
+        yield Line(f"Adopted: {counted(len(adopted), 'clause')}" + (f" ({labels})" if labels else ""), "strong")
+    yield from (_clause_entry(clause) for clause in papers.verdicts if clause.verdict != "adopted")
 
 
 def departures(items: Sequence[tuple[str | None, Sequence[ClauseVerdict]]]) -> DisplayPart | None:

@@ -4,27 +4,39 @@ from collections.abc import Sequence
 
 from agendaparse.display.view import Content, DisplayPart, Line
 from agendaparse.display.wording import counted, file_and_page
-from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models import AgendaPack, Diagnostic, ItemPapers
 from agendaparse.models.seriousness import warnings_in
+from agendaparse.utils.plurals import plural
 
 
-def warnings_of_pack(pack: AgendaPack) -> DisplayPart | None:
-    """All the warnings of a pack. A programmer has them in its heading, with their codes."""
-    if part := warnings_part(pack.diagnostics, "these papers"):
-        return part
-    if pack.quality and pack.quality.needs_review:  # its diagnostics were left out, because they may quote exempt text
-        return DisplayPart("", [Line("Some of these papers may have been misread.", "flagged")], audience="reader")
-    return None
-
-
-def warnings_part(diagnostics: Sequence[Diagnostic], subject: str) -> DisplayPart | None:
-    """The warnings among some diagnostics about a subject, such as "these papers"; None if there are none."""
-    texts = dict.fromkeys(map(_with_place, warnings_in(diagnostics)))
-    if not texts:
+def warnings_of_pack(pack: AgendaPack, items: Sequence[ItemPapers]) -> DisplayPart | None:
+    """The warnings of a pack. Those that stand at some of its items are only counted."""
+    warnings = warnings_in(pack.diagnostics)
+    if not warnings:
+        if pack.quality and pack.quality.needs_review:  # they were left out, because they may quote exempt text
+            return DisplayPart("", [Line("Some of these papers may have been misread.", "flagged")], audience="reader")
         return None
-    body: list[Content] = [Line(text, "faint") for text in texts]
-    title = f"{counted(len(texts), 'warning')} from reading {subject}"
+    flagged = [papers for papers in items if papers.warnings]
+    placed = {id(warning) for papers in flagged for warning in papers.warnings}
+    names = ", ".join(papers.item.number or f"“{papers.item.title}”" for papers in flagged)
+    pointer = Line(f"See {plural('item', len(flagged))} {names}.", "faint") if flagged else None
+    others = _lines([warning for warning in warnings if id(warning) not in placed])
+    return _fold(len(warnings), "these papers", [*others, pointer])
+
+
+def warnings_of_item(papers: ItemPapers) -> DisplayPart | None:
+    """The warnings about the papers of an item."""
+    return _fold(len(papers.warnings), "its papers", _lines(papers.warnings)) if papers.warnings else None
+
+
+def _fold(count: int, subject: str, body: Sequence[Content]) -> DisplayPart:
+    """A programmer has no use for it, and has the codes in the pack's heading."""
+    title = f"{counted(count, 'warning')} from reading {subject}"
     return DisplayPart(title, body, is_folded=True, is_flagged=True, audience="reader")
+
+
+def _lines(warnings: Sequence[Diagnostic]) -> list[Line]:
+    return [Line(text, "faint") for text in dict.fromkeys(map(_with_place, warnings))]
 
 
 def _with_place(diagnostic: Diagnostic) -> str:

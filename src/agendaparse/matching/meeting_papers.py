@@ -10,12 +10,15 @@ from functools import cached_property
 from typing import Any, NamedTuple, Self
 
 from agendaparse.matching.attachments import PlacedReport, is_draft_decision, reports_of_item, reports_without_item
+from agendaparse.matching.section_warnings import cited_sections
 from agendaparse.models import (
     AgendaItem,
     AgendaPack,
     ClauseVerdict,
+    Diagnostic,
     EarlierDecision,
     ItemPapers,
+    MinuteItem,
     Minutes,
     RagTable,
     Report,
@@ -42,6 +45,8 @@ class FiledRecords:
     work_plans: list[WorkPlan] = field(default_factory=list)
     earlier: list[EarlierDecision] = field(default_factory=list)
     verdicts: list[ClauseVerdict] = field(default_factory=list)
+    minuted: list[MinuteItem] = field(default_factory=list)
+    warnings: list[Diagnostic] = field(default_factory=list)
 
 
 class ListedItem(NamedTuple):
@@ -84,6 +89,8 @@ class MeetingPapers:
             under(table).rag_tables.append(table)
         for plan in pack.work_plans:
             under(index.section_of(plan)).work_plans.append(plan)
+        for warning, section in cited_sections(pack):
+            under(section).warnings.append(warning)
         agenda = list(map(ListedItem, pack.agenda, map(_key, full_numbers(pack.agenda)), strict=False))
         return cls(agenda, dict(filed), meeting_date(pack))
 
@@ -151,6 +158,8 @@ class MeetingPapers:
             draft_decisions=RecordTuple(report for report in attached if is_draft_decision(report, self.date)),
             earlier=RecordTuple(records.earlier),
             verdicts=RecordTuple(records.verdicts),
+            minuted=RecordTuple(records.minuted),
+            warnings=RecordTuple(records.warnings),
         )
 
 

@@ -175,6 +175,7 @@ def public_item(papers: ItemPapers) -> ItemPapers:
     return replace(
         papers,
         minutes=RecordTuple(map(public_minutes, papers.minutes)),
+        minuted=RecordTuple(map(public_minute, papers.minuted)),
         earlier=RecordTuple(decision for decision in papers.earlier if not decision.exempt),
         verdicts=RecordTuple(verdict for verdict in papers.verdicts if not verdict.exempt),
     )

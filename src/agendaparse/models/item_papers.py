@@ -7,8 +7,9 @@ from dataclasses import dataclass
 
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import MarkdownMixin
+from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, Result
-from agendaparse.models.minutes import Minutes
+from agendaparse.models.minutes import MinuteItem, Minutes
 from agendaparse.models.navigation import file_name
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -83,6 +84,8 @@ class ItemPapers(MarkdownMixin, Result):
         draft_decisions: The attachments that say whether it is a key decision, read as reports.
         earlier: In an archive, the decisions of the latest earlier meeting on the same matter.
         verdicts: In an archive, its recommended clauses, if the minutes show what became of any.
+        minuted: In an archive, its minutes at this meeting, with their decisions.
+        warnings: The warnings that cite its sections. A pack with exempt text gives none, because they may quote it.
     """
 
     item: AgendaItem
@@ -95,6 +98,8 @@ class ItemPapers(MarkdownMixin, Result):
     draft_decisions: Records[Report] = EMPTY
     earlier: Records[EarlierDecision] = EMPTY
     verdicts: Records[ClauseVerdict] = EMPTY
+    minuted: Records[MinuteItem] = EMPTY
+    warnings: Records[Diagnostic] = EMPTY
 
     @property
     def appendices(self) -> RecordTuple[Section]:

@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse.display.verdicts import verdict_lines
 from agendaparse.matching.verdicts.changed_words import changed_words
-from agendaparse.models import ClauseVerdict
+from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
 from tests.archive.papers import archive_of, minutes, report, saved_page
 
 VERDICTS = {"A": "adopted", "M": "amended", "R": "rejected", "D": "deferred", "-": None}
@@ -80,12 +80,12 @@ def words(result):
     return " ".join(str(result).split())
 
 
-def test_an_items_view_folds_what_was_adopted_and_shows_the_changed_words(tmp_path):
+def test_an_items_view_counts_what_was_adopted_and_shows_the_changed_words(tmp_path):
     papers = meeting_of(tmp_path, "Crematorium Fees").papers_for(2)
     assert [(clause.label, clause.verdict) for clause in papers.verdicts] == [("1", "amended"), ("2", "adopted")]
     assert "Adopted: 1 clause (2)" in words(papers)
     assert papers.verdicts[0].decision_file == "Crematorium Fees minutes.md"
-    assert "chapel" not in words(papers)
+    assert "chapel" not in words(papers).partition("[Recommendation")[0]
     assert "Dropped: “8%”" in words(papers)
     assert "Added: “5%”" in words(papers)
 
@@ -101,7 +101,7 @@ def test_a_meetings_view_starts_with_a_rejection_and_its_vote(tmp_path):
 
 def test_an_amended_clause_does_not_show_the_vote_on_the_whole_decision():
     clause = ClauseVerdict("1", "Sell the pier.", "amended", "that half of the pier be sold", ayes=36, noes=4)
-    (entry,) = verdict_lines([clause])
+    (entry,) = verdict_lines(ItemPapers(AgendaItem(title="Pier"), verdicts=(clause,)))
     assert entry.title == "Amended (1)"
 
 

@@ -15,6 +15,7 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.matching.attachments import PlacedReport, as_appendix
 from agendaparse.matching.meeting_papers import FiledRecords, ListedItem, MeetingPapers
+from agendaparse.matching.section_warnings import cited_sections
 from agendaparse.models import EarlierDecision, Minutes, Section
 from agendaparse.models.exempt import is_marked, is_private, is_stand_in, marked_sections, stand_in, withheld_of_item
 from agendaparse.models.navigation import SectionIndex
@@ -80,6 +81,12 @@ def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, Fil
             for record in getattr(pack, name):
                 if found := sections.get(id(indexes[key].section_of(record))):
                     getattr(found[1], name).append(record)
+        for warning, cited in cited_sections(pack):
+            if found := sections.get(id(cited)):
+                found[1].warnings.append(warning)
+    for row in records.in_order(tables["minutes"]):
+        if row["item_id"]:
+            filed[row["item_id"]].minuted.append(records.load_minute(row))
     for own in filed.values():
         own.sections = [stand_in(section) if id(section) in withheld else section for section in own.sections]
     return filed

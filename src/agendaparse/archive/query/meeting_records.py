@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files, load_pack
-from agendaparse.models import Minutes
+from agendaparse.models import MinuteItem, Minutes
 from agendaparse.models.citation import Citation
 from agendaparse.tabular.definitions.schema import RECORD_ID
 
@@ -61,6 +61,11 @@ class StoredRecords:
     def load(self, row: Row) -> Any:
         """The record of a row whose `id` is that of a top-level record, such as "HASH/reports/2"."""
         return getattr(self.pack(row["pack"]), row["id"].split("/")[1])[_index_in(row["id"])]
+
+    def load_minute(self, row: Row) -> MinuteItem:
+        """The minute of a row whose `id` is such as "HASH/minutes/0/items/4"."""
+        minutes: Minutes = self.load(row | {"id": row["id"].partition("/items/")[0]})
+        return minutes.items[_index_in(row["id"])]
 
     def _place(self, row: Row) -> tuple[bool, int, int, str, int]:
         position, pack = self._positions.get(row["item_id"]), row["pack"]
