@@ -181,7 +181,7 @@ def test_the_name_and_character_set_of_an_attachment():
         (
             "; format=flowed",
             "> A new \n> tent \nAgreed\n From me\n-- \nClerk",
-            "> A new tent \nAgreed\nFrom me\n-- \nClerk",
+            "A new tent \nAgreed\nFrom me\n-- \nClerk",
         ),
         ("", "A new \ntent.", "A new \ntent."),
     ],

@@ -180,6 +180,12 @@ ENTRIES = (
         "Parse the printed minutes, which the page also links to.",
     ),
     CatalogueEntry(
+        "list-incomplete",
+        "warning",
+        "A table on a saved web page, such as its attendance, shows only one of several pages of rows.",
+        "Parse the printed minutes.",
+    ),
+    CatalogueEntry(
         "struck-text-removed",
         "info",
         "Struck-through words (tracked changes, withdrawn items) were left out.",

@@ -29,6 +29,7 @@ _HEADERS = regex.compile(
 _ADDRESSED = regex.compile(r"^(?:(?:To|Cc|Bcc|Received):|From:[^\n@]*+@)", regex.IGNORECASE | regex.MULTILINE)
 _END_OF_HEADERS = regex.compile(r"\n\r?\n")
 _END_OF_PAGE = regex.compile(r"</(?:body|html)\s*+>", regex.IGNORECASE)
+_QUOTE_MARKS = regex.compile(r"^>(?: ?>)*+(?: |(?!£|\d++(?![.)]\s)))", regex.MULTILINE)  # but not ">50%"
 _SIGNATURE_LINE = "-- "
 _NOT_PAPERS = ("calendar", "vcard", "pkcs7-signature", "pgp-signature")  # subtypes, which may also start with "x-"
 
@@ -108,7 +109,9 @@ def _unpack_content(mail: Mail, part: MimePart) -> Iterator[tuple[str, str]]:
     elif kind in ("text/html", "text/plain") and not name and not is_attached:
         text = decode(to_utf8(data)) or ""  # by its `meta` element, if the header's character set was no help
         is_flowed = str(part.get_param("format")).lower() == "flowed"
-        yield kind, _unflowed(text, delete_space=str(part.get_param("delsp")).lower() == "yes") if is_flowed else text
+        if is_flowed:
+            text = _unflowed(text, delete_space=str(part.get_param("delsp")).lower() == "yes")
+        yield kind, _QUOTE_MARKS.sub("", text) if kind == "text/plain" else text
     elif is_attached or not kind.startswith("image/"):
         mail.attachments.append(file)
 

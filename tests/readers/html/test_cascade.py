@@ -50,6 +50,8 @@ SHOWING = [
     "span { &::after { display: none } }",
     "span { @media print { display: none } }",
     "span { @media (max-width: 20em) { display: none } }",
+    "span { @media (min-width: 120em) { display: none } }",
+    "span { @media (min-width: 20em) and (max-width: 40em) { display: none } }",
     "span { display: none; @media (min-width: 20em) { display: inline } }",
     "span { @media screen { display: none } display: inline }",
     "span { @starting-style { opacity: 0 } }",
@@ -91,9 +93,11 @@ def is_read(markup: str) -> bool:
     "rules",
     [
         *HIDING,
+        "@media (min-width: 1px) { span { display: none } }",
+        "@media only screen and (width >= 40em) { span { display: none } }",
         known_limit(
-            "@media (min-width: 1px) { span { display: none } }",
-            reason="A rule that depends on a size, in `@media` or `@container`, hides nothing.",
+            "@container (min-width: 1px) { span { display: none } }",
+            reason="A rule in `@container` hides nothing.",
         ),
         known_limit(
             "@supports not (display: unknown) { span { display: none } }",

@@ -38,7 +38,10 @@ class Membership:
         members = tables["members"].rows("person_id", "council", "committee", "meeting", "role")
         self._summons = grouped((row for row in members if row["person_id"]), "person_id")
         read = tables["meetings"].where(attendance_read=True).rows("id", "pack", "council", "committee", "meeting_date")
-        self._read = {row["id"]: row | {"meeting": row["id"]} for row in read if row["meeting_date"]}
+        # A saved web page may show only the first names, so that it omits nobody for certain.
+        partial = {row["pack"] for row in tables["diagnostics"].where(code="list-incomplete").rows("pack")}
+        complete = (row for row in read if row["meeting_date"] and row["pack"] not in partial)
+        self._read = {row["id"]: row | {"meeting": row["id"]} for row in complete}
         self._by_body = grouped(self._read.values(), body_of)
         attendance = tables["attendance"].as_printed().filter(is_in("status", MEMBER_STATUSES))
         listed = attendance.rows(

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.absence_words import APOLOGY
 from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.titles import CLLR
+from agendaparse.readers.html.pagers import is_pager
 from agendaparse.readers.html.tables import cell_text, rows_of
 
 if TYPE_CHECKING:
@@ -19,6 +20,7 @@ _NAME_HEADER = regex.compile(rf"(?:name|attendee|member|{CLLR}|officer|person)s?
 _STATUS_HEADER = regex.compile(r"attendance|status|expected|present\??", regex.IGNORECASE)
 _ROLE_HEADER = regex.compile(r"role|position|office|capacity|title", regex.IGNORECASE)
 _ORDINARY_MEMBER = regex.compile(rf"(?:{COMMITTEE}|council)?\s*members?", regex.IGNORECASE)
+_NO_ENTRIES = regex.compile(r"No\s\p{Ll}|None\b|There\s(?:are|were)\sno\b")
 # How headings and cells word each status. The first match counts.
 _STATUSES = {
     "Apologies": regex.compile(rf"(?i)apolog|ymddiheur|^{APOLOGY}\b"),
@@ -44,8 +46,8 @@ class ListedAttendee(NamedTuple):
     name: str
 
 
-def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
-    """The people in a table of names; empty for any other table.
+def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee] | None:
+    """The people in a table of names, who may be none; None for any other table.
 
     Args:
         table: The element.
@@ -53,12 +55,15 @@ def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
     """
     rows = [row for row, _ in rows_of(table)]
     if len(rows) < 2 or _NAME_HEADER.fullmatch(cell_text(rows[0][0])) is None:
-        return []
+        return None
+    entries = [row for row in rows[1:] if not _is_message(row)]
+    if not entries:
+        return [] if attendance_kind(heading) is not None else None
     header = list(map(cell_text, rows[0]))
     status_column = _column(header, _STATUS_HEADER)
     role_column = _column(header, _ROLE_HEADER)
     attendees: list[ListedAttendee] = []
-    for row in rows[1:]:
+    for row in entries:
         texts: dict[int | None, str] = dict(enumerate(map(cell_text, row)))
         name = texts[0]
         role = texts.get(role_column)
@@ -66,7 +71,12 @@ def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
         if name and status is not None:
             has_role = role and _ORDINARY_MEMBER.fullmatch(role) is None
             attendees.append(ListedAttendee(status, f"{name} ({role})" if has_role else name))
-    return attendees
+    return attendees or None
+
+
+def _is_message(row: Sequence[HtmlElement]) -> bool:
+    """Whether a row is the site's own: its pager, or "No apologies have been recorded."."""
+    return len(row) == 1 and (is_pager(row[0]) or _NO_ENTRIES.match(cell_text(row[0])) is not None)
 
 
 def _column(header: Sequence[str], wording: regex.Pattern[str]) -> int | None:

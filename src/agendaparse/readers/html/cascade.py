@@ -25,7 +25,10 @@ MAX_NESTED_CHARS = 1000  # of the copies of its parents' selectors in a nested r
 MAX_PARENTS = 30  # selectors, each of which is compiled again for each nested block
 MAX_LAYER_DEPTH = 8  # of a name such as "theme.dark"
 MAX_VARIABLE_CHARS = 100  # a longer value is no colour or length, and would be copied for each use
+DESKTOP_PX = 1024  # the width of the narrowest desktop window
 
+_PIXELS = {"px": 1, "em": 16, "rem": 16}
+_MIN_WIDTH = regex.compile(r"\(\s*(?:min-width\s*:|width\s*>=?)\s*(?P<size>\d+(?:\.\d+)?)(?P<unit>px|r?em)\s*\)")
 _SCREENS = frozenset({"", "all", "screen", "only screen"})
 _ATTRIBUTES = {"bgcolor": "background-color", "background": "background-image", "color": "color", "text": "color"}
 _MARK = {"background-color": "yellow", "color": "black"}  # the browser's own style of `mark`
@@ -60,8 +63,8 @@ class _Scope(NamedTuple):
 
     def on(self, media: str) -> _Scope:
         """The scope of a block for some media."""
-        is_for_all = not _SCREENS.isdisjoint(map(str.strip, media.split(",")))
-        return self._replace(is_certain=self.is_certain and is_for_all)
+        applies = any(_is_for_desktop(query.strip()) for query in media.split(","))
+        return self._replace(is_certain=self.is_certain and applies)
 
     def affordable(self, copies: int) -> _Scope:
         """This scope, or that of any element if its selectors are too long to be copied so often."""
@@ -89,7 +92,7 @@ class Cascade:
     def __init__(self, root: HtmlElement) -> None:
         """Read the style sheets in a tree. It `is_complete` without an external one."""
         self.is_complete = not root.xpath("//link[contains(@rel, 'tylesheet')] | //style[contains(., '@import')]")
-        self.sheets: list[list[Node]] = []  # as tokens, which are slow to make
+        self.applied: dict[HtmlElement, Declarations] = {}  # to the elements so far that any rule matches
         self._rules: Selectors[_Declaration] = Selectors(root)
         self.root = self._rules.root
         self._variables: Declarations = {}
@@ -98,9 +101,8 @@ class Cascade:
         self._names = set(_NAME.findall(" ".join(root.xpath("//@class | //@id"))))
         for sheet in root.xpath("//style[not(ancestor::noscript)]"):
             with suppress(*UNREADABLE):
-                self.sheets.append(tinycss2.parse_component_value_list(sheet.text or "", skip_comments=True))
                 if (media := sheet.get("media", "").lower()) != "print":
-                    self._add(tinycss2.parse_stylesheet(self.sheets[-1]), _Scope().on(media))
+                    self._add(tinycss2.parse_stylesheet(sheet.text or "", skip_comments=True), _Scope().on(media))
 
     def of(self, node: ElementWrapper) -> Declarations:
         """The declarations of an element. What its columns, `::before` or `::after` paint may be behind its text.
@@ -111,15 +113,19 @@ class Cascade:
         element = node.etree_element
         found = [_Declaration((), name, value) for name, value in _presentation(element).items()]
         behind: list[str] = []
+        has_rule = False
         for pseudo_element, declarations, is_certain in self._rules.matching(node):
             if pseudo_element:
                 behind += [one.name for one in declarations]
             else:
                 found += declarations if is_certain else _in_doubt(declarations)
+                has_rule = True
         found += self._style_of(element)
         declared: Declarations = {}
         for _, name, value in sorted(found, key=lambda one: one.rank):
             declared |= _longhands(name, self._resolved(value))
+        if has_rule:
+            self.applied[element] = declared
         if element.tag in ("table", "colgroup"):
             columns = (child for child in node.iter_children() if child.local_name in ("col", "colgroup"))
             behind += [name for column in columns for name in self.of(column)]
@@ -202,6 +208,16 @@ class Cascade:
             return self._variables.get(use[1], default)
 
         return _VARIABLE.sub(replacement, value) if "var(" in value else value
+
+
+def _is_for_desktop(query: str) -> bool:
+    """Whether a media query holds on any desktop screen: "screen", "(min-width: 40em)".
+
+    What it hides is for phones only, such as a copy of a table's header in each cell.
+    """
+    conditions = [part.strip() for part in query.split(" and ") if part.strip() not in _SCREENS]
+    widths = [_MIN_WIDTH.fullmatch(condition) for condition in conditions]
+    return all(width and float(width["size"]) * _PIXELS[width["unit"]] <= DESKTOP_PX for width in widths)
 
 
 def _value_of(declaration: Node) -> str:

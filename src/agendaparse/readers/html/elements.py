@@ -23,7 +23,6 @@ SKIPPED_TAGS = frozenset({
     "button", "input", "select", "textarea", "label", "audio", "video", "canvas", "map", "datalist", "colgroup",
 })  # fmt: skip
 
-_PLAIN_TEXT = ".//text()[not(ancestor::*[self::a or self::h2 or self::h3 or self::h4 or self::script])]"
 _PAGE_BREAK_COMMENT = regex.compile(r"^\s*(?:new ?page|page[-_ ]?break|end (?:of )?page\b.*)\s*$", regex.IGNORECASE)
 _TOOL_LINK = regex.compile(r"\s*(?:view (?:directions|map)|print(?:er friendly| this page)?|back to top)\s*", regex.I)
 _SITE_CLASS = regex.compile(
@@ -41,11 +40,19 @@ _SITE_CLASS = regex.compile(
 
 def is_skipped(element: HtmlElement) -> bool:
     """Whether an element is not text, is hidden, or is a control of the page such as a link "Back to top"."""
+    if element.tag == "label" and _names_value(element):
+        return False
     if element.tag in SKIPPED_TAGS or element.get("hidden") is not None or element.get("aria-hidden") == "true":
         return True
     if element.tag == "li":  # Modern.gov lists an item's links ("Webcast for 5.") in this class
         return "mgActionList" in (element.getparent().get("class") or "") and _is_all_links(element)
     return element.tag == "a" and _TOOL_LINK.fullmatch(element.text or "") is not None
+
+
+def _names_value(label: HtmlElement) -> bool:
+    """Whether a `label` is that of a printed value, as "Venue:" is, and not of a field to fill in."""
+    has_field = label.get("for") is not None or next(label.iter("input", "select", "textarea"), None) is not None
+    return not has_field and label.text_content().strip().endswith(":")
 
 
 def _is_all_links(element: HtmlElement) -> bool:
@@ -60,13 +67,6 @@ def is_site_furniture(element: HtmlElement) -> bool:
     if names == " " or element.tag in ("html", "body", "form") or _SITE_CLASS.search(names) is None:
         return False
     return next(element.iter("main", "article"), None) is None
-
-
-def mark_menus_after_items(root: HtmlElement) -> None:
-    """Turn into `nav` each part of a meeting page, after its table of items, that has only links and headings."""
-    for element in root.xpath("(//table[@id='mgItemTable'])[last()]/ancestor-or-self::*/following-sibling::*[.//a]"):
-        if not "".join(element.xpath(_PLAIN_TEXT)).strip():
-            element.tag = "nav"
 
 
 def _is_article_header(element: HtmlElement) -> bool:

@@ -16,6 +16,7 @@ from agendaparse.readers.html.attendance import attendance_kind, read_attendance
 from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_block, text_of
 from agendaparse.readers.html.item_table import read_item_table
 from agendaparse.readers.html.lists import Lists, printed_label
+from agendaparse.readers.html.pagers import has_pager
 from agendaparse.readers.html.styles import HtmlStyle, style_within
 from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table, read_icon
 from agendaparse.readers.meeting_page.papers import MeetingPage
@@ -44,6 +45,7 @@ class HtmlFlow:
             navigation, page headers); those with the tag "Figure" are the alternative texts of pictures.
         page: The page that the walk is on; None if the source marks no page breaks.
         meeting: The item and attendance tables that were found, if it is a meeting page.
+        paged_tables: The heading, or "", of each table that shows only one page of its rows.
     """
 
     def __init__(self, root: HtmlElement, *, is_cell: bool = False, is_paper: bool = False) -> None:
@@ -51,6 +53,7 @@ class HtmlFlow:
         self.items: list[Item] = []
         self.page: int | None = 1 if not is_cell and any(map(elements.has_page_break, root.iter())) else None
         self.meeting = MeetingPage()
+        self.paged_tables: list[str] = []
         self._is_cell = is_cell
         self._may_be_meeting = not (is_cell or is_paper)
         self._spans: list[TextSpan] = []  # of the open paragraph
@@ -166,6 +169,8 @@ class HtmlFlow:
         self._label = None
 
     def _table(self, element: HtmlElement, style: HtmlStyle) -> None:
+        if not (self._is_cell or self._in_furniture) and element.find(".//table") is None and has_pager(element):
+            self.paged_tables.append(self._heading_above())
         if self._may_be_meeting and (self._item_table(element) or self._attendance_table(element)):
             return
         if is_layout(element):
@@ -194,14 +199,22 @@ class HtmlFlow:
     def _attendance_table(self, element: HtmlElement) -> bool:
         """Read the table if it lists who attended, and return whether it does."""
         last = self.items[-1] if self.items else None
-        heading = last.text if isinstance(last, Block) and last.kind == "heading" else ""
+        heading = self._heading_above()
         if isinstance(last, Block) and heading and (last.label or heading[0].isdecimal()):
             return False  # an item of minutes, such as "1. Apologies"
         attendees = read_attendance(element, heading)
-        if attendees and attendance_kind(heading) is not None:
+        if attendees is None:
+            return False
+        if attendance_kind(heading) is not None:
             self.items.pop()
+        if not self.meeting.attendees:
+            self.meeting.attendance_at = len(self.items)
         self.meeting.attendees.extend(attendees)
-        return bool(attendees)
+        return True
+
+    def _heading_above(self) -> str:
+        last = self.items[-1] if self.items else None
+        return last.text if isinstance(last, Block) and last.kind == "heading" else ""
 
     def _end_paragraph(self) -> None:
         """Make blocks of the collected spans. An author's line breaks separate blocks; a converter's do not."""

@@ -11,7 +11,6 @@ from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.css import attribute_colour, read_colour
 from agendaparse.readers.html.cascade import Cascade
-from agendaparse.readers.html.elements import mark_menus_after_items
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
 from agendaparse.readers.html.invisible import remove_invisible
@@ -19,8 +18,10 @@ from agendaparse.readers.html.item_page import as_meeting_page
 from agendaparse.readers.html.item_table import is_named_table
 from agendaparse.readers.html.links import base_url, page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
+from agendaparse.readers.html.pagers import incomplete_list
 from agendaparse.readers.html.positioned import read_positioned
-from agendaparse.readers.html.styles import inline_class_styles
+from agendaparse.readers.html.styles import inline_styles
+from agendaparse.readers.html.surroundings import mark_surroundings
 from agendaparse.readers.html.tables import check_table_sizes
 from agendaparse.readers.invisible import WHITE, report_invisible
 from agendaparse.readers.text.reader import read_text
@@ -72,15 +73,15 @@ def read_html(text: str) -> Document:
         document.page_count = len(document.pages)
         return document
     report_invisible(document, invisible, root.xpath("//body//text()[not(parent::script)]"))
-    inline_class_styles(root, rules.sheets)
+    inline_styles(rules.applied)
     document.url = page_url(text, root)
     base = base_url(root, document.url)
-    mark_menus_after_items(root)
+    mark_surroundings(root)
     content = as_meeting_page(_content(root))
     flow = HtmlFlow(content)
     if flow.meeting.is_ordinary_paper(flow.items) and not any(map(is_named_table, content.iter("table"))):
         flow = HtmlFlow(content, is_paper=True)
-    document.items = [*flow.items, *flow.meeting.minutes(flow.items)]
+    document.items = flow.meeting.papers(flow.items)
     document.item_links = [
         ItemLink(row.number, row.title.text, title, resolved(target, base))
         for row in flow.meeting.rows
@@ -88,7 +89,7 @@ def read_html(text: str) -> Document:
         if row.title is not None
     ]
     document.is_meeting_page = bool(flow.meeting.rows or flow.meeting.attendees)
-    document.notes += flow.meeting.notices()
+    document.notes += [*flow.meeting.notices(), *map(incomplete_list, flow.paged_tables)]
     document.page_count = flow.page or 0
     document.paged = flow.page is not None
     return document

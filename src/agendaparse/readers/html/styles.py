@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
@@ -36,8 +36,9 @@ STYLE_PROPERTIES = (
     "color",
     "background",
     "border",
+    "list-style",
 )
-"""The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
+"""The prefixes of the CSS properties that style text, lists and cells, as opposed to positioning or hiding them."""
 
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
 _SUBSET = regex.compile(r"^['\"]?[A-Z]{6}\+")
@@ -150,19 +151,12 @@ class StyleSheet:
         return declarations | style_of(element)
 
 
-def inline_class_styles(root: HtmlElement, sheets: Iterable[list[Node]]) -> None:
-    """Copy the text styles of each element's classes into its `style` attribute."""
-    styles = StyleSheet()
-    for sheet in sheets:
-        styles.read(sheet)
-    if styles.classes:
-        for element in root.iterfind(".//*[@class]"):
-            declarations = styles.of(element)
-            style = "; ".join(
-                f"{name}: {value}" for name, value in declarations.items() if name.startswith(STYLE_PROPERTIES)
-            )
-            if style:
-                element.set("style", f"{style}; {element.get('style') or ''}")
+def inline_styles(applied: Mapping[HtmlElement, Declarations]) -> None:
+    """Copy the text styles that the style sheets give each element into its `style` attribute."""
+    for element, declarations in applied.items():
+        known = (item for item in declarations.items() if item[0].startswith(STYLE_PROPERTIES) and item[1] != "unknown")
+        if style := "; ".join(f"{name}: {value}" for name, value in known):
+            element.set("style", f"{style}; {element.get('style') or ''}")
 
 
 def css_length(declarations: Declarations, name: str) -> float | None:

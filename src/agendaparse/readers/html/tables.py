@@ -77,8 +77,8 @@ def continues_table(element: HtmlElement, above: Table, table: Table) -> bool:
 
 
 def is_layout(element: HtmlElement) -> bool:
-    """Whether a table only lays out the page: it has one column, or no header and other tables in its cells."""
-    if element.get("role") == "presentation":
+    """Whether a table only lays out the page: it has a menu, one column, or no header and tables in its cells."""
+    if element.get("role") == "presentation" or next(element.iter("nav"), None) is not None:
         return True
     rows = [row for row, _ in rows_of(element)]
     if rows and all(len(row) <= 1 for row in rows):

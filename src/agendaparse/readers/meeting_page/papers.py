@@ -7,6 +7,7 @@ blocks in the order in which the two papers would be printed.
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import pairwise
 
 from agendaparse.document import Block, Item, Notice, Table
 from agendaparse.grammar import lazy_regex as regex
@@ -15,6 +16,7 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.meeting_page.rows import ItemRow
 from agendaparse.readers.meeting_page.site import holds_business, holds_paper
+from agendaparse.readers.meeting_page.tabs import is_document_link, is_heading, split_tabs
 from agendaparse.utils.plurals import plural
 
 ITEM_LEVEL = 3  # the heading level of items
@@ -28,14 +30,18 @@ _NOTE_TITLE = regex.compile(
 _DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
 _RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
 _PROPOSAL = regex.compile(r"^To \p{Ll}|\b(?:recommend|will\b|should\b|(?:is|are) (?:asked|invited))", regex.IGNORECASE)
-_SECTION_HEADING = regex.compile(
-    r"(?:agenda|rhaglen)\b.*|(?:agenda )?items|eitemau|media", regex.IGNORECASE
-)  # of the page itself
+_SECTION_HEADING = regex.compile(  # of the page itself
+    r"""(?:agenda|rhaglen)\b.* | (?:agenda\ )?items | eitemau | media
+      | meeting\ (?:details|summary) | documents | attendance""",
+    regex.IX,
+)
 _DRAFT = regex.compile(  # "Agenda and draft minutes", "Agenda a chofnodion drafft"
     r"\b(?:draft|unconfirmed|unapproved) minutes|\bminutes \(draft\)|\bch?ofnodion drafft", regex.IGNORECASE
 )
 _COMMITTEE_LABEL = regex.compile(r"(?:committee|meeting|body)\s*:?", regex.IGNORECASE)
-_MEETING_LABEL = regex.compile(r"(?:committee|meeting|body|date|time|venue|location|place)\s*:?", regex.IGNORECASE)
+_MEETING_LABEL = regex.compile(
+    r"(?:committee|meeting|body|date(?:\s?(?:/|&|and)\s?time)?|time|venue|location|place)\s*:?", regex.IGNORECASE
+)
 _VENUE = regex.compile(r"(?:venue|location|lleoliad)\s*:\s*\S", regex.IGNORECASE)
 
 
@@ -46,12 +52,14 @@ class MeetingPage:
     Attributes:
         rows: Its items.
         attendees: Who attended.
+        attendance_at: How many blocks and tables come before its first table of attendees.
         header_length: How many blocks and tables come before its first item; None until one is found.
         row_positions: The positions of the blocks and tables that its items gave.
     """
 
     rows: list[ItemRow] = field(default_factory=list)
     attendees: list[ListedAttendee] = field(default_factory=list)
+    attendance_at: int = 0
     header_length: int | None = None
     row_positions: set[int] = field(default_factory=set)
 
@@ -81,9 +89,18 @@ class MeetingPage:
             return False
         if not any(attendee.status in ("Present", "Apologies") for attendee in self.attendees):
             return True
-        blocks = [item for item in page if isinstance(item, Block)]
-        title = next((at for at, block in enumerate(blocks) if block.kind == "heading"), 0)  # menus may be numbered
-        return any(block.numeral or _DECISION_CUE.search(block.text) for block in blocks[title:])
+        title = next((at for at, item in enumerate(page) if is_heading(item)), 0)  # menus may be numbered
+        is_agenda_above = any(map(is_document_link, page))  # the items that a site lists with their papers
+        start = max(title, self.attendance_at) if is_agenda_above else title
+        blocks = [item for item in page[start:] if isinstance(item, Block) and not is_document_link(item)]
+        return any(block.numeral or _DECISION_CUE.search(block.text) for block in blocks)
+
+    def papers(self, page: Sequence[Item]) -> list[Item]:
+        """The items of the whole page as its agenda, if it has one, and then its minutes, if it has any."""
+        if self.rows or not self.attendees:
+            return [*page, *self.minutes(page)]
+        agenda, declarations = split_tabs(page)
+        return [*agenda, *self.minutes(page), *declarations]
 
     def minutes(self, page: Sequence[Item]) -> list[Item]:
         """The minutes as a paper of their own, given the items of the whole page; empty if there are none."""
@@ -127,15 +144,21 @@ def _is_section_heading(block: Block) -> bool:
 
 def _meeting_details(header: Sequence[Item]) -> Iterator[Block]:
     """The committee, date and venue that the page gives under labels, as the lines that minutes would print."""
+    for label, value in pairwise(header):
+        is_value = isinstance(value, Block) and not value.text.endswith(":")
+        if is_value and label.text.endswith(":") and _MEETING_LABEL.fullmatch(label.text):
+            yield _detail(label.text, value.text)
     for item in header:
         if isinstance(item, Block) and _VENUE.match(item.text):
             yield replace(item)
         elif isinstance(item, Table) and item.width == 2:
             rows = [row for row in item.rows if len(row) == 2 and row[1].text and _MEETING_LABEL.fullmatch(row[0].text)]
             if len(rows) > 1:
-                for label, value in rows:
-                    text = value.text if _COMMITTEE_LABEL.fullmatch(label.text) else f"{label.text} {value.text}"
-                    yield Block("paragraph", text, tag="P")
+                yield from (_detail(name.text, cell.text) for name, cell in rows)
+
+
+def _detail(label: str, value: str) -> Block:
+    return Block("paragraph", value if _COMMITTEE_LABEL.fullmatch(label) else f"{label} {value}", tag="P")
 
 
 def _minute_items(rows: Sequence[ItemRow]) -> Iterator[Item]:

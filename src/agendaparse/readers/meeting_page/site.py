@@ -16,7 +16,7 @@ MIN_USUAL_LINKS = 2  # that show a run of short lines to be a menu
 MENU_LINES = 8  # within which they must be
 
 _COPYRIGHT = regex.compile(r"(?:Copyright ?©?|©(?: ?Copyright)?)[\d ,–-]*+", regex.IGNORECASE)
-_USUAL_LINK = regex.compile(  # in the system's own menu, or in the footer of any site
+USUAL_LINK: regex.Pattern[str] = regex.compile(  # in the system's own menu, or in the footer of any site
     r"""calendar | committees | constitution | decisions | e?-?petitions | forward\ plans? | library | meetings
       | outside\ bodies | search\ documents | subscribe\ to\ updates | what['’]s\ new | your\ councillors
       | accessibility(?:\ statement)? | contact\ us | (?:cookies?|privacy)(?:\ \w+){0,2} | site\ ?map
@@ -43,9 +43,9 @@ def footer_start(content: Sequence[Item]) -> int:
 def _starts_menu(texts: Sequence[str]) -> bool:
     if "©" in texts[0] and _COPYRIGHT.match(texts[0]):
         return True
-    if not _USUAL_LINK.fullmatch(texts[0]):
+    if not USUAL_LINK.fullmatch(texts[0]):
         return False
-    return sum(bool(_USUAL_LINK.fullmatch(text)) or "©" in text for text in texts) >= MIN_USUAL_LINKS
+    return sum(bool(USUAL_LINK.fullmatch(text)) or "©" in text for text in texts) >= MIN_USUAL_LINKS
 
 
 def _may_be_link(item: Item) -> bool:

@@ -1,7 +1,7 @@
 """Checks of the split into papers, and of how much of each paper the records hold."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -22,6 +22,7 @@ FIRST_WORDS = 600  # about two pages, by which a meeting's paper has come to its
 CLOSING_BLOCKS = 8  # the close of a meeting, and the signature, dates and notes under it
 TITLE_LINES = 4  # above a list of those present
 MAX_TITLE_CHARS = 200
+PAGE_HEADINGS = 3  # the first of a web page, which say what it is
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
 _PAPER_WITH_RECORDS = regex.compile(
@@ -36,6 +37,7 @@ _MEETING_WORD = regex.compile(  # a study, a calendar or a notice has these too
     )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_MEETING_PAGE = regex.compile(r"\b(?:agendas?|minutes|meetings?)\b", regex.IGNORECASE)
 _MEMBERS_PRESENT = regex.compile(  # not "Also present:" or "Attendance at the fair was poor"
     rf"(?i)(?:members |{CLLRS} )?(?:present|attendees|sederunt) ?(?:[:\t–-]|$|{CLLRS})"
 )
@@ -68,7 +70,7 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
         if words := " ".join(section.text for section in pack.sections).split():
-            yield _unrecognised(words)
+            yield _unrecognised(words, is_meeting_page=_is_page_about_meetings(pack))
         elif not any(diagnostic.severity == "error" for diagnostic in pack.diagnostics):  # that would say why
             message = "The pages that were read have no words, apart from any headers and footers."
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": 0})
@@ -101,9 +103,17 @@ def _is_plainly_separate(before: Section, paper: Section) -> bool:
     return any(Mark.CLOSE in marks_in(line) for line in lines_of(before.blocks[-CLOSING_BLOCKS:]))
 
 
-def _unrecognised(words: Sequence[str]) -> Diagnostic:
+def _is_page_about_meetings(pack: AgendaPack) -> bool:
+    """Whether a web page has the title or a heading of a meeting's. Its first words may be any menu."""
+    if pack.source.media_type != "text/html":
+        return False
+    headings = (block.text for section in pack.sections for block in section.blocks if block.kind == "heading")
+    return any(map(_MEETING_PAGE.search, [pack.source.title or "", *islice(headings, PAGE_HEADINGS)]))
+
+
+def _unrecognised(words: Sequence[str], *, is_meeting_page: bool) -> Diagnostic:
     """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
-    is_expected = len(words) >= MIN_WORDS and _promises_records(words)
+    is_expected = is_meeting_page or (len(words) >= MIN_WORDS and _promises_records(words))
     length = f"{len(words)} {plural('word', len(words))}"
     return Diagnostic(
         code="nothing-recognised",

@@ -1,0 +1,106 @@
+"""Find the menus and notices around a page's content by what they hold, where no tag or class names them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import find_council_name
+from agendaparse.readers.html.elements import HEADING_LEVELS, SKIPPED_TAGS
+from agendaparse.readers.html.tables import cell_text
+from agendaparse.readers.meeting_page.site import MIN_USUAL_LINKS, USUAL_LINK
+
+if TYPE_CHECKING:
+    from lxml.html import HtmlElement
+
+MIN_MENU_LINKS = 3
+MAX_NOTICE_WORDS = 250
+
+_PARTS = ("div", "section", "ul", "dialog")
+_HEADINGS = "self::h2 or self::h3 or self::h4 or self::h5 or self::h6"
+_NOT_TEXT = "self::script or self::style or self::button or self::select or self::label"
+_PLAIN_TEXT = f".//text()[not(ancestor::*[self::a or {_HEADINGS} or {_NOT_TEXT}])]"
+_DIALOG = "self::dialog or @role='dialog' or @role='alertdialog' or @aria-modal='true'"
+_COOKIES = regex.compile(
+    r"\b(?:uses?|accept|reject|allow|essential|necessary)\b[^.]{0,30}\bcookies\b", regex.IGNORECASE
+)
+
+
+def mark_surroundings(root: HtmlElement) -> None:
+    """Turn each menu and each notice about cookies into a `nav`, and show what an open notice has switched off."""
+    for part in list(_parts_of_site(root, _above_first_date(root))):
+        if _is_notice(part) and part.get("aria-hidden") != "true":
+            _show_page_behind(part)
+        title = part.getprevious() if part.tag == "ul" else None
+        if title is not None and title.tag in HEADING_LEVELS and title.tag != "h1" and not _names_meeting(title):
+            title.tag = "nav"
+        part.tag = "nav"
+    for element in root.xpath("(//table[@id='mgItemTable'])[last()]/ancestor-or-self::*/following-sibling::*[.//a]"):
+        if _has_only_links(element):
+            element.tag = "nav"
+
+
+def _above_first_date(root: HtmlElement) -> set[HtmlElement]:
+    """The elements that start before the page first gives a date, as its meeting's heading does. None without one."""
+    above: set[HtmlElement] = set()
+    for element in root.iterfind("body//*"):
+        if element.tag not in SKIPPED_TAGS and find_dates(f"{element.text or ''} {element.tail or ''}"):
+            return above - set(element.iterancestors())
+        above.add(element)
+    return set()
+
+
+def _parts_of_site(parent: HtmlElement, above_date: set[HtmlElement]) -> Iterator[HtmlElement]:
+    """The outermost menus and notices in an element."""
+    for element in parent.iterchildren("*"):
+        if element.tag in _PARTS and (_is_menu(element, is_above_date=element in above_date) or _is_notice(element)):
+            yield element
+        else:
+            yield from _parts_of_site(element, above_date)
+
+
+def _is_menu(element: HtmlElement, *, is_above_date: bool) -> bool:
+    """Whether an element has only links and their headings. Below the date, those may be the papers or the members."""
+    links = [cell_text(link) for link in element.iter("a")]
+    if len(links) < MIN_MENU_LINKS or all(text[:1].isdecimal() for text in links):  # numbered items
+        return False
+    if not is_above_date and sum(USUAL_LINK.fullmatch(text) is not None for text in links) < MIN_USUAL_LINKS:
+        return False
+    if next(element.iter("h1", "ol", "table"), None) is not None or not _has_only_links(element):
+        return False
+    return not any(map(_names_meeting, element.iter(*HEADING_LEVELS)))
+
+
+def _has_only_links(element: HtmlElement) -> bool:
+    return not any(map(str.isalnum, "".join(element.xpath(_PLAIN_TEXT))))
+
+
+def _names_meeting(heading: HtmlElement) -> bool:
+    text = cell_text(heading)
+    return find_council_name(text) is not None or bool(find_dates(text))
+
+
+def _is_notice(element: HtmlElement) -> bool:
+    """Whether an element is a dialog, or asks for consent to cookies. One with a date or a list of items is content."""
+    is_dialog = element.xpath(f"boolean(self::*[{_DIALOG}])")
+    if not is_dialog and next(element.iter("button", "input", "a"), None) is None:
+        return False
+    if next(element.iter("h1", "ol", "table", "main"), None) is not None:
+        return False
+    text = " ".join(element.xpath(".//text()[not(parent::script or parent::style)]"))
+    is_short = len(text.split()) <= MAX_NOTICE_WORDS
+    if is_dialog:
+        return _COOKIES.search(text) is not None or (is_short and not find_dates(text))
+    if not is_short or _COOKIES.search(text) is None or find_dates(text):
+        return False
+    return not any(map(_is_notice, element.iterchildren(*_PARTS)))  # or else it may hold the page too
+
+
+def _show_page_behind(notice: HtmlElement) -> None:
+    """While a notice is open, a site hides the rest of the page from screen readers. It is still on the screen."""
+    for holder in notice.iterancestors():
+        for element in holder.iterchildren("*"):
+            if not element.xpath(f"boolean(self::*[{_DIALOG}])"):
+                element.attrib.pop("aria-hidden", None)
