@@ -117,6 +117,11 @@ def test_only_a_word_that_is_drawn_twice_is_bold():
     ]
 
 
+def test_a_space_that_is_drawn_at_a_figure_does_not_make_it_bold():
+    (run,) = page_of(text("413.0") + text(" ", 100.5)).runs
+    assert not run.style.bold
+
+
 def test_letter_spacing_is_closed():
     assert shown(letters("MINUTES", tracking=2.5)) == ["MINUTES"]
 
