@@ -48,7 +48,6 @@ from tools.folders import REAL_PAPERS, ROOT
 
 BUILD = ROOT / "build" / "bench"
 DOC = ROOT / "docs" / "performance.md"
-STAGES_DOC = ROOT / "docs" / "contributing" / "benchmarks.md"
 COMMAND = "commands"  # the word that selects start-up, the folder of short papers, memory and crowded pages
 ARCHIVE = "archive"  # the word that selects data frames and a batch with nothing to do
 START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
@@ -397,8 +396,8 @@ def main() -> None:
     if not options.words:
         with tempfile.TemporaryDirectory() as folder:
             report(view_table(measure_views(Path(folder, "archive"))), DOC, "views", write=options.write)
-    report(stages, STAGES_DOC, "stages", write=options.write)
-    report(ratio_table(trees), STAGES_DOC, "ratios", write=options.write)
+    report(stages, DOC, "stages", write=options.write)
+    report(ratio_table(trees), DOC, "ratios", write=options.write)
 
 
 if __name__ == "__main__":

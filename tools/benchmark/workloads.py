@@ -10,7 +10,7 @@ import pypdfium2
 
 from tools.accuracy.papers import papers
 from tools.builders.pdf import pdf_of, small_objects
-from tools.folders import FIXTURES
+from tools.folders import FIXTURES, REAL_PAPERS
 
 LONG_PACK_PAGES = 300
 CROWDED_PAGE_OBJECTS, SPREAD_PAGES = 30_000, 30
@@ -22,6 +22,7 @@ REAL_PACKS = {
     "county performance report, charts": "kent-qpr-full/",
     "city minutes": "bristol-tcpc-minutes-2024-09-12/",
 }
+WHOLE_REPORTS = "London budget reports"
 ASSEMBLED = "pack assembled from many papers"
 
 _PACKS = FIXTURES / "packs"
@@ -61,6 +62,7 @@ def find_workloads(folder: Path) -> tuple[list[Workload], Workload]:
     pdfs = [paper for paper in papers() if paper.path.suffix == ".pdf" and not paper.wide]
     groups = {name: [one.path for one in pdfs if one.name.startswith(case)] for name, case in REAL_PACKS.items()}
     groups |= {name: [one.path for one in pdfs if one.suite == suite] for name, suite in ROUNDS.items()}
+    groups[WHOLE_REPORTS] = sorted(REAL_PAPERS.glob("london/papers/*.pdf"))
     workloads = [Workload(name, list(filter(page_count, files))) for name, files in groups.items() if files]
 
     used = {FIRST_IN_LONG_PACK, *WARM_UP, *(file for files in groups.values() for file in files)}

@@ -27,6 +27,7 @@ def test_the_stages_are_parts_of_the_parse():
 
 def test_without_real_papers_the_fixtures_are_used(tmp_path, monkeypatch, recwarn):
     monkeypatch.setattr("tools.benchmark.workloads.papers", list)
+    monkeypatch.setattr("tools.benchmark.workloads.REAL_PAPERS", tmp_path)
     workloads, short = find_workloads(tmp_path)
     assert [(one.name, one.pages) for one in workloads] == [(ASSEMBLED, LONG_PACK_PAGES)]
     assert short.files
