@@ -21,7 +21,6 @@ nav:
       - notebooks.md
   - Installing:
       - getting-started.md
-      - platforms.md
       - upgrading.md
   - Other records:
       - decisions.md
@@ -40,7 +39,6 @@ nav:
   - Checking and correcting:
       - review.md
       - troubleshooting.md
-      - inspect.md
       - profiles.md
       - model.md
   - Using an archive:
@@ -68,10 +66,8 @@ nav:
   - For contributors:
       - contributing/where-to-fix.md
       - contributing/design.md
-      - contributing/compare.md
       - contributing/gate.md
       - contributing/accuracy-studies.md
-      - contributing/benchmarks.md
       - contributing/archive-internals.md
 hooks:
   - docs/site_hooks.py

@@ -81,7 +81,8 @@ def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):
 @pytest.mark.extended
 @pytest.mark.usefixtures("_folder_with_a_pack")
 def test_inspect_prints_what_its_page_shows():
-    [(command, shown)] = re.findall(r"(?ms)^\$ agendaparse ([^\n]+)\n(.*?)^```", PAGES["inspect.md"])
+    _, _, section = PAGES["troubleshooting.md"].partition("## Inspect a block")
+    [(command, shown)] = re.findall(r"(?ms)^\$ agendaparse ([^\n]+)\n(.*?)^```", section)
     printed = run(*shlex.split(command)).stdout
     assert doctest.OutputChecker().check_output(shown, printed, doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
 

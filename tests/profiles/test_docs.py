@@ -23,7 +23,7 @@ def blocks(language, page):
 def test_the_commands_of_the_guide_print_what_it_shows(tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(FIXTURES / "troubleshooting", tmp_path / "work"))
     monkeypatch.setenv("COLUMNS", "160")
-    sessions = "".join(blocks("console", GUIDE)).split("$ agendaparse ")[1:]
+    sessions = "".join(blocks("console", GUIDE.partition("## Inspect a block")[0])).split("$ agendaparse ")[1:]
     assert len(sessions) == 6
     for session in sessions:
         command, _, shown = session.partition("\n")
