@@ -60,7 +60,7 @@ def test_the_command_writes_a_page_for_one_meeting(tmp_path, name):
 
 @pytest.mark.extended
 @pytest.mark.browser
-def test_a_page_fits_a_phone_and_prints_no_closed_fold(tmp_path):
+def test_a_page_fits_a_phone_and_prints_only_its_briefing(tmp_path):
     page = tmp_path / "briefing.html"
     page.write_text(agendaparse.parse(briefing_papers.write(tmp_path)).to_html(), "utf-8")
     phone = {"width": 360, "height": 700, "deviceScaleFactor": 1, "mobile": True}
@@ -72,4 +72,4 @@ def test_a_page_fits_a_phone_and_prints_no_closed_fold(tmp_path):
         assert "1 other paper" in view.text
         browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"media": "print"})
         assert all(words in view.text for words in ("the new decking", "Bins emptied", "renew the lease"))
-        assert not any(words in view.text for words in ("other paper", "Full text", "Sections"))
+        assert not any(words in view.text for words in ("Full text", "Sections"))

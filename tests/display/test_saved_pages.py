@@ -1,0 +1,260 @@
+"""A saved page is written for its reader: it opens on the business, and its printout stands alone."""
+
+import base64
+import io
+import re
+from itertools import groupby
+
+import pypdfium2
+import pytest
+from lxml import html
+
+import agendaparse
+from agendaparse import AgendaPack
+from agendaparse.diagnostics import CATALOGUE
+from tests.archive.papers import minutes, report, saved_page
+from tests.archive.query.text_archive import archive_of
+from tests.display.browser import chromium
+
+SOURCE = {"sha256": "0" * 64, "name": "pack.pdf"}
+MEETING = {"council": "Elmbury Borough Council", "committee": "Cabinet", "date": "2031-03-11"}
+ROUTINE = [f"Opening formality {letter} of the kind that every meeting has" for letter in "ABCDEFGH"]
+MEND = "That the pier be mended."
+PROMPTS = re.compile(r"\w\(\)|\w_\w+\(|agendaparse |archive\.\w|pack\.(?!pdf)\w")
+
+
+def at(page, label=None):
+    return [{"page": page, "label": label}]
+
+
+def warning(code, message, page=None):
+    return {"code": code, "severity": "warning", "message": message, "where": at(page) if page else []}
+
+
+def pack_of(*, diagnostics=(), item=None, report=None, **others):
+    """A pack whose ninth item has a report on PDF page 9."""
+    agenda = [{"number": str(number), "title": title} for number, title in enumerate(ROUTINE, 1)]
+    codes = [found["code"] for found in diagnostics]
+    section = {"kind": "report", "agenda_item": "9", "first_page": 9, "last_page": 10, "where": at(9, "7")}
+    asked = {"title": "Pier", "agenda_item": "9", "recommendations": [{"text": MEND}], "where": at(9, "7")}
+    quality = {"needs_review": bool(codes), "reasons": codes}
+    fields = {
+        "meeting": MEETING,
+        "agenda": [*agenda, {"number": "9", "title": "Pier", **(item or {})}],
+        "reports": [asked | (report or {})],
+        "sections": [section | {"quality": quality}],
+    }
+    return AgendaPack(source=SOURCE, diagnostics=diagnostics, quality=quality, **(fields | others))
+
+
+WARNINGS = [warning("field-missing", "The author was not found.", 10), warning("paper-missing", "A map is missing.")]
+
+
+def body_of(result):
+    body = html.fromstring(result.to_html()).body
+    for hidden in body.xpath(".//style | .//*[@class='unstyled']"):
+        hidden.drop_tree()
+    return body
+
+
+def text_of(element):
+    return " ".join(" ".join(element.itertext()).split())
+
+
+def in_sight(result):
+    body = body_of(result)
+    for folded in body.xpath(".//details[not(@open)]/*[not(self::summary)]"):
+        folded.drop_tree()
+    return text_of(body)
+
+
+def test_warnings_take_one_line_and_unfold_at_their_item():
+    pack = pack_of(diagnostics=WARNINGS)
+    assert "2 warnings from reading these papers" in in_sight(pack)
+    assert not any(words in in_sight(pack) for words in ("A map", "The author"))
+    of_pack, of_item = body_of(pack).find_class("warnings")
+    assert text_of(of_pack).endswith("A map is missing. See item 9.")
+    assert text_of(of_item) == "1 warning from reading its papers The author was not found. See pack.pdf, PDF p. 10."
+    assert MEND in text_of(of_item.getparent())
+    assert "The author was not found." in text_of(body_of(pack.papers_for(9)))
+
+
+def test_a_warning_in_a_text_is_placed_by_its_line():
+    sections = [
+        {"kind": "report", "agenda_item": number, "where": [{"lines": lines}]}
+        for number, lines in (("8", (1, 19)), ("9", (20, 40)))
+    ]
+    pack = pack_of(diagnostics=[WARNINGS[0] | {"where": [{"lines": (20, 21)}]}], sections=sections)
+    assert [len(pack.papers_for(number).warnings) for number in (8, 9)] == [0, 1]
+
+
+@pytest.mark.parametrize(
+    "private",
+    [
+        {"sections": [*pack_of().sections, {"kind": "appendix", "exempt": True, "first_page": 11, "last_page": 11}]},
+        {"minutes": [{"items": [{"title": "Staff", "exempt": True}]}]},
+    ],
+)
+def test_no_warning_of_a_pack_with_exempt_text_is_at_an_item(private):
+    pack = pack_of(diagnostics=WARNINGS, **private)
+    assert pack.papers_for(9).warnings == ()
+    assert "The author" not in pack.papers_for(9).to_html()
+
+
+def test_a_page_without_its_warnings_still_says_that_there_are_some():
+    pack = pack_of(diagnostics=WARNINGS).model_copy(update={"diagnostics": ()})
+    assert "may have been misread" in in_sight(pack)
+    assert "misread" not in in_sight(pack_of())
+
+
+def test_only_a_programmer_gets_codes_and_calls():
+    rows = [{"title": f"Dredge reach {number}", "status": "red"} for number in range(120)]
+    mismatch = warning("vote-count-mismatch", "Two are counted, one is named.") | {"minutes_index": 0, "item_index": 0}
+    pack = pack_of(
+        diagnostics=[*WARNINGS, mismatch],
+        rag_tables=[{"agenda_item": "9", "rows": rows}],
+        minutes=[{"items": [{"title": "Quay"}]}],
+    )
+    assert all(words in str(pack) for words in ("field-missing", "papers_for("))
+    assert "field-missing" in pack._repr_html_()
+    for result in (pack, pack.papers_for(9), pack.item(9), pack.minutes[0], pack.rag_tables[0], pack.sections):
+        text = text_of(body_of(result))
+        assert ([code for code in CATALOGUE if code in text], PROMPTS.findall(text)) == ([], [])
+    assert "Two are counted, one is named." in in_sight(pack.minutes[0])
+    assert "20 more rows not shown." in in_sight(pack.rag_tables[0])
+
+
+def test_routine_items_in_a_row_take_one_paragraph():
+    (routine,) = body_of(pack_of()).find_class("routine")
+    assert text_of(routine[0]).startswith("1 Opening formality A")
+    assert len(routine.findall("dl")) == len(ROUTINE)
+    assert "8  Opening formality H" in str(pack_of())
+
+
+def test_the_items_of_an_agenda_without_papers_are_not_routine():
+    assert body_of(pack_of(reports=[], sections=[])).find_class("routine") == []
+
+
+def test_the_page_of_an_item_names_its_meeting():
+    page = html.fromstring(pack_of().papers_for(9).to_html())
+    meeting = "Elmbury Borough Council · Cabinet · 11 Mar 2031"
+    assert page.findtext(".//title") == f"Item 9 · Pier · {meeting}"
+    assert text_of(page.find_class("heading")[0]) == f"{meeting} Item 9 · Pier"
+
+
+def test_a_paper_is_cited_by_the_page_that_a_viewer_shows_too():
+    assert "Read: pack.pdf, p. 7 (PDF p. 9)" in in_sight(pack_of())
+
+
+@pytest.mark.parametrize(
+    ("implications", "shown"),
+    [
+        ([("Financial summary", "Capital Cost £90,000"), ("Finance Advice", "Fees are £20.")], "Capital Cost £90,000"),
+        ([("Financial", "A grant pays for it. No more money is needed.")], "No more money is needed."),
+        ([("Financial", "It is funded."), ("Resources", "It costs £20.")], "[Resources] It costs £20."),
+        ([("Human Resources", "Nobody is hired."), ("Financial", "")], "No financial implications were read."),
+    ],
+)
+def test_no_cost_differs_from_a_cost_that_was_not_read(implications, shown):
+    listed = [{"kind": kind, "text": text} for kind, text in implications]
+    assert shown in in_sight(pack_of(report={"implications": listed}))
+
+
+def test_text_has_only_the_title_of_an_earlier_meetings_minutes():
+    def minutes_of(date):
+        return [{"committee": "Cabinet", "date": date, "items": [{"resolutions": [{"text": "That it rain."}]}]}]
+
+    earlier = pack_of(minutes=minutes_of("2031-01-14"))
+    assert "Minutes · Cabinet · 14 Jan 2031" in str(earlier)
+    assert ("it rain" in str(earlier), "it rain" in earlier.to_html()) == (False, True)
+    assert "it rain" in str(pack_of(minutes=minutes_of(MEETING["date"])))
+    assert "it rain" in str(pack_of(minutes=minutes_of("2031-01-14"), agenda=[]))
+
+
+def test_an_application_repeats_neither_its_title_nor_its_recommendation():
+    site = "The Capstan, 4 Quay Lane"
+    case = {"site": site.upper(), "proposal": "New premises licence", "outcome_raw": "the pier be mended"}
+    item = {"title": f"New premises licence: {site}", "applications": [{"site": site}]}
+    text = in_sight(pack_of(item=item, report={"title": item["title"], "applications": [case]}).papers_for(9)).lower()
+    assert (text.count("capstan"), text.count("mended"), "site and proposal" in text) == (1, 1, False)
+
+    with_reference = pack_of(item=item, report={"applications": [case | {"reference": "31/0042"}]})
+    assert (in_sight(with_reference).lower().count("capstan"), "31/0042" in in_sight(with_reference)) == (1, True)
+    several = pack_of(item=item | {"applications": [{"site": site}, {"site": "The Anchor"}]})
+    assert in_sight(several).count("Capstan") == 2
+
+
+def test_members_under_a_heading_in_capitals_have_an_ordinary_title():
+    text = (
+        "Minutes of the Cabinet held on 4 June 2030\n\nPRESENT\n\nCOUNCILLORS\n\nAnn Ash\nBo Elm\n\n1. Pier\n\nNoted."
+    )
+    assert "Councillor Ann Ash, Councillor Bo Elm" in text_of(body_of(agendaparse.parse_text(text)))
+
+
+def printed_pages(browser, result, folder):
+    """The lines of each sheet of A4."""
+    page = folder / "page.html"
+    page.write_text(result.to_html(), "utf-8")
+    browser.get(page.as_uri())
+    printed = base64.b64decode(browser.execute_cdp_cmd("Page.printToPDF", {"preferCSSPageSize": True})["data"])
+    with pypdfium2.PdfDocument(io.BytesIO(printed)) as pdf:
+        return [lines_of(sheet.get_textpage()) for sheet in pdf]
+
+
+def lines_of(sheet):
+    """From the top down, which is not the order in which a browser draws them."""
+    middles = sorted((box[1] + box[3]) / 2 for box in map(sheet.get_rect, range(sheet.count_rects())))
+    lines = (sheet.get_text_bounded(bottom=middle - 1, top=middle + 1) for middle in reversed(middles))
+    return [" ".join(line.split()) for line, _ in groupby(lines)]
+
+
+@pytest.fixture(scope="module")
+def browser(tmp_path_factory):
+    with chromium(tmp_path_factory.mktemp("downloads")) as found:
+        yield found
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_a_phones_first_screen_has_a_recommendation(browser, tmp_path):
+    many = [warning("field-missing", f"Field {number} of the report was not found.", 10) for number in range(20)]
+    page = tmp_path / "page.html"
+    page.write_text(pack_of(diagnostics=many).to_html(), "utf-8")
+    browser.get(page.as_uri())
+    phone = {"width": 390, "height": 664, "deviceScaleFactor": 1, "mobile": True}
+    browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", phone)
+    asked = browser.find_element("css selector", ".proposed").rect
+    assert asked["y"] + asked["height"] < phone["height"]
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_a_printout_has_what_was_asked_and_decided_and_its_files(browser, tmp_path):
+    debate = (
+        "Councillor Elm moved, seconded by Councillor Oak, that the Cabinet support the scheme. The motion was carried."
+        "\n\nRESOLVED that the scheme be supported by the Cabinet."
+    )
+    name = "Printed minutes of the Cabinet for the fourth of June.md"
+    papers = {"/a/page.html": saved_page(("Apologies", ""), ("Pier", "")), "/a/Pier.md": report("Pier")}
+    archive = archive_of(tmp_path / "archive", papers | {f"/a/{name}": minutes(("Pier", debate))})
+
+    item = " ".join(printed_pages(browser, archive.meeting().papers_for(2), tmp_path)[0])
+    expected = ("Cabinet · 4 Jun 2030", "That the Cabinet support the scheme.", "be supported by", "Pier.md", name)
+    assert [words for words in expected if words not in item] == []
+    assert not any(title in item for title in ("Full text", "Sections"))
+    person = " ".join(printed_pages(browser, archive.person("Elm")[0], tmp_path)[0])
+    assert name in person.partition("Motions")[2].partition("Not found")[0]
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_no_title_is_at_the_foot_of_a_sheet(browser, tmp_path):
+    numbers = [str(number) for number in range(1, 121)]
+    agenda = [
+        {"number": number, "title": "Lease", "description": "To let it." * (len(number) % 2)} for number in numbers
+    ]
+    asks = [{"text": "That it be let for a year. " * (1 + int(number) % 7 * 3)} for number in numbers]
+    reports = [{"agenda_item": number, "recommendations": [text]} for number, text in zip(numbers, asks, strict=True)]
+    sheets = printed_pages(browser, pack_of(agenda=agenda, reports=reports), tmp_path)
+    assert len(sheets) > 8
+    assert [lines[-1] for lines in sheets if "Lease" in lines[-1]] == []
