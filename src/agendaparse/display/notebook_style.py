@@ -140,6 +140,7 @@ _NARROW = """
 }
 @container (max-width: 400px) {
   & .facts, & .gutter:not(.ruled) { display: block; }
+  & .entry:is(.stop, .decided) > dd { margin-left: 5px; }
   & .printed { --indent: 1.8em; }
   & details:not(.rest, .full-text, .routine) > :is(.ruled, .routine) { margin-left: 0; }
   & .ruled .entry-title, & details.full-text > summary { flex-wrap: wrap; }
