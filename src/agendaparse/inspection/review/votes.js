@@ -10,7 +10,7 @@ function findWarnings() {
   for (const motion of motions.filter((path) => changed.has(formatPath(path)) || !originalValue(path))) {
     const vote = [...motion, "vote"];
     if (!valueAt(vote) || actionAt(vote) === "strike") continue;
-    const found = [...countWarnings(vote), ...turnoutWarnings(vote), ...voterWarnings(vote), ...outcomeWarnings(vote)];
+    const found = [...turnoutWarnings(vote), ...countWarnings(vote), ...voterWarnings(vote), ...outcomeWarnings(vote)];
     for (const warning of found) WARNINGS.set(formatPath(warning.path), warning);
   }
 }
