@@ -6,11 +6,13 @@ This follows the segmenter, because such a line still ends a recommendation or a
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Role, RoleName
+from agendaparse.extractors.reports.flow_blocks import number_stem
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, is_sentence
 from agendaparse.grammar.tables.captions import is_numbered_caption
+from agendaparse.layout.labels import is_figure
 from agendaparse.utils.grouping import commonest
 
 _MIN_PROSE_WORDS = 10
@@ -28,12 +30,12 @@ def without_false_headings(sections: Sequence[ReportSection]) -> list[ReportSect
     kept: list[ReportSection] = []
     for index, section in enumerate(sections):
         line = section.heading
-        if line is None or section.kind != "body" or section.number or section.run_in or section.labelled:
+        if line is None or section.kind != "body" or section.run_in or section.labelled:
             kept.append(section)
-        elif index > last or _is_end_matter(line, section):
+        elif not section.number and (index > last or _is_end_matter(line, section)):
             kept.append(_as_text(line, section, "is a signature, a closing line or the label of an appendix"))
             kept[-1].is_end_matter = True
-        elif is_sentence(line.text) or is_numbered_caption(line.text) or _labels_figure(line, section, size, margin):
+        elif _is_text(line, section) or (not section.number and _labels_figure(line, section, size, margin)):
             text = _as_text(line, section, "is a sentence, or a caption or label of a figure")
             if kept and kept[-1].kind not in _COMPLETE_SECTIONS:
                 kept[-1].items.extend(text.items)
@@ -54,6 +56,15 @@ def _is_end_matter(line: Block, section: ReportSection) -> bool:
         return not appendix.title
     has_prose = any(block.word_count >= _MIN_PROSE_WORDS for block in section.blocks)
     return not has_prose and starts_signature(line, next(iter(section.items), None))
+
+
+def _is_text(line: Block, section: ReportSection) -> bool:
+    """Whether a line is a sentence, a caption, a footnote, or a row of a table that was not read as one."""
+    if section.number:  # only a paragraph that introduces a list: "3.5 The principles are these:"
+        return "." in number_stem(section.number) and line.text.endswith(":") and is_sentence(line.text)
+    if any(beside.position.follows_in_row and is_figure(beside.full_text) for beside in section.blocks[:1]):
+        return True
+    return is_sentence(line.text) or is_numbered_caption(line.text) or line.text.startswith(("*", "†"))
 
 
 def _labels_figure(line: Block, section: ReportSection, size: int, margin: int) -> bool:

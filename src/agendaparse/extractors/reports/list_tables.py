@@ -8,12 +8,14 @@ from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.paper_lists import starts_entry
 
 _TITLE_COLUMNS = regex.compile(r"(?:name|title|description|documents?|papers?|details)\b.{0,30}", regex.IGNORECASE)
 _OTHER_COLUMNS = regex.compile(
     r"(?:date|contact|tel|file|ref|location|held|where|link|web|url)\b.{0,30}", regex.IGNORECASE
 )
 _URL = regex.compile(r"(?:https?://|www\.)\S.*", regex.DOTALL)
+_MAX_LIST_COLUMNS = 3  # of a list of appendices; a wider table with codes holds data
 
 ListKind = Literal["appendices", "background_papers"]
 
@@ -30,12 +32,19 @@ def list_kind(table: Table) -> ListKind | None:
         return "background_papers"  # a banner above "Title | Date | Location"
     firsts = [row[0].text for row in rows if len(row) > 1]
     named = sum(read_appendix(text) is not None for text in firsts)
-    return "appendices" if named >= max(1, len(firsts) - 1) and len(header) <= 3 else None
+    return "appendices" if named >= max(1, len(firsts) - 1) and len(header) <= _MAX_LIST_COLUMNS else None
 
 
 def has_appendix_column(table: Table) -> bool:
     """Whether a table starts with a header such as "Appendix | Title"."""
     return any(heading_kind(row[0].text) == "appendices" for row in filled_rows(table.rows[:1]))
+
+
+def lists_appendices(table: Table) -> bool:
+    """Whether a table under a heading that names appendices is their list: most rows start with a name or a code."""
+    rows = filled_rows(table.rows)
+    has_codes = 2 * sum(starts_entry(row[0].text) for row in rows) >= len(rows)
+    return has_appendix_column(table) or (has_codes and max(map(len, rows), default=0) <= _MAX_LIST_COLUMNS)
 
 
 def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
@@ -49,8 +58,13 @@ def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
 def _appendix_entries(rows: Sequence[Sequence[Cell]]) -> list[Block]:
     """One entry for each row, with its cells joined: "Appendix A | Site plan"."""
     has_pairs = any(len(row) > 1 for row in rows)
-    named = [row for row in rows if not _is_header(row) and not (has_pairs and len(row) == 1)]
+    named = [row for row in rows if starts_entry(row[0].text) or not (_is_header(row) or _heads_group(row, has_pairs))]
     return [row[0].blocks[0].excerpt(" ".join(cell.text for cell in row)) for row in named]
+
+
+def _heads_group(row: Sequence[Cell], has_pairs: bool) -> bool:
+    """Whether a row is a subheading among pairs of a code and a title. A title whose code is blank is not."""
+    return has_pairs and len(row) == 1 and row[0].column == 0
 
 
 def _title_column(header: Sequence[Cell]) -> int:

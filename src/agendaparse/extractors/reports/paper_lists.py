@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby, takewhile
 
 from agendaparse.document import Block, Line
+from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
 from agendaparse.extractors.reports.list_tables import names_columns
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
@@ -14,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import is_sentence
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.main_words import subjects_of
 from agendaparse.grammar.reports.paper_lists import (
     AFTER_LIST,
     LEAD_IN,
@@ -21,6 +23,7 @@ from agendaparse.grammar.reports.paper_lists import (
     attached_name,
     describes_list,
     is_appendix_entry,
+    is_coded,
     lists_nothing,
     names_contact,
     names_the_law,
@@ -35,6 +38,8 @@ _REMARK = regex.compile(r"\((?!https?:|www\.)[^()]{1,80}\)")  # on the paper abo
 _VERB = regex.compile(r"\b(?:is|are|have been)\b", regex.IGNORECASE)
 _SENTENCE_WORDS = 12
 _MAX_NAME_WORDS = 40
+_MIN_HANGING_PT = 18.0  # from an entry to the second line of its title
+_MAX_LINE_STEP = 1.5  # in line heights, between the lines of one entry
 _MAX_NONE_WORDS = 3  # a longer way to say "None" is kept in the body
 
 
@@ -86,14 +91,19 @@ def _is_closing_background(entry: LabelledValue, labels: Sequence[LabelledValue]
 
 def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[str]:
     """The appendices under a heading, in lines or in a table. Other blocks are added to `rest`."""
-    any_named = any(map(_starts_with_appendix, section.blocks))
-    for group in _entries(section, rest):
+    groups = _with_wrapped_lines(list(_entries(section, rest)))
+    named = [group for group in groups if _is_named(group)]
+    any_called_appendix = any(starts_with_appendix_word(group[0].text) for group in named)
+    for group in groups:
         first = group[0]
         in_table = first.position.grid == "list"
         text = " ".join(block.text if _is_appendix(block) else block.full_text for block in group).strip()
-        listed = in_table or first.label is not None or _starts_with_appendix(first)
-        unlisted = not listed and (any_named or len(text.split()) > _MAX_NAME_WORDS)
-        if unlisted or LEAD_IN.fullmatch(text) or _is_remark_and_not_entry(first, text, listed=listed):
+        is_named = _is_named(group)
+        listed = in_table or is_named or (first.label is not None and not _annotates(first, named))
+        is_other_text = any_called_appendix or _heads_codes(first, named) or len(text.split()) > _MAX_NAME_WORDS
+        unlisted = is_other_text and not listed
+        is_lead_in = LEAD_IN.fullmatch(text) is not None and not is_appendix_entry(text)
+        if unlisted or is_lead_in or _is_remark_and_not_entry(first, text, listed=listed):
             rest.extend(group)
             continue
         names = [
@@ -104,6 +114,44 @@ def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[st
         if not names and len(group) == 1 and not in_table:  # a "No" in a column of its own needs no keeping
             rest.extend(group)
         yield from names
+
+
+def _is_named(entry: Sequence[Block]) -> bool:
+    """Whether an entry starts with a word such as "Appendix", or with a code, and has more than that."""
+    text = " ".join(block.text for block in entry)
+    has_code = is_coded(entry[0].text) or is_coded(text)
+    return " " in text and (has_code or starts_with_appendix_word(text))
+
+
+def _heads_codes(block: Block, named: Sequence[Sequence[Block]]) -> bool:
+    """Whether a line without a code is a subheading among entries that have one: "Harbour (H) Appendices"."""
+    return bool(named) and (block.visibly_emphasised or "appendices" in subjects_of(block.text))
+
+
+def _annotates(block: Block, named: Sequence[Sequence[Block]]) -> bool:
+    """Whether a bullet or a numbered heading is a remark or a subheading among entries that have names."""
+    if not named:
+        return False
+    if block.bullet:
+        return len(named) > 1 or not named[0][0].bullet
+    return block.visibly_emphasised and not named[0][0].visibly_emphasised
+
+
+def _with_wrapped_lines(entries: Sequence[list[Block]]) -> list[list[Block]]:
+    """Join to each entry the rest of its title, where that is a paragraph of its own under the first line."""
+    joined: list[list[Block]] = []
+    for entry in entries:
+        if joined and len(entry) == 1 and _continues_entry(entry[0], joined[-1]):
+            joined[-1] = [*joined[-1], *entry]
+        else:
+            joined.append(entry)
+    return joined
+
+
+def _continues_entry(block: Block, entry: Sequence[Block]) -> bool:
+    if block.label or block.position.grid or _is_named([block]) or not _is_named(entry):
+        return False
+    return block.left > entry[0].left + _MIN_HANGING_PT and follows_below(entry[-1], block, _MAX_LINE_STEP)
 
 
 def _unheaded_list(section: ReportSection) -> list[Block]:
@@ -133,10 +181,6 @@ def _is_remark_and_not_entry(first: Block, text: str, *, listed: bool) -> bool:
 def _is_appendix(block: Block) -> bool:
     """Whether a numbered or bulleted entry is an appendix: "Appendix A - Map"."""
     return block.label is not None and read_appendix(block.text) is not None
-
-
-def _starts_with_appendix(block: Block) -> bool:
-    return block.word_count > 1 and starts_with_appendix_word(block.text)
 
 
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
@@ -186,6 +230,7 @@ class _PaperList:
     def add_section(self, section: ReportSection) -> None:
         has_header = False  # then only the first column is the title; the others say where the paper is kept
         is_below_entries = False  # of a table, or of a list with numbers or bullets
+        above: Block | None = None
         for entry in _entries(section, self.rest):
             first, *others = entry
             is_entry = bool(others or first.label) or first.position.grid == "list"
@@ -198,9 +243,12 @@ class _PaperList:
                 self.add(first, first.full_text if has_header else " ".join(block.full_text for block in entry))
                 if self.rest and self.rest[-1] is first:
                     self.rest.extend(others)
+            elif self.found and _links_paper(first, above):
+                self._add_link(first)
             elif not _is_appendix(first):
                 for part, text in _split_papers(first):
                     self.add(part, text)
+            above = first
 
     def add(self, block: Block, text: str) -> None:
         text = text.strip()
@@ -216,6 +264,12 @@ class _PaperList:
             self.found[-1] = ListedPaper(f"{above.title} {text}", above.url, [*above.sources, *block.sources])
         else:
             self._add_paper(block, text)
+
+    def _add_link(self, block: Block) -> None:
+        """Give the last paper the address of a link, whose own words stay in the body."""
+        paper = self.found[-1]
+        self.found[-1] = ListedPaper(paper.title, paper.url or next(iter(block.links), None), paper.sources)
+        self.rest.append(block)
 
     def _add_paper(self, block: Block, text: str) -> None:
         """Add a paper with its link or printed address. An address on its own belongs to the paper above it."""
@@ -235,6 +289,13 @@ class _PaperList:
                 self.found[index] = ListedPaper(above.title, url, [*above.sources, *block.sources])
                 return
         self.found.append(ListedPaper(text, url, block.sources))
+
+
+def _links_paper(block: Block, above: Block | None) -> bool:
+    """Whether an underlined line without a number is the link to the plain, numbered entry above it."""
+    if above is None or above.kind != "list_item" or above.underlined or above.links or above.text.endswith(":"):
+        return False
+    return block.underlined and block.label is None and not block.bullet and not _URL.search(block.text)
 
 
 def _is_closing_note(block: Block) -> bool:

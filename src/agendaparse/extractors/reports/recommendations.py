@@ -9,7 +9,15 @@ from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.common.bullets import bullet_points
 from agendaparse.extractors.common.subheadings import without_subheadings
 from agendaparse.extractors.reports.flow_blocks import is_numbered, share_typed_line, with_text
+from agendaparse.extractors.reports.lead_ins import (
+    are_listed_alike,
+    is_inner_list,
+    numbered_lead_ins,
+    numbered_subheadings,
+    starts_new_list,
+)
 from agendaparse.extractors.reports.sections import ReportSection
+from agendaparse.extractors.reports.series import MAX_SERIES_ITEMS
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_decision
@@ -151,7 +159,8 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
         text = text_of_blocks(parts)
         if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
-            named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
+            openings = (*draft.lead_ins, draft.parts[0].text)
+            named = decision_maker is not None and any(_starts_with_name(words, decision_maker) for words in openings)
             to = draft.to or (decision_maker if named else None)
             lead_in = " ".join(draft.lead_ins) or None
             clauses = _clauses(parts) or _bulleted_clauses(parts)
@@ -181,12 +190,22 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
     drafts = [_Draft(_addressee_in_heading(section), _lead_in_in_heading(section))]
     blocks = _paragraphs(section)
     verbs = {(read_lead_in(block.text), verb) for block in blocks if (verb := closing_verb(block.text))}
+    numbered = numbered_lead_ins(blocks)
     for at, block in enumerate(blocks):
         draft = drafts[-1]
         body = _lead_in_body(block, started=bool(draft.parts))
-        if body and draft.parts and _start_typed_table(blocks[at + 1 : at + 3]):
+        below = blocks[at + 1 : at + MAX_SERIES_ITEMS]
+        if body and draft.parts and _start_typed_table(below[:2]):
             body = None  # the name of a body is its caption
-        if body is not None and sum(to == body for to, _ in verbs) > 1 and draft.to in (None, body):
+        if body and block.label is None and is_inner_list(draft.parts[-MAX_SERIES_ITEMS:], below):
+            body = None  # it introduces a part of the last clause
+        if id(block) in numbered:
+            earlier = [] if draft.parts else draft.lead_ins
+            drafts.append(_Draft(body or addressee_of(block.text) or draft.to, [*earlier, block.text]))
+        elif _starts_recommendation(draft, block, body, below):
+            drafts.append(_Draft(body or addressee_of(block.text) or draft.to))
+            _start(drafts[-1], block, body, ())
+        elif body is not None and sum(to == body for to, _ in verbs) > 1 and draft.to in (None, body):
             draft.to = body or None
             draft.parts.append(block)  # only the lead-ins say which clauses are to be noted, and which approved
         elif block.label is None and block is not blocks[-1] and _heads_group(block):
@@ -201,6 +220,14 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
         elif body != draft.to or not _repeats_lead_in(draft, block):
             drafts.append(_Draft(body, [block.text]))
     return [draft for draft in drafts if draft.parts]
+
+
+def _starts_recommendation(draft: _Draft, block: Block, lead_in_body: str | None, below: Sequence[Block]) -> bool:
+    """Whether a paragraph and a new list follow the clauses. After a usual lead-in, a list like the first goes on."""
+    if not starts_new_list(block, draft.parts[-MAX_SERIES_ITEMS:], below):
+        return False
+    first = next(part for part in draft.parts if part.label or part.bullet)
+    return lead_in_body is None or not are_listed_alike(first, below[0])
 
 
 def _paragraphs(section: ReportSection) -> list[Block]:
@@ -301,6 +328,8 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
 
 def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
+    subheadings = numbered_subheadings(parts)
+    parts = [part for part in parts if id(part) not in subheadings]
     outer = _outermost(parts)
     if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
         return [LabelledText(clause.label, clause.text, parts[0].sources) for clause in split_clauses(parts[0].text)]
@@ -328,12 +357,14 @@ def _bulleted_clauses(parts: Sequence[Block]) -> list[LabelledText]:
 
 
 def _outermost(parts: Sequence[Block]) -> list[Block]:
-    """The parts that are numbered in the same way as the first numbered one and are not indented from it."""
+    """The parts that are numbered as the first numbered one is, and are not indented or numbered under one."""
     found: list[Block] = []
     last: Label | None = None
     for part in (part for part in parts if part.numeral is not None and not part.bullet):
         label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
         deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
+        if label is not None and last is not None and label.kind == "decimal":
+            deeper = deeper or label.value.startswith(f"{last.value}.")
         if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
             found.append(part)
             last = label

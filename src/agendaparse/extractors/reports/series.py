@@ -75,13 +75,7 @@ def series_of(section: ReportSection) -> ClauseSeries:
 
 def has_next_clause(section: ReportSection, blocks: Iterable[Block]) -> bool:
     """Return whether one of some blocks has a section's next label, and is not in a list that starts among them."""
-    series = series_of(section)
-    new_lists = ClauseSeries()
-    for block in blocks:
-        if series.is_next(block.label) and not new_lists.is_next(block.label):
-            return True
-        new_lists.add(block.label)
-    return False
+    return series_of(section).resumes_in(block.label for block in blocks)
 
 
 def blocks_in_series(section: ReportSection, ahead: Flow) -> list[Block]:

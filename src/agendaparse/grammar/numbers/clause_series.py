@@ -29,6 +29,15 @@ class ClauseSeries:
         label = _read(printed)
         return label is not None and any(_is_successor(last, label) for last in self._open)
 
+    def resumes_in(self, labels: Iterable[str | None]) -> bool:
+        """Whether one of some later labels is the next, and is not in a list that starts among them."""
+        new_lists = ClauseSeries()
+        for label in labels:
+            if self.is_next(label) and not new_lists.is_next(label):
+                return True
+            new_lists.add(label)
+        return False
+
     def add(self, printed: str | None) -> None:
         """Record the label of a clause, which closes the lists inside its own. Bullets are ignored."""
         label = _read(printed)

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import split_name_and_post
-from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, read_appendix
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_details
 
@@ -65,6 +65,17 @@ AFTER_LIST = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ENTRY = regex.compile(rf"(?i:{APPENDIX})\s\w{{1,3}}\b[\s–—:.-]++[\p{{Lu}}\d][^.]{{2,150}}\.?")
+_CODE = regex.compile(
+    r"""
+    (?: App\.?\ ? (?: \d{1,2} | \p{Lu} \d{0,2} ) \p{Ll}?      # "App A1"
+      | \p{Lu}{1,3} -? \d{1,2} \p{L}?                         # "H1a"
+      | \d{1,2} \p{L}                                         # "2b"
+      | \p{Lu} (?= $ | \ ?[(:–-] )                            # "C", but not "A Plan for the Pier"
+    ) (?: \ ? \( \w{1,4} \) )?                                # "C(ii)"
+    (?= \W*$ | [\ :.–-]+ [\p{Lu}\d] )
+    """,
+    regex.VERBOSE,
+)
 _ATTACHMENT = regex.compile(rf"\b(?:{APPENDIX}|{APPENDICES}|attached|appended|enclosed)\b")
 _ELSEWHERE = regex.compile(
     r"""\b(?:
@@ -119,6 +130,16 @@ def is_appendix_entry(text: str) -> bool:
 def starts_with_appendix_word(text: str) -> bool:
     """Whether an entry starts with a word such as "Appendix" or "Schedule"."""
     return _ATTACHED.fullmatch(text) is not None
+
+
+def starts_entry(text: str) -> bool:
+    """Whether a text is or starts with the name of an appendix, or with a code that stands for one: "H1a"."""
+    return read_appendix(text) is not None or is_coded(text)
+
+
+def is_coded(text: str) -> bool:
+    """Whether a text is a code such as "B2", "C(ii)" or "App A", or starts with one before a title."""
+    return _CODE.match(text) is not None
 
 
 def lists_nothing(text: str) -> bool:

@@ -199,7 +199,8 @@ _AFTER_NAME = regex.compile(
       (?:,\s|\s\()(?:in|on|for|with|by|under|after|following)\s                 # Cabinet, on this advice
     | [\s(](?i:that|as|having|taking|acting|noting|subject|should|(?:to\s)?{_DECIDE}s?)\b    # Cabinet to note
     | [\s(](?i:to)\b(?!\s\p{{Lu}}\p{{Ll}})                                     # but not "Access to Sport Panel"
-    | \s(?:in\s(?:accordance|consultation|its)|for\s(?:recommendation|approval|decision|noting|information))\b
+    | \s(?:in\s(?:accordance|consultation|its))\b
+    | \sfor\s(?:recommendation|approval|decision|noting|information|the\sreasons?)\b
     | (?<=\b(?=\p{{Lu}}){BODY_NOUN})\s                                       # Cabinet decides
       (?!(?i:and|or|of|for|on|sub|member|lead|{ANY_BODY_NOUN})s?\b)\p{{Ll}}
     """,
@@ -232,6 +233,15 @@ _CUE = regex.compile(
 _INTRODUCING_WORD = regex.compile(  # "Cabinet is asked to", "Recommendations for noting"
     rf"\b(?:that|asked|invited|(?:is|are)\srecommended|(?:to\s|we\s){_DECIDE}|resolves|for\s(?:noting|approval))\b",
     regex.IGNORECASE,
+)
+_BODY_AS_SUBJECT = regex.compile(
+    rf"""
+    (?: [^,:]{{5,200}} ,\s )?                                   # "In the light of this advice,"
+    (?: [Tt]hat,?\s )? (?: [Tt]he\s )?
+    (?: (?:\p{{Lu}}\S*|and|&) \s ){{0,5}}                       # "Audit and Standards"
+    (?: {MEETING_NOUN} | Members ) \b (?! \s \p{{Lu}} | ['’] )  # but not "Council Tax"
+    """,
+    regex.VERBOSE,
 )
 _BODY_WORDS = regex.compile(  # or a person who takes decisions
     rf"\b(?:{ANY_BODY_NOUN}|governors|governing\s+body|leader|mayor|portfolio\s+holder|director|officer)s?\b", regex.IX
@@ -284,6 +294,16 @@ def addressee_of(text: str) -> str:
     """The body that a paragraph starts by addressing: "Council is asked to ...", "Recommended to Council that ..."."""
     match = _RECOMMENDED_TO.match(text)
     return (body_name(match["body"]) or "") if match else split_lead_in(text)[0]
+
+
+def addresses_body(text: str) -> bool:
+    """Whether the subject of a paragraph is a body or its members: "That Cabinet approves", "Members are asked"."""
+    return starts_with_lead_in(text) or _BODY_AS_SUBJECT.match(text) is not None
+
+
+def is_open_request(text: str) -> bool:
+    """Whether a paragraph addresses a body, but leaves what it asks for to the clauses below it."""
+    return addresses_body(text) and _ACTION.search(text) is None
 
 
 def without_adviser(text: str) -> str:

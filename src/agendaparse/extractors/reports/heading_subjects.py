@@ -1,0 +1,76 @@
+"""Give a kind to a heading in unfamiliar words, from its main word and from what is printed under it.
+
+The word alone is not enough. "Audit Recommendations" and "Updated Appendices" may each head ordinary paragraphs.
+"""
+
+from itertools import takewhile
+
+from agendaparse.document import Block, Item, Table
+from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_and_title
+from agendaparse.extractors.reports.list_tables import lists_appendices
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.headings import PartKind, cites_access_law, combined_with_recommendations, is_sentence
+from agendaparse.grammar.reports.main_words import heads_statutory_advice, subjects_of
+from agendaparse.grammar.reports.paper_lists import lists_nothing, starts_entry
+from agendaparse.grammar.reports.recommendations import is_request, read_lead_in, starts_with_lead_in
+from agendaparse.grammar.sentences import has_finite_verb, is_unfinished
+
+_OPENING_BLOCKS = 2  # a subheading or a remark may come before the first request
+
+
+def heads_recommendations(heading: Block, following: Flow) -> bool:
+    """Whether a heading's main word is "Recommendations" or "Decision", and the text under it asks for one."""
+    title = number_and_title(heading)[1]
+    subjects = subjects_of(title)
+    blocks = [item for item in _items_under(heading, following) if isinstance(item, Block)]
+    if "recommendations" not in subjects:
+        return "decision" in subjects and any(read_lead_in(block.text) for block in blocks[:1])
+    if combined_with_recommendations(title) is not None:  # narrative comes first
+        return any(starts_with_lead_in(block.text) for block in blocks)
+    return any(starts_with_lead_in(block.text) or is_request(block.text) for block in blocks[:_OPENING_BLOCKS])
+
+
+def kind_by_main_word(heading: Block, following: Flow) -> PartKind | None:
+    """The implication or the list that a heading in unfamiliar words starts; None if it starts neither."""
+    title = number_and_title(heading)[1]
+    subjects = subjects_of(title)
+    if not subjects or read_appendix(title) is not None or is_sentence(heading.text):
+        return None
+    first = next((item for item in _items_under(heading, following) if not _introduces(item)), None)
+    if "appendices" in subjects and ("background_papers" in subjects or _is_appendix(first)):
+        return "appendices"
+    if "background_papers" in subjects or ("background" in subjects and _qualifies_background(title)):
+        return "background_papers"
+    return "implication" if heads_statutory_advice(title) else None
+
+
+def _items_under(heading: Block, following: Flow) -> list[Item]:
+    """The items before the next heading that is one of the usual ones, or is set like this one."""
+    return list(takewhile(lambda item: not _ends_section(item, heading), following))
+
+
+def _ends_section(item: Item, heading: Block) -> bool:
+    if not isinstance(item, Block) or not is_heading(item) or starts_with_lead_in(item.text):
+        return False
+    is_alike = item.emphasis == heading.emphasis and is_numbered(item) == is_numbered(heading)
+    return (is_alike and not starts_entry(item.text)) or known_heading(item) is not None
+
+
+def _introduces(item: Item) -> bool:
+    """Whether an item is a subheading, or a line such as "These are attached:"."""
+    if isinstance(item, Table) or starts_entry(item.text):
+        return False
+    return is_heading(item) or is_unfinished(item.text)
+
+
+def _is_appendix(item: Item | None) -> bool:
+    if isinstance(item, Table):
+        return lists_appendices(item)
+    if item is None:
+        return False
+    return lists_nothing(item.text) or (starts_entry(item.text) and not has_finite_verb(item.text))
+
+
+def _qualifies_background(title: str) -> bool:
+    """Whether "Background Information" is what the law requires to be listed: that "used" to write the report."""
+    return cites_access_law(title) or not {"used", "relied"}.isdisjoint(title.casefold().split())

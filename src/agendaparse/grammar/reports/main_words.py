@@ -1,0 +1,72 @@
+"""Find what a heading is about, whatever other words a council has put around it.
+
+The main word of an English noun phrase is its last before a preposition: "Appendices" in "Supporting Appendices to
+this Report". A phrase with "of" may only name a container, as "Particulars of Recommendations" does, so both count.
+"""
+
+from functools import lru_cache
+from itertools import takewhile
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.sentences import without_brackets
+
+Subject = Literal["recommendations", "decision", "advice", "appendices", "background_papers", "background"]
+"""`decision`, `advice` and `background` head recommendations, implications and papers in only some reports."""
+
+_MAX_CHARS = 200
+_PREPOSITIONS = frozenset(words_of("about against as at by for from in into on regarding to under upon which with"))
+_JOINTS = frozenset(("and", "or", "of", "-", ":"))
+_LIKE_AND = regex.compile(r",\s|(?<=\bmatters?)\sfor\s", regex.IGNORECASE)  # "Matters for Decision"
+_SUBJECTS: dict[str, Subject] = {
+    "recommendation": "recommendations",
+    **dict.fromkeys(words_of("decision resolution proposal"), "decision"),
+    **dict.fromkeys(words_of("implication comment commentary advice observation consideration impact"), "advice"),
+    **dict.fromkeys(words_of("appendix appendices annex annexes annexure attachment enclosure"), "appendices"),
+}
+_PAPERS = frozenset(("paper", "document", "documentation"))
+_FINANCE = frozenset(("finance", "financial", "resource"))
+_LAW = frozenset(("legal", "law"))
+_STATUTORY = _FINANCE | _LAW | {"151", "s151", "equality", "diversity"}
+
+
+@lru_cache(maxsize=512)
+def subjects_of(heading: str) -> frozenset[Subject]:
+    """The usual parts of a report that the main words of a heading name."""
+    found: set[Subject] = set()
+    for *modifiers, main in _noun_phrases(heading):
+        if main in _SUBJECTS:
+            found.add(_SUBJECTS[main])
+        elif "background" in modifiers:
+            found.add("background_papers" if main in _PAPERS else "background")
+    return frozenset(found)
+
+
+def heads_statutory_advice(heading: str) -> bool:
+    """Whether a heading is that of advice on finance, law or equality: "Comments of the Acting Director of Law"."""
+    words = words_of(heading)
+    has_other_subject = "on" in words  # "Impact on the Financial Strategy"
+    return "advice" in subjects_of(heading) and not _STATUTORY.isdisjoint(words) and not has_other_subject
+
+
+def adviser_of(heading: str) -> Literal["finance", "law"] | None:
+    """Which of the two officers who advise on every report a heading starts with: "Legal Powers and Duties"."""
+    first = next(iter(words_of(heading)), None)
+    if first in _FINANCE:
+        return "finance"
+    return "law" if first in _LAW else None
+
+
+def _noun_phrases(heading: str) -> list[list[str]]:
+    """The words of each phrase before the first preposition, without a participle at its end: "Papers used"."""
+    if len(heading) > _MAX_CHARS:
+        return []
+    words = words_of(_LIKE_AND.sub(" and ", without_brackets(heading)))
+    phrases: list[list[str]] = [[]]
+    for word in takewhile(lambda word: word not in _PREPOSITIONS, words):
+        if word in _JOINTS:
+            phrases.append([])
+        elif word.isalpha() and word != "s" and not (phrases[-1] and word.endswith("ed")):
+            phrases[-1].append(word)
+    return [phrase for phrase in phrases if phrase]
