@@ -5,7 +5,8 @@ import pytest
 from tests.extractors.reports.build import report
 
 HEAD = "Report to: Cabinet\nDate: 4 June 2030\nTitle: Harbour Budget\n# Background\nThe channel has silted up.\n"
-CLAUSES = "Cabinet is asked to:\n## Fees\n1. Agree the fees.\n2. Note the risks.\n## Reserves\n3. Agree the policy.\n"
+LEAD_IN = "The Cabinet is asked to put the following to Council:"
+CLAUSES = f"{LEAD_IN}\n## Fees\n1. Agree the fees.\n2. Note the risks.\n## Reserves\n3. Agree the policy.\n"
 PROSE = "The channel was dredged in May, and the pier has been painted.\n"
 
 
@@ -115,7 +116,7 @@ def test_background_papers_under_an_unfamiliar_heading(heading, count):
         "# Financial Context / # Plans / # Ferry / # Legal Cases",
         "# Comments of Boat Owners",
         "# Policy Statement",
-        "# Impact on the Financial Strategy",
+        "# Observations on the Financial Strategy",
         "# Financial Management (FM) Code / # Value for Money",
         "# Pressures / ## Parks / ## Housing / ## Libraries / ## Public Health / ## Resources",
         "# Key Risks / ## Parks / ## Public Health / ## Resources / # Plans / # Legal Implications*",
