@@ -1,4 +1,4 @@
-"""Find the charts that are drawn on a page, whose titles and labels look like headings."""
+"""Find the charts that are drawn on a page, whose titles look like headings and whose scales like tables."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -7,7 +7,7 @@ from math import isclose
 
 from agendaparse.document import Block, Box, Item, Page, Run, Shape
 from agendaparse.layout.tolerances import ALIGNED_PT
-from agendaparse.utils.grouping import group_by
+from agendaparse.utils.grouping import group_by, group_consecutive
 
 MIN_TICKS = 4  # of a scale
 MIN_BARS = 3  # of different lengths
@@ -43,6 +43,25 @@ def chart_boxes(page: Page) -> set[Box]:
         plots = (*_bars(page.shapes), *(shape.box for shape in page.shapes if _is_plot(shape)))
         charts.update(frame for plot in plots if (frame := _frame_around(plot, frames)))
     return charts
+
+
+def plot_areas(page: Page) -> list[Box]:
+    """The scale of each chart with what is plotted beside it, so that no table is sought there.
+
+    A table's figures may fall in equal steps too, but they are between its rules, and a scale's are level with them.
+    """
+    if not page.shapes:
+        return []
+    areas = []
+    for scale in _scales(page.runs):
+        ticks = [run.box for run in page.runs if _is_inside(run.box, scale)]
+        beside = [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
+        marks = [*(shape.box for shape in beside if shape.kind == "rule"), *_bars(beside)]
+        level = [mark for mark in marks if any(abs(mark.bottom - tick.mid_y) < tick.height / 4 for tick in ticks)]
+        if level := [mark for mark in level if mark.width >= MIN_PLOT_PT and mark.x0 - scale.x1 < MIN_PLOT_PT]:
+            frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
+            areas.append(scale._replace(x1=(_frame_around(scale, frames) or Box.around(level)).x1))
+    return areas
 
 
 def _may_frame_chart(shape: Shape, page: Page) -> bool:
@@ -85,9 +104,11 @@ def _scales(runs: Sequence[Run]) -> Iterator[Box]:
         *group_by(ticks, lambda tick: round(tick[0].box.x0 / ALIGNED_PT)).values(),
     )
     for column in columns:
-        steps = [(lower.baseline - upper.baseline, high - low) for (upper, high), (lower, low) in pairwise(column)]
-        if len(column) >= MIN_TICKS and all(_is_same_fall(step, steps[0]) for step in steps):
-            yield Box.around(run.box for run, _ in column)
+        # Charts that are one above another have their scales in one column.
+        for ticks in group_consecutive(column, lambda above, tick: tick[1] < above[-1][1]):
+            steps = [(lower.baseline - upper.baseline, high - low) for (upper, high), (lower, low) in pairwise(ticks)]
+            if len(ticks) >= MIN_TICKS and all(_is_same_fall(step, steps[0]) for step in steps):
+                yield Box.around(run.box for run, _ in ticks)
 
 
 def _is_same_fall(step: tuple[float, float], first: tuple[float, float]) -> bool:
