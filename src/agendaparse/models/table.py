@@ -43,12 +43,16 @@ class Table(MarkdownMixin, Record):
         names = self._column_names()
         return [dict(zip(names, row, strict=False)) for row in self.rows]
 
-    def to_frame(self) -> pd.DataFrame:
+    def to_frame(self, *, totals: bool = True) -> pd.DataFrame:
         """Turn the rows into a pandas data frame, with numeric columns as numbers.
 
-        A column is numeric if every cell is a number, empty or a dash. Brackets mean a negative number, and an empty
-        cell or a dash is NaN. A column that mixes scales, such as "£500k" and "£1.2m", is converted to pounds. All
-        other columns keep their text, and so do references such as "1.10" and "000412".
+        A column is numeric if every cell is a number, or is NaN: empty, a dash, "n/a" or "tbc". Brackets mean a
+        negative number. A column that mixes scales, such as "£500k" and "£1.2m", is converted to pounds. All other
+        columns keep their text, and so do references such as "1.10" and "000412".
+
+        Args:
+            totals: False leaves out the printed totals and balances, which `is_total` marks in `table_cells`. The
+                index still gives each row's position in `rows`.
 
         Returns:
             A frame with the column names of `to_records`. `frame.attrs["units"]` has the unit of each column for which
@@ -58,6 +62,7 @@ class Table(MarkdownMixin, Record):
             ImportError: pandas is not installed.
         """
         from agendaparse.grammar.tables.figures import read_figures
+        from agendaparse.grammar.tables.money_columns import read_money
 
         pandas = import_pandas()
         frame = pandas.DataFrame.from_records(self.to_records(), columns=self._column_names())
@@ -69,6 +74,9 @@ class Table(MarkdownMixin, Record):
                 frame[name] = pandas.Series(numbers, dtype="float64")
                 if column.unit:
                     units[name] = column.unit
+        if not totals:
+            money = read_money(self.columns, self.rows, (self.title, self.notes))
+            frame = frame.drop(index=[index for index, cells in enumerate(money) if any(cell.total for cell in cells)])
         frame.attrs["units"] = units
         return frame
 

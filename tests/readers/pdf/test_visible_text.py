@@ -163,3 +163,9 @@ def test_a_body_that_is_tagged_as_an_artifact_is_read():
 def test_letters_that_clip_a_fill_are_read(fill):
     content = text("Sale of the pound", more="7 Tr") + fill
     assert segments_of(content, picture=Image.new("RGB", (2, 2), "navy")) == ["Sale of the pound"]
+
+
+def test_the_point_of_a_white_figure_is_hidden_with_its_digits():
+    digits = text("0", 200, 700, "1 g /F1 10 Tf") + text("00", 209, 700, "1 g /F1 10 Tf")
+    content = text("Harbour", 100, 700) + digits + text(".", 206, 700, "1 g /B 10 Tf")
+    assert segments_of(content) == ["Harbour"]

@@ -17,7 +17,7 @@ _QUANTITY_HEADER = regex.compile(
     regex.IX,
 )
 _OUTLINE_NUMBER = regex.compile(r"\(?([0-9]{1,9})(?:\.([0-9]{1,9}))?[.)]?")  # "2", "2.10", "(3)"
-_NO_AMOUNT = " -–—"
+_NO_AMOUNT = regex.compile(r"(?i)[ £]*+(?:[-–— ]*|n/?a|n\.a\.|tb[acd])")  # "£ -", "n/a", "tbc"
 
 
 class FigureColumn(NamedTuple):
@@ -32,9 +32,9 @@ class FigureColumn(NamedTuple):
 
     @property
     def is_numeric(self) -> bool:
-        """Whether it has amounts, and otherwise only dashes and empty cells."""
+        """Whether it has amounts, and otherwise only empty cells, dashes and words for a missing value."""
         others = (text for text, amount in zip(self.texts, self.amounts, strict=True) if amount is None)
-        return any(self.amounts) and not any(text.strip(_NO_AMOUNT) for text in others)
+        return any(self.amounts) and all(map(_NO_AMOUNT.fullmatch, others))
 
     @property
     def unit(self) -> Unit | None:

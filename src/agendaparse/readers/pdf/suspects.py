@@ -14,6 +14,7 @@ MIDDLE_EMS = 0.18  # on either side of the middle of a line: the band in which i
 MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
 MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
+FIGURE_PUNCTUATION = frozenset(".,()%£-")
 MAX_COMPARISONS = 500_000  # of paint with text on one page
 
 
@@ -97,7 +98,7 @@ def _suspects(
                 yield _word_of_scan(index, under, over, page)
         elif over:
             yield _painted_over(index, run, under, over, page, is_scan=is_scan)
-        elif _may_blend(run, reversed(under)) and any(map(is_letter, run.text)):
+        elif _may_blend(run, reversed(under)) and (any(map(is_letter, run.text)) or _is_in_figure(run)):
             yield _in_colour_of_background(index, run, under)
 
 
@@ -143,6 +144,11 @@ def _drawn_in(paints: Iterable[Paint]) -> frozenset[int]:
 def is_letter(character: str) -> bool:
     """Whether a character is a letter or digit, or an undecodable one that may be."""
     return character.isalnum() or character == "\ufffd"
+
+
+def _is_in_figure(run: Run) -> bool:
+    """Whether a run is only the punctuation of a number. A spreadsheet that hides "0.00" may print its point apart."""
+    return run.text.strip() in FIGURE_PUNCTUATION
 
 
 def middle_of(run: Run) -> Box:
