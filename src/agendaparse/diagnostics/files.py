@@ -198,6 +198,12 @@ ENTRIES = (
         "Look at the image if the value matters. Alternative text can be out of date.",
     ),
     CatalogueEntry(
+        "table-not-read",
+        "warning",
+        "A drawn grid of figures is in no table. Its figures are only in the text.",
+        "Look at the cited page.",
+    ),
+    CatalogueEntry(
         "table-uncertain",
         "warning",
         "A table's column or row boundaries are not drawn and were inferred. Cells may be misplaced.",

@@ -31,6 +31,10 @@ def test_totals_with_a_row_for_each_status() -> None:
     assert totals.label is None
 
 
+def test_bands_with_the_letters_of_colours_are_not_statuses() -> None:
+    assert not read_totals(table(["Band", "Precept"], *([band, str(300 + n)] for n, band in enumerate("ABCDEFGH"))))
+
+
 def test_totals_with_a_column_for_each_status() -> None:
     first, second = read_totals(
         table(

@@ -10,6 +10,12 @@ from agendaparse.layout.tables.stitch import stitch
 from tests.layout.tables.build import BOLD, XS, YS, Canvas, Tagger, texts_of
 
 SERVICES = ["Harbour", "Ferries", "Parks and gardens", "Libraries", "Street lights", "Markets", "Housing advice"]
+RULES = {
+    "all": lambda xs: xs,
+    "around the figures": lambda xs: xs[1:],
+    "none between the last two": lambda xs: [*xs[:-2], xs[-1]],
+    "none after the labels": lambda xs: [xs[0], *xs[2:]],
+}
 INTRODUCTION = "The forecast for each service is shown in the table below, in thousands of pounds."
 
 
@@ -99,7 +105,7 @@ def items_of(canvas, tags):
 
 
 def read(seed, tag, rules):
-    """The rows that are printed, and the items that are read. `rules` is the first column that has any."""
+    """The rows that are printed, and the items that are read. `rules` picks the vertical lines that are drawn."""
     draw = random.Random(seed)
     years = [f"20{year}/{year + 1}" for year in range(31, 31 + draw.randint(2, 4))]
     labels = draw.sample(SERVICES, draw.randint(3, 7))
@@ -108,7 +114,7 @@ def read(seed, tag, rules):
     rows += [[label, *(draw.choice(forms).format(draw.randint(10, 9999)) for _ in years)] for label in labels]
     xs = [60, *range(200, 201 + 80 * len(years), 80)]
     ys = range(200, 201 + 18 * len(rows), 18)
-    canvas = Canvas() if rules is None else Canvas().grid(xs[rules:], ys)
+    canvas = Canvas() if rules is None else Canvas().grid(RULES[rules](xs), ys)
     tagger = Tagger(canvas)
     introduction = Tag("P", [tagger.write(INTRODUCTION, 60, 160, 1)])
     leaves = [
@@ -129,9 +135,9 @@ def texts(items):
 @pytest.mark.parametrize(
     ("tag", "rules"),
     [
-        *((tag, rules) for tag in WRONG_TAGS for rules in (0, 1, None)),
-        (paragraph_for_each_cell, 0),
-        (two_rows_in_each_cell, 0),
+        *((tag, rules) for tag in WRONG_TAGS for rules in (*RULES, None)),
+        (paragraph_for_each_cell, "all"),
+        (two_rows_in_each_cell, "all"),
     ],
 )
 def test_wrong_tags_give_the_same_cells_as_none(tag, rules, seed):
@@ -139,7 +145,7 @@ def test_wrong_tags_give_the_same_cells_as_none(tag, rules, seed):
     assert texts(items) == texts(read(seed, None, rules)[1]) == [INTRODUCTION, rows]
 
 
-@pytest.mark.parametrize("rules", [0, 1, None])
+@pytest.mark.parametrize("rules", [*RULES, None])
 def test_right_tags_are_used(rules):
     rows, (_, found) = read(0, right_tags, rules)
     assert (found.method, texts_of(found)) == ("tagged", rows)

@@ -250,17 +250,39 @@ def test_a_sheet_that_is_two_pages_wide_is_one_table():
     ]
 
 
-@pytest.mark.parametrize(("above", "count"), [(HEADER, 1), (f"{HEADER}\nSea wall|20|880", 2)])
-def test_outside_a_workbook_only_a_lone_header_joins_the_next_table(above, count):
+@pytest.mark.parametrize("above", [HEADER, f"{HEADER}\nSea wall|20|880"])
+def test_outside_a_workbook_a_table_without_a_header_joins_the_one_above(above):
     canvas = Canvas()
     blocks = print_sheet(canvas, f"{above}\n\nPier deck|410|95\nSlipway|130|55", WIDTHS)
-    assert len(tables_of(parse_pages([canvas], blocks))) == count
+    assert len(tables_of(parse_pages([canvas], blocks))) == 1
 
 
-def test_the_tables_of_a_word_processor_are_not_joined():
+def test_the_tables_of_a_word_processor_are_not_joined_if_each_has_a_header():
     canvas = Canvas()
-    blocks = print_sheet(canvas, f"{HEADER}\nSea wall|20|880\n\nPier deck|410|95\nSlipway|130|55", WIDTHS)
+    blocks = print_sheet(canvas, f"{HEADER}\nSea wall|20|880\n\n{HEADER}\nPier deck|410|95\nSlipway|130|55", WIDTHS)
     assert len(tables_of(parse_pages([canvas], [workbook([blocks[0], Tag("P"), blocks[1]])]))) == 2
+
+
+@pytest.mark.parametrize(
+    ("between", "blank_rows", "lower", "count"),
+    [
+        ("Harbour works", 1, "Pier deck|410|95", 1),
+        ("Harbour works", 1, "Pier deck||95", 1),
+        ("Table 2 Harbour works", 1, "Pier deck|410|95", 2),
+        ("These are spent.", 1, "Pier deck|410|95", 2),
+        ("4. Harbour works", 1, "Pier deck|410|95", 2),
+        ("Harbour works", 7, "Pier deck|410|95", 2),
+        ("Harbour works", 1, "Pier deck|Late|Soon", 2),
+    ],
+)
+def test_a_heading_that_is_tagged_as_a_paragraph_does_not_end_a_sheet(between, blank_rows, lower, count):
+    canvas = Canvas()
+    sheet = f"{HEADER}\nSea wall|20|880\n\n{between}\n" + "\n" * blank_rows + f"{lower}\n{lower}"
+    above, heading, *_, below = print_sheet(canvas, sheet, WIDTHS)
+    tables = tables_of(parse_pages([canvas], [above, Tag("P", heading.leaves()), below]))
+    assert len(tables) == count
+    if count == 1:
+        assert tables[0][1:] == ["Sea wall|20|880", f"{between}||", lower, lower]
 
 
 def test_spare_empty_tags_do_not_make_a_column():

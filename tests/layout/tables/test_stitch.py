@@ -8,6 +8,7 @@ from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
+from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
@@ -400,3 +401,8 @@ def test_a_centred_title_on_the_next_page_does_not_continue_a_cell():
     cells += [Cell(3, 0, [], page=2), Cell(3, 1, [], page=2), Cell(3, 2, [block("SAVINGS")], colspan=2, page=2)]
     (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
     assert texts_of(found)[2] == texts
+
+
+@pytest.mark.parametrize(("upper", "lower", "fill"), [(None, 0xFF0000, 0xFF0000), (0x00B050, 0xFF0000, 0x00B050)])
+def test_a_cut_cell_has_the_fill_of_its_lower_half_if_the_upper_has_none(upper, lower, fill):
+    assert join_cells(Cell(1, 2, fill=upper), Cell(2, 2, fill=lower)).fill == fill

@@ -2,15 +2,81 @@
 
 from collections.abc import Sequence
 
-from agendaparse.document import Cell
+from agendaparse.document import Cell, Line
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.tables.columns import FIGURE
-from agendaparse.utils.grouping import join_consecutive
+from agendaparse.utils.grouping import group_consecutive, join_consecutive
+
+Position = tuple[int, float]
+"""A PDF page, and a height on it."""
 
 
 def stacked_rows(cells: Sequence[Cell], width: int) -> list[list[str]]:
-    """Return a row for each line, if a cell is a stack of figures and the others have as many entries; else none."""
+    """The rows that are printed in one row of cells; empty if it is only one."""
+    return _rows_by_position(cells, width) or _rows_by_count(cells, width)
+
+
+def _rows_by_position(cells: Sequence[Cell], width: int) -> list[list[str]]:
+    """A row for each line of figures, if each is level with a label of its own. Some columns may have gaps."""
+    stacks = [cell for cell in cells if cell.column and " " in cell.text and _is_stack(cell)]
+    if not stacks:
+        return []
+    filled = [cell for cell in cells if cell.text]
+    if filled[0] in stacks or any(not block.lines for cell in filled for block in cell.blocks):
+        return []
+    figures = sorted((line for cell in stacks for line in _printed_lines(cell)), key=_position)
+    levels = [group[0] for group in group_consecutive(figures, lambda group, line: _are_level(group[0], line))]
+    rows: dict[Position, list[str]] = {}
+    for cell in filled:
+        entries = [[line] for line in _printed_lines(cell)] if cell in stacks else _wrapped_entries(cell, levels)
+        beside = [[level for level in levels if any(_are_level(level, line) for line in entry)] for entry in entries]
+        count = sum(map(len, beside))
+        if max(map(len, beside)) > 1 or (count < len(levels) if cell is filled[0] else count < len(entries)):
+            return []
+        for entry, found in zip(entries, beside, strict=True):
+            row = rows.setdefault(_position((found or entry)[0]), [""] * width)  # a heading has no figures
+            if row[cell.column]:  # the cell has columns of its own
+                return []
+            row[cell.column] = " ".join(line.text for line in entry)
+    return [rows[position] for position in sorted(rows)]
+
+
+def _is_stack(cell: Cell) -> bool:
+    """Whether a cell has a figure on each of several lines. A figure with its percentage is one value."""
+    if cell.text[0].isalpha() or read_amount(cell.text):
+        return False
+    texts = [line.text for line in _printed_lines(cell)]
+    amounts = [text for text in texts if read_amount(text)]
+    return len(texts) > 1 and len({"%" in text for text in amounts}) == 1 and all(map(FIGURE.fullmatch, texts))
+
+
+def _wrapped_entries(cell: Cell, levels: Sequence[Line]) -> list[list[Line]]:
+    """The lines of each entry in a cell. A paragraph that is beside only one line of figures is one entry."""
+    entries: list[list[Line]] = []
+    for block in cell.blocks:
+        count = sum(any(_are_level(level, line) for line in block.lines) for level in levels)
+        if count <= 1 and len(cell.blocks) > 1:
+            entries.append(list(block.lines))
+        else:
+            entries += group_consecutive(block.lines, lambda entry, line: _is_wrapped(entry[-1].text, line.text))
+    return entries
+
+
+def _printed_lines(cell: Cell) -> list[Line]:
+    return [line for block in cell.blocks for line in block.lines]
+
+
+def _position(line: Line) -> Position:
+    return line.page, line.box.mid_y
+
+
+def _are_level(line: Line, other: Line) -> bool:
+    return line.page == other.page and line.box.top < other.box.mid_y < line.box.bottom
+
+
+def _rows_by_count(cells: Sequence[Cell], width: int) -> list[list[str]]:
+    """A row for each line, if a cell is a stack of figures and the others have as many entries."""
     height = next(filter(None, map(_stack_height, cells)), 0)
     filled = [cell for cell in cells if cell.text] if height else []
     if len(filled) < 2:

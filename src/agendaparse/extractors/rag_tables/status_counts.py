@@ -51,6 +51,8 @@ def _counted(lines: Sequence[Sequence[Cell]]) -> list[Totals]:
         names = {index: name for index, cell in enumerate(labels) if (name := _status_name(cell)) is not None}
         if len(names) < 2 or len({*names.values()}) < len(names):
             continue
+        if any(len(cell.text) == 1 and cell.text.isalpha() and n not in names for n, cell in enumerate(labels)):
+            continue  # "A" and "G" among other letters are bands or grades
         found: list[Totals] = []
         for line in lines[top + 1 :]:
             counts = {name: number for index, name in names.items() if (number := _count(line[index])) is not None}

@@ -18,9 +18,9 @@ ADDED_HEADERS: WordList[ColumnRole] = WordList("rag_columns")
 """The headers that a profile adds."""
 
 FIGURE = regex.compile(
-    r"""  [-+–−(£$€<>~]* \s* £? \s* \d [\d,.\s]*     # "1,250", "-£40"
-          (?: % | [kmb]n? | p | pp | FTE )? \)? \*?  # "<5%", "(£1.2m)", "3.5 FTE*"
-        | [-–—] | n/?a | nil | tbc                   # in place of a number: "n/a"
+    r"""  [-+–−(£$€<>~]* \s* £? \s* \.? \d [\d,.\s]*     # "1,250", "-£40", "(.2)"
+          (?: % | [kmb]n? | p | pp | FTE )? \)? \*?      # "<5%", "(£1.2m)", "3.5 FTE*"
+        | [-–—] | n/?a | nil | tbc                       # in place of a number: "n/a"
     """,
     regex.IX,
 )

@@ -36,7 +36,8 @@ from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.tables.columns import Interval, is_number_or_date, merge_intervals
 from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
-MIN_ROWS = 3
+MIN_ROWS = 3  # of any numbers; fewer must be amounts
+MIN_LINES = 2
 MAX_CELL_WORDS = 14  # running text has more
 MAX_HEADER_LINES = 12
 MIN_TITLE_WORDS = 4  # the header of a group of columns is usually shorter
@@ -46,6 +47,7 @@ PAGE_NUMBER_SHARE = 0.8  # of the numbers are whole numbers, in a table of conte
 
 _END = itemgetter(1)  # of an interval
 _DIGIT = regex.compile(r"\d")
+_AMOUNT = regex.compile(r"[£$€] ?\d|\d[,%]|^[-(]?\d+\.\d+[m)]*$")  # unlike a count, a page or a date
 _QUANTITY = regex.compile(r"\d+ \p{Ll}")  # "5 days", unlike the code in "200 Allotments"
 _LEADER_DOTS = regex.compile(r"\.{4,}|…{2,}|_{4,}")
 _TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
@@ -53,16 +55,15 @@ _TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
 
 def find_numeric_tables(lines: Sequence[Line]) -> list[FoundTable]:
     """The tables of numbers among the lines of a page that are in no grid, from top to bottom."""
-    if len(lines) < MIN_ROWS or not any(map(could_have_number, lines)):
-        return []
-    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS:
+    if len(lines) < MIN_LINES or not any(map(could_have_number, lines)):
         return []
     rows = chunk_lines(lines)
     found: list[FoundTable] = []
     previous_end = 0
     for start, end in _aligned_ranges(rows):
-        if numbers := _numeric_columns(rows[start:end]):
-            found.append(_table(rows[previous_end:start], rows[start:end], numbers))
+        before, body = rows[previous_end:start], rows[start:end]
+        if numbers := _numeric_columns(body) or _short_columns(before, body, rows[end : end + 1]):
+            found.append(_table(before, body, numbers))
             previous_end = end
     return found
 
@@ -76,7 +77,10 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
     body = [_split_leading_figures(row, above[:header_lines]) for row in body]
     empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
-    columns = find_columns(_typical_rows(body, numbers), known=[*numbers, *empty])
+    typical = _typical_rows(body, numbers)
+    if len(typical) == 1:  # a column needs text in two lines
+        typical *= 2
+    columns = find_columns(typical, known=[*numbers, *empty])
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
     found.table.method = "aligned"
     found.table.ruled = False
@@ -102,7 +106,7 @@ def _widened_to_headers(
             beside = [chunk.start for chunk in header.chunks if free_from < chunk.start < start]
             if not beside:
                 return numbers
-            start = beside[-1]
+            start = min(beside[-1] + 1, start)  # which leaves a gap after the figures on its left
         widened.append((start, end))
     return widened
 
@@ -111,7 +115,7 @@ def _empty_columns(header: ChunkRow, body: Sequence[ChunkRow], numbers: Sequence
     """The headers with nothing below them, if all numbers have their own. They would otherwise join a neighbour's."""
     if not all(_by_column(header.chunks, numbers).values()):
         return []
-    filled = merge_intervals(chunk.extent for row in body for chunk in row.chunks)
+    filled = merge_intervals([*numbers, *(chunk.extent for row in body for chunk in row.chunks)])
     return [chunk.extent for chunk in header.chunks if chunk.start > numbers[0][0] and not _overlapped(chunk, filled)]
 
 
@@ -249,6 +253,33 @@ def _numeric_columns(body: Sequence[ChunkRow]) -> list[Interval]:
         return []
     crossing = _by_column(words, extents)
     return [column for column in extents if len(members[column]) > 1 or not crossing[column]]
+
+
+def _short_columns(before: Sequence[ChunkRow], body: Sequence[ChunkRow], after: Sequence[ChunkRow]) -> list[Interval]:
+    """The columns of a table with only one or two rows of amounts; empty if the lines may as well be text.
+
+    Two rows need several columns of amounts, or a header. One row needs both.
+    """
+    rows = [row for row in body if row.numbers]
+    if len(rows) >= MIN_ROWS or rows[0].is_plain_text:
+        return []
+    numbers = [chunk for row in rows for chunk in row.numbers]
+    members = _by_column(numbers, merge_intervals(chunk.extent for chunk in numbers))
+    columns = [column for column, chunks in members.items() if len(chunks) == len(rows)]
+    amounts = [column for column in columns if all(_AMOUNT.search(chunk.text) for chunk in members[column])]
+    if not amounts:
+        return []
+    if rows[0].chunks[0].is_numeric and (len(amounts) < MIN_HEADERS or _has_text_in_each(after, amounts)):
+        return []  # tiles side by side, each with its title, its figure and its notes
+    widened = _widened_to_headers(amounts, before, body)
+    has_header = _has_text_in_each(before[len(before) - _count_lines_above(before, rows[0], widened) :], widened)
+    evidence = [len(rows) > 1, len(amounts) > 1, has_header]
+    return list(members) if evidence.count(True) > 1 else []
+
+
+def _has_text_in_each(rows: Sequence[ChunkRow], columns: Sequence[Interval]) -> bool:
+    """Whether any of some lines has text in all the columns, and is not one text across them."""
+    return any(len(row.chunks) >= len(columns) and all(_by_column(row.chunks, columns).values()) for row in rows)
 
 
 def _by_column(chunks: Sequence[Chunk], columns: Sequence[Interval]) -> dict[Interval, list[Chunk]]:

@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
-from agendaparse.layout.lines import lines_of, text_of
+from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import has_word, is_figure
+from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG
@@ -54,7 +54,7 @@ def contradicted_area(cells: Sequence[TaggedCell], page: DrawnPage) -> Box | Non
         return None
     labels = _labels_outside(rows, cells, page)
     has_other_rows = _has_shifted_figures(rows) or any(map(_has_stacked_figures, rows))
-    if labels or has_other_rows or _is_cut_by_rules(rows, page.grids) or _shares_columns(rows, page):
+    if labels or has_other_rows or _is_cut_by_rules(rows, page.grids) or _shares_columns(rows):
         return Box.around([*(text.box for row in rows for text in row), *(run.box for run in labels)])
     return None
 
@@ -108,21 +108,12 @@ def _has_rule_between(grid: RuledGrid, left: Box, right: Box) -> bool:
     return any(edge.ruled and edge.start <= left.mid_y <= edge.end for edge in between)
 
 
-def _shares_columns(rows: _Rows, page: DrawnPage) -> bool:
+def _shares_columns(rows: _Rows) -> bool:
     """Whether most cells of a tagged column have a figure far from their other text, as two columns do."""
     filled = Counter(text.cell.column for row in rows for text in row)
     texts = (text for row in rows for text in row if len(text.runs) > 1)
-    shared = Counter(text.cell.column for text in texts if _has_figures_apart(text, page.number))
+    shared = Counter(text.cell.column for text in texts if columns_in_line(text.runs))
     return any(count >= MIN_ROWS and 2 * count > filled[column] for column, count in shared.items())
-
-
-def _has_figures_apart(text: _Text, page: int) -> bool:
-    """Whether a cell is one line that ends with a figure after a wide gap. A pound sign may be set apart."""
-    size = text.runs[0].style.size
-    if text.box.height > 2 * size or all(right.box.x0 - left.box.x1 < size for left, right in pairwise(text.runs)):
-        return False
-    parts = [segment.text for line in lines_of(text.runs, page) for segment in line.segments]
-    return len(parts) > 1 and is_figure(parts[-1]) and any(map(str.isalnum, parts[-2]))
 
 
 def _has_shifted_figures(rows: _Rows) -> bool:

@@ -8,16 +8,17 @@ from itertools import pairwise
 from operator import attrgetter
 
 from agendaparse.document import Run, Shape
-from agendaparse.layout.lines import rows_of
+from agendaparse.layout.lines import lines_of, rows_of
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tolerances import MIN_CROSSING, MIN_GAP, MIN_GAP_BY_LINES
+from agendaparse.utils.grouping import group_consecutive
 
 Interval = tuple[float, float]
 """A horizontal extent, from left to right."""
 
 _NUMERIC = re.compile(
-    r"""  [-+–−(]? \s* [£$€]? \s* \d[\d,.]* \s* [%mk)]*     # (£1,200)  4.5%  12m
+    r"""  [-+–−(]? \s* [£$€]? \s* \.?\d[\d,.]* \s* [%mk)]*  # (£1,200)  4.5%  12m
         | [-–—] | n/?a | nil                                # in place of a number""",
     re.IGNORECASE | re.VERBOSE,
 )
@@ -60,6 +61,23 @@ def runs_by_line(runs: Iterable[Run]) -> list[list[Run]]:
     """The runs of each line from left to right, and the lines from top to bottom."""
     rows = rows_of(run for run in runs if run.text.strip())
     return [sorted(row, key=lambda run: run.box.x0) for row in rows]
+
+
+def columns_in_line(runs: Sequence[Run]) -> list[Interval]:
+    """The extents of the texts in a cell that is one line, and ends with a figure after a wide gap; else none."""
+    if len(runs) < 2 or not any(map(str.isdecimal, runs[-1].text + runs[-2].text)):
+        return []
+    size = runs[0].style.size
+    if abs(runs[0].baseline - runs[-1].baseline) > size / 2:
+        return []
+    lines = lines_of(runs, 0)
+    if len(lines) != 1:
+        return []
+    # A pound sign may be set apart from its figure.
+    texts = group_consecutive(lines[0].segments, lambda before, _: before[-1].text in ("£", "$", "€"))
+    if len(texts) < 2 or not is_figure(texts[-1][-1].text):
+        return []
+    return [(segments[0].box.x0, segments[-1].box.x1) for segments in texts]
 
 
 def extent(run: Run) -> Interval:

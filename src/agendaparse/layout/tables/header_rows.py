@@ -3,11 +3,11 @@
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.tables.columns import is_amount, is_numeric
+from agendaparse.layout.tables.columns import is_amount, is_figure, is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADER_ROWS = 4
@@ -42,25 +42,28 @@ def _count_emphasised(rows: Sequence[Sequence[Cell]], width: int) -> int:
 
 
 def without_false_header(table: Table) -> Table:
-    """The table without the header tags of a first row that is an entry. Word processors tag any first row so."""
-    if len(table.rows) < 2 or not any(cell.header for cell in table.rows[0]):
+    """The table without the header tags of rows that are entries. Word tags any first row so, and sometimes all."""
+    top = table.rows[: MAX_HEADER_ROWS + 1]
+    tagged = takewhile(lambda pair: all(cell.header for cell in pair[0] if cell.text), pairwise(top))
+    first = next((number for number, (row, below) in enumerate(tagged) if _is_entry(row, below)), None)
+    if first is None:
         return table
-    first, second = table.rows[:2]
-    if len(first) != len(second) or not all(map(_has_same_style, first, second, strict=True)):
-        return table
-    has_amounts = any(
-        is_amount(upper.text) and is_amount(lower.text) for upper, lower in zip(first, second, strict=True)
-    )
-    if not has_amounts and not _are_in_series(first[0].text, second[0].text):
-        return table
-    entry = [replace(upper, header=lower.header) for upper, lower in zip(first, second, strict=True)]
-    return replace(table, cells=[*entry, *(cell for cell in table.cells if cell.row)])
+    return replace(table, cells=[replace(cell, header=False) if cell.row >= first else cell for cell in table.cells])
 
 
-def _has_same_style(cell: Cell, below: Cell) -> bool:
-    if cell.text and below.text and cell.bold != below.bold:
+def _is_entry(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
+    """Whether a row does not stand out from the next, and has the same kind of label or an amount in the same place."""
+    if not row or [(cell.column, cell.colspan) for cell in row] != [(cell.column, cell.colspan) for cell in below]:
         return False
-    return (cell.column, cell.colspan, cell.fill) == (below.column, below.colspan, below.fill)
+    pairs = list(zip(row, below, strict=True))
+    if any(_stands_out(upper, lower) for upper, lower in pairs):
+        return False
+    has_amount = any(is_amount(upper.text) and is_figure(lower.text) for upper, lower in pairs)
+    return has_amount or _are_in_series(row[0].text, below[0].text)
+
+
+def _stands_out(cell: Cell, below: Cell) -> bool:
+    return (cell.bold and bool(below.text) and not below.bold) or cell.fill not in (None, below.fill)
 
 
 def _are_in_series(text: str, below: str) -> bool:

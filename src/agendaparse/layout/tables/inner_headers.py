@@ -36,6 +36,10 @@ def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]
     starts = []
     for index in range(header[0].row + 2, len(rows) - 1):
         row = rows[index]
+        if _is_next_part(row, header) and any(is_amount(cell.text) for cell in rows[index - 1]):
+            starts.append(index)
+            header = row
+            continue
         if len(rows[index - 1]) > 1 or not _is_header(row) or not _heads_amounts(row, rows[index + 1]):
             continue
         if any(is_status(cell.text) for cell in row):  # a record in bold
@@ -45,6 +49,13 @@ def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]
             starts.append(index - len(rows[index - 1]))
             header = row
     return starts
+
+
+def _is_next_part(row: _Row, header: _Row) -> bool:
+    """Whether a row has a header's style and first text, with other names: a wide table that is folded in two."""
+    if row[:1] and row[0].text == header[0].text and _is_header(row):
+        return row[0].fill == header[0].fill and _names(row) != _names(header)
+    return False
 
 
 def _is_header(row: _Row) -> bool:

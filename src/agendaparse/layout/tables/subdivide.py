@@ -8,6 +8,7 @@ from agendaparse.document import Box, Run
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import (
+    columns_in_line,
     extent,
     find_gaps,
     is_figure,
@@ -38,7 +39,7 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run], wording: Wording = NO_WORDI
     stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
     rated = _edges_of_rated_lines(grid, rows, wording)
     if not stacked:
-        return _with_row_edges(grid, [y for edges in rated.values() for y in edges])
+        return _with_row_edges(_with_column_edges(grid, rows), [y for edges in rated.values() for y in edges])
     top = grid.ys[min([*stacked, *rated])]
     inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
     lines = runs_by_line(run for run in inside if run.box.mid_y > top)
@@ -64,6 +65,21 @@ def _edges_of_rated_lines(
             if edges := row_edges([cells[index] for index in sorted(cells)], wording, is_body=is_body):
                 found[row] = edges
     return found
+
+
+def _with_column_edges(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]]) -> RuledGrid:
+    """The grid with each drawn column divided whose cells mostly have a figure apart from their other text."""
+    cells = [(grid.regions[index], runs) for row in rows.values() for index, runs in row.items()]
+    xs: list[float] = []
+    for column in group_pairs(((region.column, region.colspan), runs) for region, runs in cells).values():
+        divided = list(filter(None, map(columns_in_line, column)))
+        if len(divided) > 1 and 2 * len(divided) >= len(column):
+            gaps = find_gaps((interval for line in divided for interval in line), len(divided))
+            xs += [(start + end) / 2 for start, end in gaps if not any(start < x < end for x in (*grid.xs, *xs))]
+    if not xs:
+        return grid
+    added = vertical_edges([run for _, runs in cells for run in runs], xs, grid.ys)
+    return replace(grid, xs=sorted([*grid.xs, *xs]), vertical=sorted([*grid.vertical, *added]))
 
 
 def _with_row_edges(grid: RuledGrid, ys: Sequence[float]) -> RuledGrid:
@@ -103,20 +119,25 @@ def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]
 def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     """A grid with its columns continued through unshaded rows and bands, wherever their text has a gap.
 
-    Where rules divide the other rows, a cell without them is merged on purpose, unless it is a line of figures.
+    Where rules divide the other rows, a cell without them is merged on purpose, unless it is a line of figures,
+    or a header whose words are all between those rules.
     """
     if len(grid.regions) == len(grid.region_indices):
         return grid
     merged = group_pairs((index, run) for run, index in runs_in_cells(grid, runs) if grid.regions[index].colspan > 1)
     added: list[Edge] = []
     for index, inside in merged.items():
-        if grid.ruled and not _is_line_of_figures(inside):
-            continue
         box = grid.box_of(grid.regions[index])
+        if grid.ruled and not _is_line_of_figures(inside) and (grid.regions[index].row or _crosses(inside, grid.xs)):
+            continue
         gaps = find_gaps(map(extent, inside), len(runs_by_line(inside)))
         if any(start <= x <= end for x in grid.xs for start, end in gaps):
             added += vertical_edges(inside, [x for x in grid.xs if box.x0 < x < box.x1], [box.top, box.bottom])
     return replace(grid, vertical=sorted([*grid.vertical, *added])) if added else grid
+
+
+def _crosses(runs: Sequence[Run], xs: Sequence[float]) -> bool:
+    return any(start < x < end for start, end in merge_intervals(map(extent, runs), MIN_GAP) for x in xs)
 
 
 def _is_line_of_figures(runs: Sequence[Run]) -> bool:

@@ -1,0 +1,162 @@
+"""The header, rows and notes of tables of figures, with and without rules."""
+
+import pytest
+
+from agendaparse.document import Tag
+from agendaparse.extractors.common.printed_tables import read_printed
+from agendaparse.layout.tables.grid import GridCache
+from agendaparse.layout.tables.unread_grids import unread_grids
+from tests.layout.tables.build import BOLD, XS, YS, Canvas, Tagger
+from tests.layout.tables.spreadsheets import parse_pages, parse_sheet, tables_of
+
+WIDTHS = [170, 90, 90, 90]
+BODY = "Harbour|5.2|5.6\nFerries|1.3|1.2\nParks|0.9|1.0"
+ROWS = BODY.split("\n")
+
+
+def drawn(sheet, lines="gridlines"):
+    return parse_sheet(sheet, WIDTHS[: max(line.count("|") for line in sheet.split("\n")) + 1], lines, tagged=False)
+
+
+@pytest.mark.parametrize(
+    ("top", "header"),
+    [
+        ("*Service|Budget|Forecast\n|£m over plan|£m over plan", "Service|Budget £m over plan|Forecast £m over plan"),
+        ("*Service|Budget|Forecast\n*||£m net of grants", "Service|Budget|Forecast £m net of grants"),
+        ("*Service|Budget|Forecast\n|£ p|£ p", "Service|Budget £ p|Forecast £ p"),
+        ("*|Budget|", "|Budget|"),
+        ("*Service||", "Service||"),
+    ],
+)
+def test_a_row_of_units_or_of_one_text_is_in_the_header(top, header):
+    assert tables_of(drawn(f"{top}\n{BODY}")) == [[header, *ROWS]]
+
+
+@pytest.mark.parametrize("row", ["|n/a|n/a", "Piers|Not set|Not set", "*Piers||"])
+def test_a_first_row_without_figures_is_not_in_the_header(row):
+    (table,) = tables_of(drawn(f"*Service|Budget|Forecast\n{row}\n{BODY}\nRoads|1.0|1.0"))
+    assert table[:2] == ["Service|Budget|Forecast", row.removeprefix("*")]
+
+
+def test_the_heading_of_one_of_several_groups_is_no_header():
+    assert tables_of(drawn(f"*Spending||\n{BODY}\n*Grants||\n{BODY}"))[0][:2] == ["", "Spending||"]
+
+
+@pytest.mark.parametrize(
+    ("last", "is_note"),
+    [
+        ("*Net of the ferry grant", True),
+        ("(† net of the grant)", True),
+        ("Source: harbour accounts", True),
+        ("+ Growth", False),
+        ("Notes and coins in hand", False),
+    ],
+)
+def test_a_footnote_is_no_row(last, is_note):
+    (table,) = drawn(f"*Service|Budget|Forecast\n{BODY}\n {last}").sections[0].tables
+    assert (table.notes, len(table.rows)) == ((last, 3) if is_note else (None, 4))
+
+
+def test_a_table_that_is_folded_in_two_has_both_headers():
+    parts = [["Band|A|B|C", "Ratio|6/9|7/9|8/9", "Tax|60.00|70.00|80.00"], ["Band|E|F|G", "Ratio|11/9|13/9|15/9"]]
+    parts[1].append("Tax|110.00|130.00|150.00")
+    assert tables_of(drawn("\n".join("*" + "\n".join(part) for part in parts))) == parts
+
+
+@pytest.mark.parametrize(
+    ("sheet", "is_table"),
+    [
+        ("*Service|Budget for the year\nHarbour|£5,200\nFerries|£1,300", True),
+        ("Harbour|5,200|5,600\nFerries|1,300|1,200", True),
+        ("*Service|Budget|Forecast\nHarbour|5.2|5.6", True),
+        ("*Band A|Band B|Band C\n£60.00|£70.00|£80.00", True),
+        ("*Calls|Visits|Repairs\n60.5%|70.5%|80.5%\nUp|Down|Up", False),
+        ("Harbour|£5,200\nFerries|£1,300", False),
+        ("*Service|Budget for the year\nHarbour|£5,200", False),
+        ("*Side|Votes|Pairs\nFor|5|1\nAgainst|2|1", False),
+    ],
+)
+def test_one_or_two_rows_without_rules(sheet, is_table):
+    rows = sheet.removeprefix("*").split("\n")
+    expected = rows if sheet.startswith("*") else ["", *rows]
+    assert tables_of(drawn(sheet, "none")) == ([expected] if is_table else [])
+
+
+def stacked(*columns):
+    """The rows that are read from a tagged row. Each line of a column is a paragraph, unless it starts with a space."""
+    tagger = Tagger(Canvas())
+    table = Tag("Table", [Tag("THead", tagger.table([["Service", "Budget", "Forecast"]]).children)])
+    cells = [Tag("TD") for _ in columns]
+    for cell, column, x in zip(cells, columns, XS, strict=False):
+        for number, text in enumerate(column.split("|")):
+            if text and not text.startswith(" "):
+                cell.children.append(Tag("P"))
+            if text:
+                cell.children[-1].children.append(tagger.write(text.strip(), x + 5, 140 + 12 * number))
+    table.children.append(Tag("TR", cells))
+    return ["|".join(row) for row in read_printed(tagger.reader().table(table)).rows]
+
+
+@pytest.mark.parametrize(
+    ("columns", "rows"),
+    [
+        (["Piers|Ferries|Parks", "5.2||0.9", "5.6|1.2|1.0"], ["Piers|5.2|5.6", "Ferries||1.2", "Parks|0.9|1.0"]),
+        (["Piers|Ferries", "5%|6%", "n/a|7%"], ["Piers|5%|n/a", "Ferries|6%|7%"]),
+        (["Grants|Piers|Ferries", "|5.2|1.3", "||1.2"], ["Grants||", "Piers|5.2|", "Ferries|1.3|1.2"]),
+        (["North| Pier|Ferries", "|5.2|1.3", "||1.2"], ["North Pier|5.2|", "Ferries|1.3|1.2"]),
+        (["Calls taken in| a minute", "85%|90%", "80%"], ["Calls taken in a minute|85% 90%|80%"]),
+        (["Piers|Ferries", "5.2|(4%)", "5.6"], ["Piers Ferries|5.2 (4%)|5.6"]),
+    ],
+)
+def test_rows_in_one_tagged_row_are_parted_by_their_height(columns, rows):
+    assert stacked(*columns) == rows
+
+
+def test_a_band_without_rules_has_the_columns_of_its_table():
+    canvas = Canvas().grid(XS, [130, 160, 190]).grid([XS[0], XS[-1]], [100, 130, 190, 220])
+    rows = [
+        ["Site", "Day", "Week"],
+        ["Inner", "12.50", "60.00"],
+        ["Outer", "10.50", "48.00"],
+        ["Total", "23.00", "108"],
+    ]
+    canvas.fill(rows, XS, [*YS, 220])
+    assert tables_of(parse_pages([canvas])) == [["|".join(row) for row in rows]]
+
+
+def test_tagged_headers_end_at_the_first_row_of_amounts():
+    tagger = Tagger(canvas := Canvas().grid(XS[:3], [*YS, 220]))
+    rows = [["Source", "Amount"], ["Grants", "31.625"], ["Levy", "3.747"], ["Loans", "9.100"]]
+    tag = tagger.table(rows, XS, [*YS, 220])
+    for cell in (cell for row in tag.children for cell in row.children):
+        cell.role = "TH"
+    assert tables_of(parse_pages([canvas], [tag])) == [["|".join(row) for row in rows]]
+
+
+@pytest.mark.parametrize(("rule_offset", "count"), [(-3, 0), (10, 1)])
+def test_falling_figures_are_a_scale_if_they_are_level_with_the_lines(rule_offset, count):
+    canvas = Canvas()
+    for top in (100, 400):
+        canvas.frame(80, top - 20, 520, top + 160)
+        for n, key in enumerate(["Moorings", "Ferries", "Tolls", "Fuel", "Rents"]):
+            canvas.write(92, top + 30 * n, f"{80 - 20 * n}%")
+            canvas.horizontal_rule(top + 30 * n + rule_offset, 122, 400)
+            canvas.write(425, top + 30 * n, key, BOLD)
+    assert min(len(tables_of(parse_pages([canvas]))), 1) == count
+
+
+FEES = [["Berth", "Day", "Week"], ["Inner", "12.50", "60.00"], ["Outer", "10.50", "48.00"]]
+
+
+def test_a_grid_of_figures_that_is_in_no_table_is_reported():
+    tagger = Tagger(canvas := Canvas().grid([x + 100 for x in XS]))
+    inner = tagger.table(FEES, [x + 100 for x in XS])
+    record = Tag("TR", [tagger.cell("Fees", 20, 115), Tag("TD", [inner]), tagger.cell("Clerk", 560, 115)])
+    (found,) = [d for d in parse_pages([canvas], [Tag("Table", [record])]).diagnostics if d.code == "table-not-read"]
+    assert found.where[0].page == 1
+
+
+def test_a_grid_that_is_read_or_has_no_figures_is_not_reported():
+    assert "table-not-read" not in [d.code for d in parse_pages([Canvas().grid().fill(FEES)]).diagnostics]
+    page = Canvas().grid().fill().page
+    assert not list(unread_grids(page, GridCache().on(page)[0], []))
