@@ -17,7 +17,7 @@ from agendaparse import models
 README = Path(__file__).parents[1] / "README.md"
 QUERY_CLASSES = (
     "search.SearchResults", "search.ItemHits", "search.Hit",
-    "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
+    "meetings.ArchivedMeeting", "meeting_lists.ArchivedMeetings", "meetings.MeetingDocument", "tables.Tables",
     "tables.TableReader", "people.ArchivedPerson", "people.Mention", "history.RagHistory", "history.RagPoint",
     "persons.AttendanceRate", "persons.DeclaredInterest", "timeline.Timeline", "timeline.TimelineEvent",
 )  # fmt: skip
@@ -35,11 +35,7 @@ def reference_pages() -> dict[str, list[str]]:
         "Archives": [
             "agendaparse.batch.run.Summary",
             "agendaparse.archive.reader.Archive",
-            "agendaparse.models.citation.Citation",
             *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),
-        ],
-        "Checking": [
-            f"agendaparse.inspection.check_report.{name}" for name in ("CheckReport", "ReviewGroup", "CheckedPaper")
         ],
         "Plots": ["agendaparse.display.plots.plot_rag_bars", "agendaparse.display.plots.plot_status_timeline"],
         "Errors": [path_of(one) for one in classes if issubclass(one, Exception)],

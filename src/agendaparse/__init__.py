@@ -52,12 +52,13 @@ if TYPE_CHECKING:
     from agendaparse.api import parse, parse_text
     from agendaparse.archive.open import open_archive
     from agendaparse.archive.query.history import RagHistories, RagHistory, RagPoint
+    from agendaparse.archive.query.meeting_lists import ArchivedMeetings
     from agendaparse.archive.query.meetings import ArchivedMeeting, MeetingDocument
     from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
     from agendaparse.archive.query.tables import TableReader, Tables
     from agendaparse.archive.query.timeline import Timeline, TimelineEvent
-    from agendaparse.archive.reader import Archive
+    from agendaparse.archive.reader import Archive, SourceFile
     from agendaparse.archive.vacuum import vacuum
     from agendaparse.batch import remove_papers, run_batch
     from agendaparse.batch.locations import ArchivedFile
@@ -240,6 +241,7 @@ if TYPE_CHECKING:  # these need the extra `archive`, and `from agendaparse impor
         "Archive",
         "ArchivedFile",
         "ArchivedMeeting",
+        "ArchivedMeetings",
         "ArchivedPerson",
         "AttendanceRate",
         "DeclaredInterest",
@@ -253,6 +255,7 @@ if TYPE_CHECKING:  # these need the extra `archive`, and `from agendaparse impor
         "RagPoint",
         "Removal",
         "SearchResults",
+        "SourceFile",
         "Summary",
         "TableReader",
         "Tables",
@@ -265,6 +268,7 @@ _ARCHIVE_MODULES = {
     "Archive": "agendaparse.archive.reader",
     "ArchivedFile": "agendaparse.batch.locations",
     "ArchivedMeeting": "agendaparse.archive.query.meetings",
+    "ArchivedMeetings": "agendaparse.archive.query.meeting_lists",
     "ArchivedPerson": "agendaparse.archive.query.persons",
     "AttendanceRate": "agendaparse.archive.query.persons",
     "DeclaredInterest": "agendaparse.archive.query.persons",
@@ -278,6 +282,7 @@ _ARCHIVE_MODULES = {
     "RagPoint": "agendaparse.archive.query.history",
     "Removal": "agendaparse.batch.removal",
     "SearchResults": "agendaparse.archive.query.search.hits",
+    "SourceFile": "agendaparse.archive.reader",
     "Summary": "agendaparse.batch.run",
     "TableReader": "agendaparse.archive.query.tables",
     "Tables": "agendaparse.archive.query.tables",

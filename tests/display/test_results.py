@@ -30,6 +30,7 @@ WITHOUT_A_VIEW = {
     *("Quantity", "StatusCounts", "FrozenMap", "ArchivedFile"),  # short values, whose `repr` is complete
     *("Store", "Catalogue", "ArchiveTable", "Query"),  # storage and the analysed search
     "ReviewPage",  # it shows itself
+    *("ModelSettings", "SourceFile"),  # arguments of other calls
 }
 
 
@@ -56,7 +57,7 @@ def reachable(value, found):
         ]
     for name in names:
         if not name.startswith(("_", "model_")):
-            child = getattr(value, name)
+            child = getattr(value, name, None) if name == "chair" else getattr(value, name)  # only lists of people
             is_plain_list = type(child) in (tuple, list) and any(isinstance(entry, Displayed) for entry in child)
             assert name == "where" or not is_plain_list, f"{kind.__name__}.{name} should be a RecordTuple"
             reachable(child, found)
@@ -79,6 +80,7 @@ def results(archive):
         minutes.decisions(), minutes.attendance_by_status(), minutes.declarations_for(minutes.items[0]),
         archive, archive.search(first["title"]), archive.search("zzz"), archive.timeline(first["title"]),
         archive.meeting(first["council"], first["committee"], first["meeting_date"]), archive.check(),
+        archive.meetings(),
         archive.person(archive.tables.attendance.rows()[0]["name"]), archive.person("Nobody"),
         archive.rag_history(archive.tables.rag_rows.rows()[0]["ref"]), archive.rag_history("Z 99"),
         Summary(parsed=2, failed={"damaged": 1}), SavedPdf(Path("report.pdf"), (3, 4), ()),

@@ -39,8 +39,8 @@ def test_any_other_name_has_the_usual_error(owner):
 
 def test_an_archive_points_to_its_table():
     archive = Archive(MemoryStore())
-    with pytest.raises(AttributeError, match=r"Use archive\.tables\.meetings"):
-        _ = archive.meetings
+    with pytest.raises(AttributeError, match=r"Use archive\.tables\.motions"):
+        _ = archive.motions
     with pytest.raises(AttributeError, match=r"no attribute 'plot'$"):
         _ = archive.plot
 

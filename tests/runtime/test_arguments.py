@@ -51,6 +51,7 @@ def calls(tmp_path_factory):
         partial(archive.person, name="Ash"),
         partial(archive.rag_history, ref="1"),
         *map(partial, (archive.meeting, archive.pack, archive.chunks, archive.review, archive.source, archive.cite)),
+        partial(archive.meetings),
         *map(partial, (archive.tables.files.rows, pack.chunks, pack.to_json, pack.from_json, pack.section_of)),
     ]
 

@@ -13,10 +13,11 @@ from typing import TYPE_CHECKING, Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import citation
+from agendaparse.archive.query.citations import citation, record_citation
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistories, find_histories
 from agendaparse.archive.query.known_records import known_records
+from agendaparse.archive.query.meeting_lists import ArchivedMeetings, list_meetings
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import find_people
 from agendaparse.archive.query.persons import ArchivedPerson
@@ -24,7 +25,7 @@ from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
-from agendaparse.archive.query.tables import Tables, cited_files, load_pack
+from agendaparse.archive.query.tables import Tables, all_cited_files
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.query.timeline import (
     Timeline,
@@ -38,8 +39,8 @@ from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run
 from agendaparse.archive.syncing import load_without_repeats
-from agendaparse.errors import SourceError
-from agendaparse.models import AgendaPack, TextChunk
+from agendaparse.errors import SourceError, UsageError
+from agendaparse.models import AgendaPack, Record, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.citation import Citation
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
@@ -54,6 +55,12 @@ if TYPE_CHECKING:
 
     from agendaparse.inspection.check_report import CheckReport
     from agendaparse.inspection.review.result import ReviewPage
+
+
+class SourceFile(Source):
+    """The original file of a paper, with its `name` and `content()`. `agendaparse.Source` only describes one."""
+
+    __slots__ = ()
 
 
 class Archive(ArchiveResult):
@@ -180,6 +187,28 @@ class Archive(ArchiveResult):
         return find_meeting(self.tables, council, committee, date, id)
 
     @checks_types()
+    def meetings(
+        self,
+        council: str | None = None,
+        committee: str | None = None,
+        *,
+        since: dt.date | str | None = None,
+        until: dt.date | str | None = None,
+    ) -> ArchivedMeetings:
+        """List the meetings, without those that were cancelled or moved. Each loads its papers when it is used.
+
+        Args:
+            council: Council, or enough words of its name.
+            committee: Body that met, or enough words of its name. An exact name wins: "Cabinet" is not "Cabinet Panel".
+            since: Earliest date.
+            until: Latest date.
+
+        Returns:
+            The meetings in order of date. Undated ones come last, or are left out if a date is given.
+        """
+        return list_meetings(self.tables, council, committee, *_period(since, until))
+
+    @checks_types()
     def person(self, name: str, *, council: str | None = None) -> RecordList[ArchivedPerson]:
         """Find people by name, across meetings and spellings.
 
@@ -240,9 +269,7 @@ class Archive(ArchiveResult):
             UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.
         """
         added = last_run(self.store) if since_run else None
-        filters = Filters(council, committee, to_date(since), to_date(until), kind, added, all_editions)
-        if filters.since and filters.until and filters.since > filters.until:
-            warn_caller(f"Nothing can match: since ({filters.since}) is after until ({filters.until}). Swap the dates.")
+        filters = Filters(council, committee, *_period(since, until), kind, added, all_editions)
         hits = self._searcher().search(words, filters, limit, progress)
         if not hits and not hits.more:
             self._check_names("paragraphs", council, committee)
@@ -341,7 +368,7 @@ class Archive(ArchiveResult):
         """
         if sha256 not in self.tables.json_names:
             raise KeyError(f"The archive has no pack {sha256!r}. {how_to_name_pack(self.tables['files'], sha256)}")
-        return load_pack(self.tables, sha256)
+        return self.store.read_pack(self.tables.json_names[sha256])
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""
@@ -415,7 +442,7 @@ class Archive(ArchiveResult):
         return review(self.source(sha256), pack=self.pack(sha256), page=page, lines=lines)
 
     @checks_types()
-    def source(self, sha256: str) -> Source:
+    def source(self, sha256: str) -> SourceFile:
         """Find the file that a pack was read from.
 
         Args:
@@ -434,7 +461,7 @@ class Archive(ArchiveResult):
             except SourceError:
                 continue
             if file.sha256 == sha256:
-                return file
+                return SourceFile(file.name, file.sha256, file.head, file.path, file.data)
         name = next((row["name"] for row in files if row["name"]), sha256[:12])
         raise SourceError(
             f"The original of {name} has been moved, deleted or changed.",
@@ -442,11 +469,23 @@ class Archive(ArchiveResult):
         )
 
     @checks_types()
-    def cite(self, row: Mapping[str, Any]) -> Citation:
-        """Return the file and page that a row of any table was read from."""
+    def cite(self, row: Mapping[str, Any] | Record) -> Citation:
+        """Return the file and page that a row of any table, or a record of a meeting, was read from.
+
+        Raises:
+            UsageError: The record is not from a paper of this archive.
+        """
+        files = all_cited_files(self._catalogue)
+        if isinstance(row, Record):
+            if found := record_citation(row, files):
+                return found
+            raise UsageError(
+                f"This {type(row).__name__} is not known to be from a paper of the archive.",
+                remedy="Give a record of archive.meeting() or archive.meetings().",
+            )
         if "pack" not in row:
             raise KeyError("The row has no column 'pack'. Give a whole row, as from archive.tables.decisions.rows().")
-        return citation(row, cited_files(self._catalogue, [row["pack"]]))
+        return citation(row, files)
 
     @cached_property
     def _connections(self) -> Connections:
@@ -460,3 +499,11 @@ class Archive(ArchiveResult):
         fresh = added.to_arrow("pack")["pack"].drop_null().combine_chunks()
         only = {"added": pc.field("added") >= began, "pack": pc.field("pack").isin(fresh)}
         return Tables(self._catalogue, only, known_records(self.tables, set(fresh.to_pylist())))
+
+
+def _period(since: dt.date | str | None, until: dt.date | str | None) -> tuple[dt.date | None, dt.date | None]:
+    """The first and the last day. It warns if they are the wrong way round."""
+    first, last = to_date(since), to_date(until)
+    if first and last and first > last:
+        warn_caller(f"Nothing can match: since ({first}) is after until ({last}). Swap the dates.")
+    return first, last

@@ -183,7 +183,7 @@ class Where(Model):
             "read; null where the source has no geometry."
         ),
     )
-    file: str | None = Field(default=None, description="In a merged pack, the file it is from; else null.")
+    file: str | None = Field(default=None, description="Its file in a merged pack or an archive's meeting.")
     lines: LineRange | None = Field(
         default=None, description="[first, last] line in a text or Markdown file, counted from 1; else null."
     )
@@ -192,12 +192,15 @@ class Where(Model):
     # a field: it is not stored, copied or compared.
     # The numbers of the blocks that it cites are not a field either, but they are copied.
     # See `inspection/blocks/tracing.py`.
-    __slots__ = ("_blocks", "_synthetic_page")
+    # So is the hash of its pack in an archive, where two files may have one name.
+    __slots__ = ("_blocks", "_pack", "_synthetic_page")
 
     def __copy__(self) -> Self:
         """Return a copy that cites the same blocks."""
         copy = super().__copy__()
         set_cited_blocks(copy, cited_blocks(self))
+        if self.file:  # only then can it have a pack, and looking for an unset slot is slow
+            object.__setattr__(copy, "_pack", cited_pack(self))
         return copy
 
 
@@ -216,6 +219,29 @@ def cited_blocks(where: Where) -> frozenset[int]:
 def set_cited_blocks(where: Where, blocks: frozenset[int]) -> None:
     """Record the blocks that new evidence is from."""
     object.__setattr__(where, "_blocks", blocks)
+
+
+def cited_pack(where: Where) -> str | None:
+    """The hash of the pack that some evidence is in, if `name_file` has recorded it."""
+    return getattr(where, "_pack", None)
+
+
+def name_file(model: BaseModel, name: str | None, pack: str) -> None:
+    """Record the file in all the evidence of a result that was just loaded. An e-mail's keeps its attachment.
+
+    The result is changed in place, because copying it would take several times as long as loading it.
+    """
+    values = vars(model)
+    if isinstance(model, Where):
+        values["file"] = model.file or name
+        object.__setattr__(model, "_pack", pack)
+        return
+    for value in values.values():
+        if isinstance(value, BaseModel):
+            name_file(value, name, pack)
+        elif isinstance(value, tuple) and value and isinstance(value[0], BaseModel):
+            for element in value:
+                name_file(element, name, pack)
 
 
 def spanning(first: Where, second: Where) -> Where:

@@ -47,8 +47,9 @@ CALLS_OF_ARCHIVE: Final = {
     **{f"{name}s": f'archive.sql("select distinct {name} from meetings")' for name in ("committee", "council")},
 }
 CALLS_OF_MEETING: Final = {
-    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK},
+    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK - {"decisions"}},
     **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(), or the name of another table"),
+    "present": "meeting.minutes.present",
     "items": "meeting.minutes.items, meeting.agenda or meeting.item(number)",
 }
 

@@ -31,6 +31,7 @@ _CLASSES: Final = {
     "Hit": "a hit from search()",
     "ItemPapers": "the result of pack.papers_for()",
     "Originals": "an archive",
+    "Record": "a record of a meeting",
     "Source": "the result of archive.source()",
     "Upload": "an uploaded file",
 }

@@ -19,8 +19,8 @@ from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
 from agendaparse.display.results import fields_view, parts_view
-from agendaparse.display.view import DisplayPart, DisplayTable, Line, shortened, status_cell
-from agendaparse.display.wording import citation_line, in_pounds, joined
+from agendaparse.display.view import MAX_ROWS, DisplayPart, DisplayTable, Line, not_shown, shortened, status_cell
+from agendaparse.display.wording import citation_line, in_pounds, joined, short_date
 from agendaparse.models.rag import RagStatus
 from agendaparse.tabular.field_columns import one_line
 from agendaparse.tabular.frames import frame_cells
@@ -53,11 +53,23 @@ def list_view(records: Sequence[Any]) -> DisplayPart:
     match records[0]:
         case ArchivedPerson():
             return people_view(records)
+        case ArchivedMeeting():
+            return _meetings_view(records)
         case RagPoint():
             return DisplayPart("", [_points_table(records)])
         case TimelineEvent():
             return events_view(records)
     return parts_view(records, view_of)
+
+
+def _meetings_view(meetings: Sequence[ArchivedMeeting]) -> DisplayPart:
+    """A row for each meeting, so that none is loaded."""
+    rows = [
+        (short_date(meeting.date), meeting.committee, meeting.council, f"{len(meeting.documents):,}")
+        for meeting in meetings[:MAX_ROWS]
+    ]
+    table = DisplayTable(("date", "committee", "council", "papers"), rows)
+    return DisplayPart("", [table, not_shown(len(meetings) - MAX_ROWS, "meeting")])
 
 
 @view_of.register

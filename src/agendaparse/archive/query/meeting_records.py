@@ -8,9 +8,10 @@ from typing import Any, NamedTuple
 
 from agendaparse.archive.query.citations import citation
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.tables import TableReader, Tables, cited_files, load_pack
+from agendaparse.archive.query.tables import TableReader, Tables, all_cited_files, load_pack
 from agendaparse.models import MinuteItem, Minutes
 from agendaparse.models.citation import Citation
+from agendaparse.models.navigation import file_of
 from agendaparse.tabular.definitions.schema import RECORD_ID
 
 
@@ -29,7 +30,7 @@ def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
     rows = [row for name in ("minutes", "attendance") for row in tables[name].rows("id", "pack")]
     sets = Counter(sorted((row["pack"], re.sub(RECORD_ID, r"\1", row["id"])) for row in rows))
     current = {row["id"] for row in rows}
-    files = cited_files(tables.catalogue, {pack for pack, _ in sets})
+    files = all_cited_files(tables.catalogue)
     with_attendance = {row["id"].partition("/attendance/")[0] for row in rows if "/attendance/" in row["id"]}
     for pack, key in sorted(sets, key=lambda found: (found[1] not in with_attendance, -sets[found])):
         stored = load_pack(tables, pack).minutes[_index_in(key)]
@@ -38,8 +39,8 @@ def load_minutes(tables: Tables) -> Iterator[CitedMinutes]:
             for name in ("items", "attendance")
         }
         is_complete = all(len(records) == len(getattr(stored, name)) for name, records in own.items())
-        page_file = stored.where[0].file if stored.where else None
-        source = citation({"pack": pack, "page_file": page_file}, files)
+        printed_in = file_of(stored)
+        source = citation({"pack": pack, "page_file": None if printed_in == files[pack].name else printed_in}, files)
         yield CitedMinutes(stored if is_complete else stored.model_copy(update=own), source)
 
 

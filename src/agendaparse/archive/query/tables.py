@@ -36,6 +36,7 @@ from agendaparse.archive.storage.migrations import open_table
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.matching.names import ID_HASH_CHARS, name_patterns
 from agendaparse.models import AgendaPack
+from agendaparse.models.common import name_file
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.definitions.columns import ArchiveTable
@@ -312,8 +313,9 @@ class Tables(ArchiveResult):
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
-        stored = TableReader("copies", self.catalogue).to_arrow("id", "pack", "meeting_key", "whole_file")
-        not_a_copy = is_outside(stored["id"].to_pylist())
+        read_copies = partial(TableReader("copies", self.catalogue).to_arrow, "id", "pack", "meeting_key", "whole_file")
+        stored = _once(self.catalogue, "copies", read_copies)
+        not_a_copy = _once(self.catalogue, "not a copy", lambda: is_outside(stored["id"].to_pylist()))
         is_current = ~is_in("pack", self.withdrawn) if self.withdrawn else None
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
         record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
@@ -340,22 +342,33 @@ class Tables(ArchiveResult):
             for name in TABLES_THAT_QUOTE:
                 cleaned = cache(partial(without_withdrawn_words, readers[name], self.withdrawn))
                 readers[name] = replace(readers[name], compute=cleaned)
-        whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
+        whole = self.whole  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
         readers |= {name: readers[name].filter(is_new) for name in (*RECORD_TABLES, *VIEWS) if self._known}
         readers |= {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
         return readers
 
+    @property
+    def whole(self) -> Tables:
+        """The tables of the whole archive. All its meetings share them, so that each view is computed once."""
+        return self if self._only is None else _once(self.catalogue, "whole", partial(Tables, self.catalogue))
+
     @cached_property
     def withdrawn(self) -> set[str]:
         """The packs that were saved over or redacted. Only the `all_` tables have their records."""
-        return withdrawn_packs(lambda name: TableReader(name, self.catalogue))
+        return _once(
+            self.catalogue, "withdrawn", partial(withdrawn_packs, partial(TableReader, catalogue=self.catalogue))
+        )
 
     @cached_property
     def json_names(self) -> dict[str, str]:
         """The name of the stored JSON of each pack of the archive."""
-        files = TableReader("files", self.catalogue).rows("pack", "json")
-        return {row["pack"]: row["json"] for row in files if row["json"]}
+        read = partial(TableReader("files", self.catalogue).rows, "pack", "json")
+        return _once(self.catalogue, "json names", lambda: {row["pack"]: row["json"] for row in read() if row["json"]})
+
+    def reopened(self) -> Tables:
+        """Return the same tables, without anything that was read from them."""
+        return Tables(self.catalogue, self._only, self._known)
 
     def _narrowed(self, reader: TableReader) -> TableReader:
         if self._only is None:
@@ -423,11 +436,11 @@ def _iso_date(column: str, text: str) -> dt.date:
         ) from error
 
 
-def _files(catalogue: Catalogue) -> dict[str, PackFile]:
-    """The file of each pack, found once for all views. They have no citations, so no name is made distinct."""
-    if (key := ("files of packs",)) not in catalogue.lookup_tables:
-        catalogue.lookup_tables[key] = files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS), {})
-    found: dict[str, PackFile] = catalogue.lookup_tables[key]
+def _once[T](catalogue: Catalogue, name: str, compute: Callable[[], T]) -> T:
+    """Compute something about a whole archive once, and not again for the tables of each meeting."""
+    if (name,) not in catalogue.lookup_tables:
+        catalogue.lookup_tables[name,] = compute()
+    found: T = catalogue.lookup_tables[name,]
     return found
 
 
@@ -450,7 +463,7 @@ def _agenda_applications(catalogue: Catalogue) -> pa.Table:
 
 def _decisions(readers: Readers) -> pa.Table:
     rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
-    files = _files(readers["files"].catalogue)
+    files = all_cited_files(readers["files"].catalogue)
     minuted = combine_decisions(rows, files)
     recorded = pa.Table.from_pylist(recorded_decisions(readers, files), minuted.schema)
     return with_paper_flags(pa.concat_tables([minuted, recorded]), readers, files)
@@ -459,7 +472,7 @@ def _decisions(readers: Readers) -> pa.Table:
 @collector_paused()
 def _view(name: str, tables: Tables) -> pa.Table:
     """Compute one of `VIEWS`, and add the file of each row."""
-    files = _files(tables.catalogue)
+    files = all_cited_files(tables.catalogue)
     rows = list(VIEWS[name](tables))
     for row in rows:
         file = files.get(row["pack"], PackFile())
@@ -469,7 +482,7 @@ def _view(name: str, tables: Tables) -> pa.Table:
 
 
 def _interests(readers: Readers) -> pa.Table:
-    files = _files(readers["files"].catalogue)
+    files = all_cited_files(readers["files"].catalogue)
     return with_paper_flags(combine_interests(readers["declarations"].rows(), readers, files), readers, files)
 
 
@@ -528,11 +541,19 @@ def _preference(row: Mapping[str, Any], superseded: Container[str]) -> tuple[int
 
 
 def load_pack(tables: Tables, pack: str) -> AgendaPack:
-    """Load the stored result of a pack."""
-    return tables.catalogue.store.read_pack(tables.json_names[pack])
+    """Load the stored result of a pack for a meeting, which may have several. So each record names its file."""
+    loaded = tables.catalogue.store.read_pack(tables.json_names[pack])
+    name_file(loaded, all_cited_files(tables.catalogue)[pack].name, pack)
+    return loaded
 
 
 def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
     rows = TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS)
     return files_by_pack(rows, cited_names(catalogue))
+
+
+def all_cited_files(catalogue: Catalogue) -> Mapping[str, PackFile]:
+    """Return the same for every pack. They are read once, for the callers that ask about many in turn."""
+    files = TableReader("files", catalogue)
+    return _once(catalogue, "files of packs", lambda: files_by_pack(files.rows(*FILE_COLUMNS), cited_names(catalogue)))
