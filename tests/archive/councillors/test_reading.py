@@ -7,9 +7,11 @@ import pandas as pd
 import pytest
 
 from agendaparse.archive.councillors.headers import field_of
+from agendaparse.archive.councillors.listing import CouncillorList
 from agendaparse.archive.councillors.reading import read_councillors
 from agendaparse.archive.councillors.terms import terms_of
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.matching.names import normalise_name
 from agendaparse.matching.people.councillors import Term
 
 ZOE = Term("Zoë Ash", "Tide", "Quay", dt.date(2030, 5, 2), None, (), dt.date(2030, 5, 2))
@@ -115,7 +117,7 @@ def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
         (b"name,party\nAsh, Ann,Tide\n", "more cells in row 2"),
         (b"name,council\nAnn Ash,Elmbury\nBo Elm,\n", "no council in row 3"),
         (b"name,from\nAnn Ash,05/31/2030\n", "'05/31/2030' in the column 'from' of row 2"),
-        (b"name,Term ends\nAnn Ash,Spring 2030\n", "'Spring 2030' in the column 'Term ends' of row 2"),
+        (b"name,End date\nAnn Ash,Spring 2030\n", "'Spring 2030' in the column 'End date' of row 2"),
         (b"name,elected\nAnn Ash,yes\nBo Elm,tied\n", "'tied' in the column 'elected' of row 3"),
         (b"name,elected\nAnn Ash,2030\nBo Elm,Co-opted\n", "'Co-opted' in the column 'elected' of row 3"),
         (b"name,election\nAnn Ash,local.elm.2030-13-02\n", "'2030-13-02' in the column 'election' of row 2"),
@@ -123,7 +125,7 @@ def test_a_frame_may_have_an_index_of_names_and_lists_of_spellings():
         (b"name,election_id,elected\nAnn Ash,local.elm.2030-05-02,\n", "nobody in it who was elected"),
         (b"candidate,votes\nAnn Ash,12\n", "does not say who was elected"),
         (b"candidate,votes received\nAnn Ash,12\n", "does not say who was elected"),
-        (b"name,ward,seats\nAnn Ash,Quay,1\nBo Elm,Quay,1\n", "does not say who was elected"),
+        (b"name,ward,seats,votes\nAnn Ash,Quay,1,90\nBo Elm,Quay,1,80\n", "does not say who was elected"),
         (b"PK\x03\x04 and no more", "not an .xlsx workbook"),
         (b"name,from,to\nAnn Ash,2030-05-02,2029-05-02\n", "column 'to' of row 2, which is before"),
         (b'name,party\n"Ann Ash,Tide\nBo Elm,Quay\n', "not valid CSV"),
@@ -166,19 +168,22 @@ def test_beside_a_surname_a_name_is_whole_or_not(name):
 HEADERS = {
     "name": [
         "Councillor", "councillorName", "Member's name", "Name of Elected Member", "Full Name", "person_name",
-        "Ward Councillor", "Parish Councillors", "Election Candidate",
+        "Ward Councillor", "Parish Councillors", "Election Candidate", "fullname", "COUNCILLORNAME", "Full",
     ],
-    "given": ["First Name", "Forename(s)", "firstName", "Given names", "Other names"],
-    "surname": ["Last name", "SURNAME", "Family name"],
+    "given": ["First Name", "Forename(s)", "firstName", "Given names", "Other names", "First", "givenname"],
+    "surname": ["Last name", "SURNAME", "Family name", "Last", "Surnames", "familyname"],
     "party": ["Political Party/Group", "Group/Party", "PARTY_NAME", "Political affiliation", "Party or group"],
-    "group": ["Political Group", "Group name"],
+    "group": ["Political Group", "Group name", "politicalgroup"],
     "ward": ["Ward(s) represented", "Electoral Division", "Ward / Division", "post_label", "wardName", "Member's ward"],
-    "council": ["Local Authority", "organisation_name", "Council name"],
+    "council": ["Local Authority", "organisation_name", "Council name", "localauthority"],
     "from": ["Date first elected", "election_date", "In office since", "Start of term", "Year elected", "Member since"],
-    "to": ["Term ends", "End date", "Year of retirement", "Term of office expires"],
+    "to": ["Term ends", "End date", "Year of retirement", "Term of office expires", "enddate", "inofficeto"],
     "spellings": ["Aliases", "Other spellings"],
     "known as": ["Also known as", "Preferred first name"],
-    None: ["Electoral Commission Party Code", "party_id", "Group Leader", "Next Election", "Ward code", "Date", "Post"],
+    None: [
+        "Electoral Commission Party Code", "party_id", "Group Leader", "Next Election", "Ward code", "Date", "Post",
+        "Description", "Label", "Toward", "partycode",
+    ],
 }  # fmt: skip
 
 
@@ -203,6 +208,8 @@ def test_every_column_is_read_or_named_as_ignored():
         {"Name": "Ann Ash", "Party at election": "Reed", "Current party": "Tide"},
         {"Member": "Yes", "Councillor name": "Ann Ash", "Party": "Tide"},
         {"Name": "Ann Ash", "Party": "Tide", "Group": "None"},
+        {"Other names": "Mary", "First name": "Ann", "Surname": "Ash", "Party": "Tide"},
+        {"Name": "Ann Ash", "Politics": "Moderate", "Affiliation": "Tide"},
         {"Initials": "A", "First name": "Ann", "Surname": "Ash", "Party": "Tide"},
     ],
 )
@@ -320,8 +327,146 @@ def test_results_without_a_column_of_dates_have_the_day_in_the_id_of_their_elect
         ("Cabinet", ("Yes", "No"), ["Ann Ash", "Bo Elm"]),
         ("Elected", ("Elected", "Co-opted"), ["Ann Ash", "Bo Elm"]),
         ("Result", ("Elected", "Elected unopposed"), ["Ann Ash", "Bo Elm"]),
+        ("Result", ("Won", "Lost"), ["Ann Ash"]),
+        ("Elected", ("Yes", ""), ["Ann Ash"]),
+        ("Result,Votes", ("Elected,90", ",80"), ["Ann Ash"]),
+        ("Result,Votes", ("Elected,90", ","), ["Ann Ash", "Bo Elm"]),
     ],
 )
 def test_the_cells_of_a_column_may_say_who_has_a_seat(tmp_path, header, cells, names):
     data = f"Name,{header},Party\nAnn Ash,{cells[0]},Tide\nBo Elm,{cells[1]},Reed"
     assert [term.name for term in read(tmp_path, data.encode())[""]] == names
+
+
+@pytest.mark.parametrize(
+    ("header", "cells"),
+    [
+        ("Votes", ("812", "640")),
+        ("Seats", ("1", "1")),
+        ("Joined", ("2019", "Before 2000")),
+        ("Member since", ("2019", "a long time")),
+        ("Resigned", ("No", "Yes")),
+        ("Resigned", ("", "2019")),
+        ("Term ends", ("2034", "Spring 2034")),
+        ("Term", ("2030-2034", "2030 to retirement")),
+        ("Term", ("2030-2034", "2030-2026")),
+        ("Election", ("2030", "By-election")),
+        ("Description", ("Farmer", "Nurse")),
+        ("Result", ("Elected", "")),
+        ("Result", ("Won", "Hold")),
+        ("Ballot", ("Postal", "")),
+    ],
+)
+def test_a_further_column_changes_nothing(header, cells):
+    columns = {"Name": ["Ann Ash", "Bo Elm"], "Ward": "Quay", "Start date": ["2026", "2031"]}
+    assert terms(pd.DataFrame({header: cells} | columns)) == terms(pd.DataFrame(columns))
+
+
+def test_a_column_whose_cells_are_not_its_dates_is_named_as_ignored():
+    frame = pd.DataFrame({"Name": ["Ann Ash"], "Joined": "long ago", "Resigned": "May 2030"})
+    used, ignored = read_councillors(frame).columns
+    assert (used.endswith("to = 'Resigned'."), ignored.startswith("Ignored columns: 'Joined'.")) == (True, True)
+
+
+POLLS = {  # each has its year, its winners and, for a by-election, "by"; then the year in which each term ends
+    "the next of several ends a term": ("2026 A, 2030 B, 2034 C", "A 2030, B 2034, C None"),
+    "by thirds": ("2026 A, 2027 B, 2028 C, 2030 D", "A 2030, B None, C None, D None"),
+    "a by-election in the fifth year": ("2027 AB, 2031 C by", "A None, B None, C None"),
+    "the winner of one serves the rest of a term": ("2026 AB, 2029 C by, 2030 D", "A 2030, B 2030, C 2030, D None"),
+    "a ward with one seat": ("2026 A, 2027 B by, 2030 C", "A 2027, B 2030, C None"),
+    "a by-election among thirds": ("2026 A, 2027 B, 2028 C by, 2030 D", "A 2030, B None, C None, D None"),
+    "a ward that loses a seat": ("2026 AB, 2030 C", "A 2030, B 2030, C None"),
+}  # fmt: skip
+
+
+def results(polls):
+    rows = [
+        {"name": name, "ward": "Quay", "from": f"{year}-05-07", "elected": "t"}
+        | {"ballot_paper_id": ".".join(["local.elm.quay", *by, f"{year}-05-07"])}
+        for year, winners, *by in map(str.split, polls.split(", "))
+        for name in winners
+    ]
+    return pd.DataFrame(rows)
+
+
+def ends_of_terms(frame):
+    return ", ".join(f"{term.name} {term.end and term.end.year}" for term in terms(frame)[""])
+
+
+@pytest.mark.parametrize(("polls", "ends"), POLLS.values(), ids=POLLS)
+def test_a_term_ends_at_the_next_election_for_its_seat(polls, ends):
+    assert ends_of_terms(results(polls)) == ends
+
+
+def test_without_ids_a_poll_for_one_seat_of_several_is_a_by_election():
+    frame = results("2027 AB, 2031 C, 2032 DE").drop(columns="ballot_paper_id")
+    assert ends_of_terms(frame) == "A 2032, B 2032, C 2032, D None, E None"
+
+
+def test_results_with_a_loser_end_terms_whatever_their_header():
+    frame = pd.DataFrame(
+        {"name": list("ABC"), "from": ["2026-05-07", *["2030-05-07"] * 2], "Result": ["Won", "Won", "Lost"]}
+    )
+    assert ends_of_terms(frame) == "A 2030, B None"
+
+
+@pytest.mark.parametrize(
+    ("council", "listed", "is_found"),
+    [
+        ("Elmbury City Council", "elmbury-upon-lowen", True),
+        ("Lowen City Council", "elmbury-upon-lowen", True),
+        ("Elmbury upon Lowen City Council", "Elmbury City Council", True),
+        ("Elmbury Borough Council", "elmbury-upon-lowen", False),
+        ("City of Elmbury Corporation", "city-of-elmbury", True),
+        ("Comhairle nan Eilean Mor", "eilean-mor", True),
+        ("Glan Taf County Borough Council", "glan-taff", True),
+    ],
+)
+def test_a_council_is_found_by_its_usual_name(council, listed, is_found):
+    councils = {normalise_name(name): [{"name": name}] for name in (listed, "elmbury-under-edge")}
+    assert CouncillorList(councils).rows_of(council) == ([{"name": listed}] if is_found else [])
+
+
+def saved_workbook(folder, *rows):
+    book = openpyxl.Workbook()
+    for row in rows:
+        book.active.append(row)
+
+    def read_back():
+        book.save(folder / "list.xlsx")
+        return terms(folder / "list.xlsx")[""]
+
+    return book.active, read_back
+
+
+def test_a_cell_that_is_merged_down_is_in_each_row(tmp_path):
+    rows = (["Councillors"], ["Name", "Party", "Ward"], ["Ann Ash", "Tide", "Quay"], ["Bo Elm"], ["Cy Oak", "Reed"])
+    sheet, read_back = saved_workbook(tmp_path, *rows)
+    for cells in ("A1:C1", "B3:B4", "C3:C5", "F8:F9"):
+        sheet.merge_cells(cells)
+    assert [term[:3] for term in read_back()] == [
+        ("Ann Ash", "Tide", "Quay"),
+        ("Bo Elm", "Tide", "Quay"),
+        ("Cy Oak", "Reed", "Quay"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("number_format", "end"),
+    [
+        ("mmm-yy", "2031-05-31"),
+        ('[Red]"end of "MMMM\\ YYYY;@', "2031-05-31"),
+        ("yyyy", "2031-12-31"),
+        ("dd/mm/yyyy", "2031-05-01"),
+        ("mm-dd-yy", "2031-05-01"),
+    ],
+)
+def test_a_date_in_a_workbook_is_as_exact_as_it_is_shown(tmp_path, number_format, end):
+    sheet, read_back = saved_workbook(tmp_path, ["Name", "To"], ["Ann Ash", dt.datetime(2031, 5, 1)])
+    sheet["B2"].number_format = number_format
+    assert str(read_back()[0].end) == end
+
+
+def test_a_note_beside_a_vacancy_does_not_spoil_a_column_of_dates(tmp_path):
+    (term,) = read(tmp_path, b"Name,Term start\nAnn Ash,2030-05-02\nVacant,poll awaited")[""]
+    assert term.start == ZOE.start

@@ -2,8 +2,8 @@
 
 import datetime as dt
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from typing import Final
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final, NamedTuple
 
 from agendaparse.archive.councillors.days import read_days
 from agendaparse.archive.councillors.sheets import refusal
@@ -68,11 +68,53 @@ def require_only_winners(rows: Sequence[Cells]) -> None:
 
 def end_at_next_election(winners: Sequence[Cells]) -> None:
     """Give each winner's term its last day, if the list has the next election for their seat."""
-    dated = [(row, days.first) for row in winners if (days := read_days(row.get("from", "")))]
-    elections = group_pairs(dict.fromkeys(((row.get("council"), row.get("ward")), day) for row, day in dated))
-    for row, day in dated:
-        if later := [other for other in elections[row.get("council"), row.get("ward")] if other - day >= MIN_TERM]:
-            row.setdefault("to", (min(later) - dt.timedelta(days=1)).isoformat())
+    dated = ((row, read_days(row.get("from", ""))) for row in winners)
+    wards = group_pairs(((row.get("council"), row.get("ward")), (days.first, row)) for row, days in dated if days)
+    for rows in wards.values():
+        for poll, next_day in _with_next_polls(_polls(rows)):
+            for row in poll.winners:
+                row.setdefault("to", (next_day - dt.timedelta(days=1)).isoformat())
+
+
+class _Poll(NamedTuple):
+    """The election on one day in one ward."""
+
+    day: dt.date
+    winners: list[Cells]
+    is_by_election: bool
+
+
+def _polls(winners: Iterable[tuple[dt.date, Cells]]) -> list[_Poll]:
+    """The polls of a ward, in order. Without an id, a by-election fills one seat where an earlier poll filled more."""
+    polls: list[_Poll] = []
+    most_seats = 0
+    for day, rows in sorted(group_pairs(winners).items()):
+        if "ballot" in rows[0]:
+            is_by_election = all(".by." in row.get("ballot", "") for row in rows)
+        else:
+            is_by_election = len(rows) == 1 < most_seats
+        polls.append(_Poll(day, rows, is_by_election))
+        most_seats = max(most_seats, len(rows))
+    return polls
+
+
+def _with_next_polls(polls: Sequence[_Poll]) -> Iterator[tuple[_Poll, dt.date]]:
+    """Yield each poll of a ward with the day of the one that filled its seats again.
+
+    A by-election fills one seat, and does not say whose. So it ends a term only if the ward has no other.
+    """
+    sitting: list[tuple[_Poll, dt.date]] = []  # each with the day on which its seats were last up at an ordinary poll
+    for poll in polls:
+        if poll.is_by_election:
+            since = max((start for _, start in sitting), default=poll.day)  # it serves the rest of another's term
+            is_only_seat = sum(len(earlier.winners) for earlier, _ in sitting) == 1
+            ended = sitting if is_only_seat else []
+        else:
+            since = poll.day
+            ended = [(earlier, start) for earlier, start in sitting if poll.day - start >= MIN_TERM]
+        yield from ((earlier, poll.day) for earlier, _ in ended)
+        ended_days = {earlier.day for earlier, _ in ended}
+        sitting = [*(entry for entry in sitting if entry[0].day not in ended_days), (poll, since)]
 
 
 def _contest(row: Cells) -> tuple[str | None, ...]:

@@ -17,15 +17,16 @@ _FIELDS: Final = {
     "initials": ("initial initials", ""),
     "group": ("group grouping grŵp grwp", "political council current membership gwleidyddol"),
     "party": (
-        "party affiliation allegiance politics plaid description",
-        "political group current registered at election wleidyddol",
+        "party affiliation allegiance politics plaid",
+        "political group current registered at election description wleidyddol",
     ),
     "ward": (
-        "ward wards division divisions electoral constituency dea label represents representing",
-        "area district county council post represented served current etholiadol",
+        "ward wards division divisions electoral constituency dea represents representing",
+        "area district county council represented served current etholiadol",
     ),
     "council": ("council authority organisation organization cyngor", "local"),
     "election": ("election", "id"),
+    "ballot": ("ballot", "paper id"),
     "elected": ("elected winner won result outcome", "is was"),
     "votes": ("votes", "cast received polled number no total"),
     "seats": ("seats", "contested"),
@@ -49,6 +50,14 @@ _BEFORE_PERSON: Final = frozenset(
     "name of elected election ward division local parish town community district borough city county".split()
 )
 _DATED: Final = frozenset({"from", "to", "term"})
+_WHOLE_HEADERS: Final = {"first": "given", "sur": "surname", "full": "name", "post label": "ward"}
+# Words that often head a column about something else, such as the day on which somebody joined their party.
+_DOUBTFUL: Final = frozenset(
+    """allegiance began candidate constituency election ending ends expiration expires expiry joined leaving other
+    politics representing represents resigned retire retirement retires starts""".split()
+)
+_KNOWN: Final = _ANYWHERE.union({"date"}, *(own | others for own, others in _WORDS.values()))
+_JOINED: Final = regex.compile(rf"(?=.{{1,30}}$)({regex.any_of(_KNOWN)})+")  # "partyname"; the limit keeps it quick
 _WORD: Final = regex.compile(r"\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})")  # also those of "wardName" and "WARD_NAME"
 _LEFT_OUT: Final = regex.compile(r"\([^()]*\)|['’][sS]\b")  # "From (d/m/y)", "Member's name"
 
@@ -57,6 +66,8 @@ _LEFT_OUT: Final = regex.compile(r"\([^()]*\)|['’][sS]\b")  # "From (d/m/y)", 
 def field_of(header: str) -> str | None:
     """The field that a header names. One word must name it, and none may say something else: "Party code"."""
     printed = _words(header)
+    if whole := _WHOLE_HEADERS.get(" ".join(word for word in printed if word not in ("name", "names"))):
+        return whole
     words = set(printed)
     if {"first", "name"} <= words or ("names" in words and words & {"first", "other"}):  # not "First elected"
         words = words - {"first"} | {"given"}
@@ -73,11 +84,27 @@ def field_of(header: str) -> str | None:
 def preference(header: str, field: str) -> tuple[bool, bool, bool]:
     """A key by which to choose among the columns of one field: "Current party" before "Party at election"."""
     words = _words(header)
-    return words == [field], field in words, "election" not in words
+    return words == [field], _DOUBTFUL.isdisjoint(words), field in words
+
+
+def is_plain(header: str) -> bool:
+    """Whether a header leaves no doubt about its field, as "From" and "End date" do, and "Resigned" does not."""
+    words = set(_words(header)) - {"date"}
+    return len(words) == 1 and words.isdisjoint(_DOUBTFUL)
+
+
+def has_word(header: str, word: str) -> bool:
+    """Whether a header has a word, in any case."""
+    return word in _words(header)
 
 
 def _words(header: str) -> list[str]:
-    return [word.lower() for word in _WORD.findall(_LEFT_OUT.sub("", header))]
+    """The words of a header in lower case, also those that are run together."""
+    words = []
+    for printed in map(str.lower, _WORD.findall(_LEFT_OUT.sub("", header))):
+        joined = _JOINED.fullmatch(printed)
+        words += joined.captures(1) if joined else [printed]
+    return words
 
 
 def likeness_to_header(row: Sequence[str]) -> tuple[int, int]:

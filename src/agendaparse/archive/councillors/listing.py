@@ -14,7 +14,9 @@ from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.matching.names import canonical_name, normalise_name
 
 _FILE: Final = "councillors/list.json"
-_OPTIONAL_WORDS: Final = frozenset("council county district borough city metropolitan royal and cyngor".split())
+_OPTIONAL_WORDS: Final = frozenset(
+    "council county district borough city metropolitan royal corporation and cyngor comhairle nan".split()
+)
 _KINDS: Final = {"dc": "district", "bc": "borough", "mbc": "metropolitan borough"}  # "CC" may be of three kinds
 
 
@@ -43,6 +45,8 @@ class CouncillorList(NamedTuple):
         if not name:
             return []
         found = [listed for listed in self.councils if listed and _is_same_council(listed, name)]
+        if not found:
+            found = [listed for listed in self.councils if _is_short_for(name, listed) or _is_short_for(listed, name)]
         return self.councils.get(found[0] if len(found) == 1 else name, [])
 
 
@@ -52,7 +56,14 @@ def _is_same_council(name: str, other: str) -> bool:
     return shorter <= longer and longer - shorter <= _OPTIONAL_WORDS
 
 
+def _is_short_for(city: str, name: str) -> bool:
+    """Whether a city goes by one half of a name such as "Elmbury upon Lowen". A borough of that name is another."""
+    halves = name.split(" upon ")
+    return "city" in city.split() and len(halves) == 2 and any(_is_same_council(half, city) for half in halves)
+
+
 def _words(name: str) -> set[str]:
+    name = name.replace("ff", "f")  # English spellings of Welsh names double it
     return {"council", *(word for printed in name.split() for word in _KINDS.get(printed, printed).split())}
 
 

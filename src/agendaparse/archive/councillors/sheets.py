@@ -1,15 +1,18 @@
 """Get the rows of a list of councillors from a CSV file, a workbook, a saved web page or a data frame."""
 
 import csv
+import datetime as dt
 import io
 import os
 from collections.abc import Iterable, Sequence
 from itertools import islice
 from typing import Any, Final
+from xml.parsers import expat
 
 from agendaparse.archive.councillors.headers import likeness_to_header
 from agendaparse.document.spans import Spans
 from agendaparse.errors import MissingExtraError, UsageError
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.source import Source, decode, decode_page, identify, open_source
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.utils.extras import how_to_install
@@ -21,6 +24,7 @@ MAX_COLUMNS: Final = 200  # of a workbook or a page, where formatting alone can 
 MAX_ROWS: Final = 500_000  # of a workbook; the United Kingdom has about 120,000 councillors of all tiers
 
 _LINE_BREAK: Final = "\u2028"  # unlike a new line, it is not in the markup already
+_NOT_DATE_CODES: Final = regex.compile(r'\[[^][]*\]|"[^"]*"')  # of a number format: a locale, a colour or quoted words
 _REMEDY: Final = "Give a CSV file whose header has `name`, and any of council, party, ward, from, to and spellings."
 
 
@@ -88,8 +92,48 @@ def _worksheets(file: Source) -> list[Sheet]:
 
 def _cells(worksheet: Any) -> Sheet:
     worksheet.reset_dimensions()  # the size that a file states is often wrong
-    rows = islice(worksheet.iter_rows(values_only=True), MAX_ROWS + 1)
-    return _with_wide_top([["" if value is None else str(value) for value in row[:MAX_COLUMNS]] for row in rows])
+    rows = islice(worksheet.iter_rows(), MAX_ROWS + 1)
+    sheet = [list(map(_as_shown, row[:MAX_COLUMNS])) for row in rows]
+    if len(sheet) <= MAX_ROWS:
+        _fill_merged_cells(sheet, _merged_ranges(worksheet))
+    return _with_wide_top(sheet)
+
+
+def _as_shown(cell: Any) -> str:
+    """The text of a cell. Excel stores a month or a year as its first day, and only the format says which it is."""
+    value = cell.value
+    if isinstance(value, dt.date):
+        codes = _NOT_DATE_CODES.sub("", cell.number_format).lower()
+        if "y" in codes and "d" not in codes:
+            return f"{value:%Y-%m}" if "m" in codes else f"{value:%Y}"
+    return "" if value is None else str(value)
+
+
+def _merged_ranges(worksheet: Any) -> list[str]:
+    """The ranges, such as "A2:A4". openpyxl gives them only if it builds an object for every cell that they cover."""
+    ranges = []
+
+    def note(tag: str, attributes: dict[str, str]) -> None:
+        if tag.endswith("mergeCell"):
+            ranges.append(attributes["ref"])
+
+    parser = expat.ParserCreate()
+    parser.StartElementHandler = note
+    with worksheet._get_source() as markup:
+        parser.ParseFile(markup)
+    return ranges
+
+
+def _fill_merged_cells(sheet: Sheet, ranges: Iterable[str]) -> None:
+    """Copy the value of each range to all its rows, as for a ward beside its councillors."""
+    from openpyxl.utils import range_boundaries
+
+    for left, top, _, bottom in map(range_boundaries, ranges):
+        first, *others = sheet[top - 1 : bottom] or [[]]
+        if left <= len(first):
+            for row in others:
+                row += [""] * (left - len(row))
+                row[left - 1] = first[left - 1]
 
 
 def _with_wide_top(sheet: Sheet) -> Sheet:
