@@ -52,6 +52,7 @@ class ClauseVerdict(Result):
         dropped: The words of an amended clause that the decision lacks.
         added: The words of the decision that an amended clause lacks.
         exempt: Whether a minute or a report of its item is exempt.
+        title: The title of its item.
     """
 
     label: str | None
@@ -65,6 +66,7 @@ class ClauseVerdict(Result):
     dropped: tuple[str, ...] = ()
     added: tuple[str, ...] = ()
     exempt: bool = False
+    title: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

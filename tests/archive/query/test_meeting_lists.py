@@ -63,9 +63,7 @@ def test_a_listed_meeting_is_the_one_that_is_found(archive):
     listed, found = archive.meetings(committee="Cabinet")[0], archive.meeting(committee="Cabinet", date="2030-06-04")
     assert (listed, listed.minutes, listed.reports) == (found, found.minutes, found.reports)
     assert listed.chair.name == "Ann Ash"
-    assert [(verdict.clause, verdict.verdict) for verdict in listed.verdicts] == [
-        ("That the Cabinet support the scheme.", "adopted")
-    ]
+    assert [(verdict.title, verdict.verdict) for verdict in listed.verdicts] == [("Harbour Pier", "adopted")]
     assert (archive.meetings()[0].chair, archive.meetings()[0].verdicts) == (None, ())
 
 

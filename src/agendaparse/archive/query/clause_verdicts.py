@@ -22,7 +22,7 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     """Judge the clauses in the tables of a meeting, in the order of its items. The view would judge every meeting's."""
     if not len(tables["recommendations"]) or not len(tables["minutes"]):
         return []
-    files = Tables(tables.catalogue)["files"]  # they are of no meeting
+    files = tables.whole["files"]  # they are of no meeting
     rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
     items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
     papers = (tables[name].where(exempt=True) for name in ("agenda_items", "reports", "minutes"))
@@ -39,5 +39,12 @@ def _record(row: Row, is_exempt: bool) -> ClauseVerdict:
     dropped, added = changed_words(row["clause"], row["evidence"]) if verdict == "amended" else ((), ())
     shown = {name: row.get(name) for name in ("evidence", "decision_file", "decision_page", "ayes", "noes")}
     return ClauseVerdict(
-        row["clause_label"], row["clause"], verdict, **shown, dropped=dropped, added=added, exempt=is_exempt
+        row["clause_label"],
+        row["clause"],
+        verdict,
+        **shown,
+        dropped=dropped,
+        added=added,
+        exempt=is_exempt,
+        title=row["title"],
     )

@@ -48,7 +48,7 @@ def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, Fil
     report_rows = records.in_order(tables["reports"])
     packs = {row["pack"]: records.pack(row["pack"]) for row in (*section_rows, *report_rows)}
     indexes = {key: SectionIndex(pack) for key, pack in packs.items()}
-    files = Tables(tables.catalogue)["files"].filter(is_in("pack", packs)).rows("pack", "appendix")
+    files = tables.whole["files"].filter(is_in("pack", packs)).rows("pack", "appendix")
     appendices = {row["pack"] for row in files if row["appendix"]}
 
     filed: dict[str | None, FiledRecords] = defaultdict(FiledRecords)
@@ -105,7 +105,7 @@ def _earlier_decisions(records: StoredRecords, date: dt.date | None) -> Mapping[
     matters = {row["id"]: row["matter_id"] for row in tables["items"].rows("id", "matter_id") if row["matter_id"]}
     if not matters or date is None:
         return {}
-    on_matters = Tables(tables.catalogue)["decisions"].filter(is_in("matter_id", set(matters.values())))
+    on_matters = tables.whole["decisions"].filter(is_in("matter_id", set(matters.values())))
     rows = [
         row for row in on_matters.filter(pc.field("meeting_date") < date).rows() if row["text"] and is_business(row)
     ]
