@@ -86,7 +86,7 @@ def results(archive):
         Summary(parsed=2, failed={"damaged": 1}), SavedPdf(Path("report.pdf"), (3, 4), ()),
         agendaparse.ClauseVerdict("a", "That the pier be mended.", "adopted"),
         agendaparse.EarlierDecision("Cabinet", first["meeting_date"], "That the pier be mended.", "minutes.pdf"),
-        agendaparse.ProfileComparison(1, (agendaparse.FactChange("a.pdf", "gained", "committee", None, "Pier"),)),
+        agendaparse.ProfileComparison(1, (agendaparse.FactChange("lost", "agenda", "Pier", None, None, "a", ()),), ()),
         agendaparse.remove_papers(archive.store.url, first["pack"], dry_run=True),
     ]  # fmt: skip
     assert all(isinstance(result, Displayed) for result in returned)

@@ -12,7 +12,7 @@ NAME_FIELDS: Final = frozenset({"name", "surname"})
 _FIELDS: Final = {
     "spellings": ("spelling spellings alias aliases", "also known as other"),
     "known as": ("known aka nickname preferred", "also commonly as first given"),
-    "surname": ("surname lastname family last cyfenw", ""),
+    "surname": ("surname surnames lastname family last cyfenw", ""),
     "given": ("forename forenames firstname given christian fore", "first other"),
     "initials": ("initial initials", ""),
     "group": ("group grouping grŵp grwp", "political council current membership gwleidyddol"),
