@@ -2,7 +2,8 @@
 
     blocks -> candidates -> first pass -> second pass -> papers -> kinds -> agenda items -> check against the agenda
 
-1. `starts`, `bookmarks` and `paging` read what the publisher marked, which wins.
+1. `starts`, `bookmarks` and `paging` read what the publisher marked, which wins. `heading_bookmarks` finds the
+   bookmarks that start nothing.
 2. `candidates` finds the other places where a paper may start. `boundaries` is the first pass: it adds up the `signals`
    of each (`title_signals`, `page_signals`) and applies the `vetoes`.
 3. `second_pass` reads the whole of each paper, and adds or drops starts. `paper_ends` leaves a signature with its

@@ -13,6 +13,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
 from agendaparse.models.typed_queries import number_key
+from agendaparse.split.heading_bookmarks import bookmarks_heading
 from agendaparse.split.paging import Paging
 from agendaparse.split.signals import THRESHOLD, Signal, score
 
@@ -123,7 +124,22 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     known = {fold(title) for title in (titles or {}).values()}
     if not _is_pack_outline(top, layout, known):
         return
-    yield from _bookmark_starts(entries, titles or {}, counts_files=_counts_files(top))
+    yield from _bookmark_starts(
+        _bookmarks_of_files(entries, layout.pages), titles or {}, counts_files=_counts_files(top)
+    )
+
+
+def _bookmarks_of_files(entries: Sequence[OutlineEntry], pages: Sequence[PageLayout]) -> list[OutlineEntry]:
+    """The bookmarks of the top two levels, without those of a paper's own headings."""
+    by_number = {page.number: page for page in pages}
+    files: list[OutlineEntry] = []
+    for entry in entries:
+        page = by_number.get(entry.page or 0)
+        before = by_number.get((entry.page or 0) - 1)
+        is_heading = entry.level == 1 and page and before and bookmarks_heading(entry.title.strip(), page, before)
+        if entry.level <= 1 and not is_heading:
+            files.append(entry)
+    return files
 
 
 def _counts_files(top: Sequence[OutlineEntry]) -> bool:
@@ -158,17 +174,14 @@ def _item_and_title(bookmark: str, titles: Mapping[str, str], *, counts_files: b
 def _bookmark_starts(
     entries: Sequence[OutlineEntry], titles: Mapping[str, str], *, counts_files: bool
 ) -> Iterator[Start]:
-    """A start for each bookmark of the top two levels. `titles` has the title of each agenda item."""
+    """A start for each bookmark. `titles` has the title of each agenda item."""
     keys = {number_key(item) for item in titles}
     item: str | None = None
     for entry in entries:
-        if entry.level > 1 or entry.page is None:
+        if entry.page is None:
             continue
         title = " ".join(entry.title.split())
         child = entry.level == 1
-        match = _ITEM_TITLE.match(title)
-        if child and match and heading_kind(match["title"]) not in (None, "topic"):
-            continue  # "9. Background Documents" is a report's own bookmark
         if not child:
             number, title = _item_and_title(title, titles, counts_files=counts_files)
             child = number is not None and _belongs_to(number, item, keys)

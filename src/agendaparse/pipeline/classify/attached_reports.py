@@ -103,13 +103,15 @@ def attach_documents(
     structures = _Structures(reports, ctx)
     found: list[Paper] = []
     cover: _Cover | None = None
+    first = next((paper for paper in papers if paper.kind != "blank"), None)
     for at, paper in enumerate(papers):
         if paper.kind == "blank":
             found.append(paper)
             continue
         if cover and _may_follow(cover.paper, paper):
             item = cover.paper.agenda_item
-            is_in_item = paper.agenda_item is not None or _leaves_no_gap(item, papers[at:], agenda)
+            is_lone_report = not agenda.titles and cover.paper is first  # such a file is the papers of one item
+            is_in_item = paper.agenda_item is not None or is_lone_report or _leaves_no_gap(item, papers[at:], agenda)
             if ctx.fresh().guarded(_is_attached, paper, cover, structures, is_in_item):
                 reason = "the report before it attaches it"
                 found.append(replace(paper, kind="appendix", kind_reason=reason, agenda_item=item, parent=cover.paper))
@@ -302,10 +304,16 @@ def _is_unnamed(paper: Paper, own: ReportStructure, cover: ReportStructure) -> b
 
 
 def _is_named_as_earlier(old: TitleBlock, new: TitleBlock, cover: _Cover) -> bool:
-    """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee."""
+    """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee.
+
+    A report that another body had on the same subject needs no naming.
+    """
     if old.date is None or new.date is None or old.date >= new.date:
         return False
     other_body = fold(old.committee) if old.committee and old.committee != new.committee else None
+    subject = subject_of(new.title or "")
+    if other_body and 2 * len(subject & subject_of(old.title or "")) > len(subject):
+        return True
     return any(
         any(found.date == old.date for found in find_dates(text))
         or (old.title and fold(old.title) in text)

@@ -23,6 +23,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark
+from agendaparse.grammar.reports.appendices import names_addendum
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import FRONT_KINDS, SectionKind
@@ -41,6 +42,7 @@ from agendaparse.pipeline.classify.report_evidence import (
     is_bundle_cover,
     is_headed_as_report,
     is_officer_report,
+    is_whole_report,
     may_have_report_structure,
 )
 from agendaparse.split import Paper
@@ -49,8 +51,10 @@ from agendaparse.split.pages.first_pages import (
     is_appendix,
     is_briefing,
     is_enclosed_letter,
+    is_report_title,
     is_slide_deck,
     is_standing_notice,
+    looks_like_minutes,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes, states_adoption
 from agendaparse.split.pages.other_papers import (
@@ -131,7 +135,9 @@ class KindEvidence:
         """The kinds that the classifier may have missed. They win a tie."""
         paper = self.paper
         titled_as_plan = is_plan_title(paper.title or "")
-        if paper.kind == "work_plan" and not titled_as_plan and not self.has_plan and self.is_report:
+        if paper.kind in ("minutes", "work_plan") and self._is_whole_report:
+            yield Reading(BY_STRUCTURE, "report", 1.0)
+        elif paper.kind == "work_plan" and not titled_as_plan and self._is_report_and_no_plan:
             yield Reading(BY_STRUCTURE, "report", self._support("report"))  # a decision record has a plan's labels
         elif self._only_lists_members:
             yield Reading(BY_STRUCTURE, "front_sheet", 1.0)
@@ -143,6 +149,19 @@ class KindEvidence:
             yield Reading(BY_STRUCTURE, "other", probability * BASE_SUPPORT)
         elif paper.kind == "minutes" and _may_be_log(paper):
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
+
+    @property
+    def _is_whole_report(self) -> bool:
+        """Whether the paper has a report's title block and recommendations. Most minutes need not be labelled."""
+        first = self.paper.pages[0]
+        return has_report_title_block(first) and not looks_like_minutes(first) and is_whole_report(self._report)
+
+    @property
+    def _is_report_and_no_plan(self) -> bool:
+        """Whether the paper has the parts of a report, and any table with dates is a small part of its text."""
+        if self.has_plan and (self._is_titled_plan or _is_mostly_tables(self.paper)):
+            return False
+        return self.is_report
 
     @property
     def _only_lists_members(self) -> bool:
@@ -173,7 +192,7 @@ class KindEvidence:
         paper = self.paper
         if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
             return False
-        if is_addressed_as_report(paper) or _is_lone_briefing(paper):
+        if is_addressed_as_report(paper) or _is_lone_briefing(paper) or _is_lone_addendum(paper):
             return True
         if "report" in paper.kind_probabilities:
             has_evidence = has_report_structure(self._report) or is_headed_as_report(paper, self._report)
@@ -382,6 +401,12 @@ def _is_lone_briefing(paper: Paper) -> bool:
     """Whether a file starts with a heading such as "Briefing: Public Toilets", and is addressed to a meeting."""
     heading = next(iter(opening_texts(paper.pages[0])), "")
     return paper.place == (1, 0) and heading.casefold().startswith("briefing") and is_briefing(paper.pages)
+
+
+def _is_lone_addendum(paper: Paper) -> bool:
+    """Whether a file starts with a heading such as "Addendum to the Fees Report"."""
+    heading = next(iter(opening_texts(paper.pages[0])), "")
+    return paper.place == (1, 0) and names_addendum(heading) and is_report_title(heading)
 
 
 def _is_routine(paper: Paper) -> bool:

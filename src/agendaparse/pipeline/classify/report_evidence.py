@@ -5,12 +5,16 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Table
+from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.reports.label_features import without_number
+from agendaparse.grammar.reports.labels import line_field
 from agendaparse.split import Paper
 from agendaparse.split.pages.first_pages import has_prose, is_report_title, names_report, running_heads
 from agendaparse.split.second_pass.marks import texts_of
@@ -20,6 +24,7 @@ if TYPE_CHECKING:
 
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
 LONG_PAPER_PAGES = 20
+MAX_TITLE_LABELS = 2  # a report may repeat its title block after a summary sheet
 
 _POLICY_TITLE = regex.compile(r"(?i)\b(?:policy|procedure|protocol|guidance|code of \w+|terms of reference)$")
 _ASKS_FOR_DECISION = regex.compile(r"(?i)\b(?:adopt|agree|amend|approv|consider|endors|note|review|revis|updat)")
@@ -64,6 +69,23 @@ def has_full_title_block(report: ReportStructure | None) -> bool:
     return bool(block.author and block.committee and block.date) and not is_document_control
 
 
+def is_whole_report(report: ReportStructure | None) -> bool:
+    """Whether a paper starts with a report's title block and goes on to recommend something, whatever else it holds.
+
+    Minutes may have both, but list those present first. So may a forward plan, which has a form for each decision.
+    """
+    if report is None or not report.recommendations:
+        return False
+    block = report.title_block
+    details = (block.committee or block.date, block.author, block.wards or block.key_decision is not None)
+    if not block.title or sum(map(bool, details)) < 2:
+        return False
+    above = takewhile(lambda line: not line.has_role(RoleName.SECTION_HEADING), report.blocks)
+    if any(starts_present_list(line.text) for line in above):
+        return False
+    return sum(line_field(line.text) == "title" for line in report.blocks) <= MAX_TITLE_LABELS
+
+
 def is_bundle_cover(paper: Paper, report: ReportStructure | None) -> bool:
     """Whether a paper names its meeting only on a cover: a first page without labels, tables or sentences.
 
@@ -89,10 +111,13 @@ def is_addressed_as_report(paper: Paper) -> bool:
 
 
 def is_headed_as_report(paper: Paper, report: ReportStructure | None) -> bool:
-    """Whether prose is titled as a report, or is addressed to a committee. This only settles a close choice."""
+    """Whether prose calls itself a report, or is addressed to a committee. This only settles a close choice."""
     if report is None or not any(map(has_prose, paper.pages)):
         return False
-    if any(map(is_report_title, opening_texts(paper.pages[0])[:TITLE_BLOCKS])):
+    top = opening_texts(paper.pages[0])[:TITLE_BLOCKS]
+    if any(map(is_report_title, top)):
         return True
+    if report.title_block.title is None and any(without_number(text).startswith("This report ") for text in top):
+        return True  # its title page is published separately
     block = report.title_block
     return bool(block.title and block.committee and (block.author or block.date))

@@ -17,6 +17,7 @@ from agendaparse.pipeline.checks.completeness.printed import count_cues, lines_o
 from agendaparse.utils.plurals import plural
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
+MIN_PAGES = 3  # a file of so many is more than a letter or a notice, and is expected to hold records
 OPENING_WORDS = 50  # about a letterhead and a title
 FIRST_WORDS = 600  # about two pages, by which a meeting's paper has come to its business
 CLOSING_BLOCKS = 8  # the close of a meeting, and the signature, dates and notes under it
@@ -70,7 +71,8 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
         if words := " ".join(section.text for section in pack.sections).split():
-            yield _unrecognised(words, is_meeting_page=_is_page_about_meetings(pack))
+            is_long = max(section.last_page or 0 for section in pack.sections) >= MIN_PAGES
+            yield _unrecognised(words, expects_records=is_long or _is_page_about_meetings(pack))
         elif not any(diagnostic.severity == "error" for diagnostic in pack.diagnostics):  # that would say why
             message = "The pages that were read have no words, apart from any headers and footers."
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": 0})
@@ -111,9 +113,9 @@ def _is_page_about_meetings(pack: AgendaPack) -> bool:
     return any(map(_MEETING_PAGE.search, [pack.source.title or "", *islice(headings, PAGE_HEADINGS)]))
 
 
-def _unrecognised(words: Sequence[str], *, is_meeting_page: bool) -> Diagnostic:
-    """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
-    is_expected = is_meeting_page or (len(words) >= MIN_WORDS and _promises_records(words))
+def _unrecognised(words: Sequence[str], *, expects_records: bool) -> Diagnostic:
+    """Report a file without records. For a short one it is only `info`, unless that starts like a meeting's paper."""
+    is_expected = expects_records or (len(words) >= MIN_WORDS and _promises_records(words))
     length = f"{len(words)} {plural('word', len(words))}"
     return Diagnostic(
         code="nothing-recognised",

@@ -1,6 +1,7 @@
 """Checks of a report's title block, recommendations and contacts against its text."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import pairwise, permutations
 from string import ascii_lowercase
 
@@ -16,7 +17,7 @@ from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_e
 from agendaparse.grammar.reports.title_lines import names_readers
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.titles import terms_of
-from agendaparse.models import Diagnostic, Report, SectionBlock
+from agendaparse.models import Diagnostic, Recommendation, Report, SectionBlock
 from agendaparse.pipeline.checks.completeness.applications import check_applications
 from agendaparse.pipeline.checks.completeness.findings import (
     cut_short,
@@ -179,13 +180,14 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
             yield implausible("recommendation", recommendation.text, fault, recommendation.where)
     yield from _check_clauses(report, blocks)
     papers = (*report.appendices, *(paper.title for paper in report.background_papers))
-    if report.appendices and (entry := _entry_left_out(papers, blocks[-END_BLOCKS:])):
+    if report.appendices and (entry := _entry_left_out(papers, blocks[-END_BLOCKS:], lambda _: True)):
         yield from lost_fields("report", {"one of the listed papers": entry.full_text}, entry.where)
 
 
 def _check_clauses(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report a clause that the recommendations lack: directly beside one of theirs, or further down their series."""
-    if clause := _entry_left_out((recommendation.text for recommendation in report.recommendations), blocks):
+    texts = (recommendation.text for recommendation in report.recommendations)
+    if clause := _entry_left_out(texts, blocks, partial(_is_recommended, report.recommendations)):
         yield lost_clause(clause)
     else:
         lead_ins = [recommendation.lead_in or "" for recommendation in report.recommendations]
@@ -317,8 +319,13 @@ def _fault_in(recommendation: str) -> str | None:
     return f"runs on into {quoted(match[0])}" if match else None
 
 
-def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | None:
-    """An entry of a printed list that the values lack, although they have the entry before or after it."""
+def _entry_left_out(
+    values: Iterable[str], blocks: Blocks, is_own: Callable[[SectionBlock], bool]
+) -> SectionBlock | None:
+    """An entry of a printed list that the values lack, although they have the entry before or after it.
+
+    `is_own` says whether a block whose words the values have is one of their entries.
+    """
     held = key_of(" ".join(values))
     if not held:
         return None
@@ -327,7 +334,7 @@ def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | Non
             continue
         for kept, lost in permutations(pair):
             start = kept.text[:COMPARED_CHARS]
-            if key_of(start) not in held:
+            if key_of(start) not in held or not is_own(kept):
                 continue
             name = attached_name(lost.text)  # without any "Yes" that ticks it off
             if name and key_of(name[:COMPARED_CHARS]) not in held:
@@ -335,6 +342,25 @@ def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | Non
                 if not (is_restated or _INTRODUCES.search(lost.text[-8:])):
                     return lost
     return None
+
+
+def _is_recommended(recommendations: Sequence[Recommendation], block: SectionBlock) -> bool:
+    """Whether a block is an entry of a recommendation: it is on one of its pages, and starts a line of it.
+
+    A list in the body may have the same words: "C. the scale of fees" and "agree that the scale of fees be raised".
+    """
+    pages = {where.page for where in block.where}
+    words = folded_words(block.text[:COMPARED_CHARS])
+    with_label = " ".join(folded_words(block.full_text))
+    for recommendation in recommendations:
+        if pages and recommendation.where and pages.isdisjoint(where.page for where in recommendation.where):
+            continue
+        entries = (recommendation.text, *(clause.text for clause in recommendation.clauses))
+        if any(folded_words(entry[:COMPARED_CHARS])[: len(words)] == words for entry in entries):
+            return True
+        if f" {with_label} " in f" {' '.join(folded_words(recommendation.text))} ":  # a clause within a clause
+            return True
+    return False
 
 
 def _are_consecutive_entries(block: SectionBlock, following: SectionBlock) -> bool:
