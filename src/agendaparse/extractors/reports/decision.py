@@ -1,14 +1,16 @@
 """Find what was decided in the record of a decision that one member or officer took alone."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from agendaparse.document.blocks import Block
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, run_in_kind, with_text
 from agendaparse.extractors.reports.paragraphs import running_text_of
+from agendaparse.extractors.reports.structure import RecommendationText
 from agendaparse.grammar.reports.decision_records import after_decision_label, follows_decision, names_decision_record
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.text import fold
 
 _HEADING_ITEMS = 8  # at the top of a paper, among which it calls itself a record
 _MIN_DECISION_WORDS = 4  # a shorter value is a status or a type: "Decision: Approved"
@@ -25,6 +27,11 @@ def find_decision(flow: Flow) -> str | None:
             if len(text.split()) >= _MIN_DECISION_WORDS:
                 return text
     return None
+
+
+def without_decision(recommendations: Sequence[RecommendationText], decision: str | None) -> list[RecommendationText]:
+    """Drop the recommendations that are the decision itself. In a report, the heading "Decision" asks for one."""
+    return [advice for advice in recommendations if decision is None or fold(advice.text) not in fold(decision)]
 
 
 def _decision_blocks(following: Flow) -> Iterator[Block]:

@@ -88,6 +88,8 @@ def grid_kind_at_top(table: Table) -> GridKind | None:
         return None
     if 2 * sum(_starts_with_label(row) or _may_start_with_label(row) for row in rows) >= len(rows):
         return "labels"
+    if any(_is_label_with_value(cell) for row in rows[:_SAMPLE_ROWS] for cell in row):
+        return "labels"  # however many rows have only the committee, the date or the title
     small = len(rows) <= _MAX_SMALL_GRID_ROWS
     return "layout" if small and any(find_dates(cell.text) for row in rows for cell in row) else None
 

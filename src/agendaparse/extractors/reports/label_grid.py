@@ -12,11 +12,12 @@ from agendaparse.grammar.names.parse import is_job_title, names_somebody
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
-from agendaparse.grammar.reports.field_lines import has_typical_value
+from agendaparse.grammar.reports.field_lines import has_answer, has_typical_value
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, read_heading
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import (
     LabelText,
+    field_of_label,
     is_generic_title,
     is_instruction,
     is_release_status,
@@ -28,7 +29,7 @@ from agendaparse.grammar.reports.labels import (
 )
 from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.reports.title_lines import subject_after_form_name
+from agendaparse.grammar.reports.title_lines import line_kind, subject_after_form_name
 from agendaparse.grammar.text import fold
 
 _FIELD_OF_SECTION: dict[str, Field] = {
@@ -36,6 +37,8 @@ _FIELD_OF_SECTION: dict[str, Field] = {
 }  # fmt: skip
 """Sections that a title block may hold as labelled values."""
 _MAX_QUESTION_WORDS = 25
+_MAX_LONG_LABEL_WORDS = 40  # of one whose main word names a field
+_MIN_LABEL_CELLS = 2  # in the first column, which show that it holds no values
 _MAX_VALUE_BELOW_CHARS = 200  # longer text under a lone label is a section
 _MIN_BOLD_LABELS = 0.7  # bold type marks the labels of a grid if more than this share of them is bold
 _MAX_BOLD_VALUES = 0.5  # and less than this share of the other cells
@@ -79,6 +82,7 @@ class _LabelGrid:
         count = sum(self._label(block) is not None for block in firsts)
         short = all(block.word_count <= MAX_LABEL_WORDS and block.text[-1:] != "." for block in firsts)
         self.has_label_column = 2 * count >= len(firsts) or (short and count >= 2)
+        self.label_cells = sum(self._cell_label(cells[0]) is not None for cells in rows if len(cells) > 1)
 
     def column_labels(self, index: int) -> dict[int, Block]:
         """Mark a row that holds only labels whose values are in the next row, and return them by column."""
@@ -93,7 +97,7 @@ class _LabelGrid:
         if len(labels) < len(cells) or not self._are_column_labels(cells, labels, below):
             return {}
         for cell, label in zip(cells, labels, strict=True):
-            _mark_label(cell, label)
+            _mark_label(cell, _with_field(label))
         return {cell[0].position.column: cell[0] for cell in cells}
 
     def _are_column_labels(self, cells: Cells, labels: Sequence[LabelText], below: Cells) -> bool:
@@ -102,6 +106,8 @@ class _LabelGrid:
         if len(cells) > 1 and _is_bold_above_plain(cells, below):
             return any(label.known for label in labels) and len(below) == len(cells)
         if not all(label.known for label in labels):
+            return False
+        if len(cells) == 1 and _may_be_title(labels[0], cells[0][0], below[0][0]):
             return False
         if len(cells) == 2 and labels[0].marked and not labels[1].marked:
             return False  # a label and its value: "Decision type: | Key"
@@ -127,7 +133,7 @@ class _LabelGrid:
                 continue
             label = self._cell_label(cell) or (self._row_label(cells) if index == 0 else None)
             if label is not None:
-                _mark_label(cell, label)
+                _mark_label(cell, _with_field(label))
             elif self._is_section(cells):
                 return
             open_label = cell[0] if label is not None else self._read_cell(cell)
@@ -167,7 +173,17 @@ class _LabelGrid:
             return LabelText(text, label.field if label is not None else "other", "", known=False)
         if label is not None and is_instruction(label.value) and self._label(cells[1][0]) is None:
             return replace(label, value="")  # "Contact Officer: (name and telephone)"
-        return _label_by_position(text) if self.has_label_column and self._label(cells[0][0]) is None else None
+        is_label = self.has_label_column and (self._label(cells[0][0]) is None or self._is_wrapped_label(cells))
+        return _label_by_position(text) if is_label else None
+
+    def _is_wrapped_label(self, cells: Cells) -> bool:
+        """Whether the first cell is one label, as those of other rows are, although it starts with a shorter one."""
+        first = cells[0]
+        beside = self._label(cells[1][0])
+        if self.label_cells < _MIN_LABEL_CELLS or (beside is not None and beside.marked):
+            return False
+        has_value = ":" in " ".join(block.text for block in first).rstrip(" :")
+        return not has_value and len({block.bold for block in first}) == 1 and not any(block.lead for block in first)
 
     def _starts_field(self, cell: Sequence[Block], open_label: Block, has_value: bool, *, last: bool) -> bool:
         """Whether a cell to the right of a label has a label itself, and so is not its value."""
@@ -175,8 +191,11 @@ class _LabelGrid:
         if label is None or (last and not label.marked and not label.value and len(cell) == 1):
             return False  # "Decision type: | Key"
         assert open_label.field_label is not None
-        if not has_value and label.value and (open_label.field_label.field == "title" or label.field == "other"):
+        field = open_label.field_label.field
+        if not has_value and label.value and (field == "title" or label.field == "other"):
             return False  # a title may have a colon of its own: "Corporate Plan: Year 2"
+        if not has_value and label.field == "key_decision" and _is_type_of_decision(label, field):
+            return False
         return has_value or (label.known and (label.marked or (self.bold_labels and _starts_bold(cell[0]))))
 
     def _read_cell(self, cell: Sequence[Block]) -> Block | None:
@@ -185,7 +204,8 @@ class _LabelGrid:
         for index, block in enumerate(cell):
             label = self._label(block)
             if label is not None and self._is_label_in_cell(label, cell, index):
-                block.field_label = label
+                is_above_value = index + 1 < len(cell) and _is_plain_under_bold(block, cell[index + 1])
+                block.field_label = _with_field(label) if is_above_value else label
                 open_label = block
             elif open_label is not None:
                 block.value_of = open_label
@@ -203,7 +223,10 @@ class _LabelGrid:
             above is not None and above.field == "title" and not above.value and label.value
         ):
             return False  # a title may start with words that are a label elsewhere
-        is_plain_line = block.after_line_break and _starts_bold(cell[0]) and not _starts_bold(block)
+        is_bare_word = not (label.marked or label.value)
+        if is_bare_word and cell[0].field_label and (_awaits_value(above) or _is_plain_under_bold(cell[0], block)):
+            return False  # "Decision type" above "Key"
+        is_plain_line = block.after_line_break and _is_plain_under_bold(cell[0], block)
         return not (is_plain_line or cell[index - 1].text.endswith(","))  # "Ada Brook," / "Director - Place"
 
     def _cell_label(self, cell: Sequence[Block]) -> LabelText | None:
@@ -244,7 +267,9 @@ class _LabelGrid:
         if known is not None and (has_typical_value(known) or self._has_lost_emphasis(block, known)):
             return known
         if text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS:
-            return LabelText(text, "other", "", known=False)
+            return LabelText(text, field_of_label(text), "", known=False)
+        if unknown is not None and unknown.field != "other" and has_answer(unknown):
+            return unknown
         return self._label_by_style(block, unknown)
 
     def _has_lost_emphasis(self, block: Block, label: LabelText) -> bool:
@@ -262,11 +287,36 @@ class _LabelGrid:
             return None
         is_short_lead = lead and text.startswith(lead) and len(lead.split()) <= MAX_LABEL_WORDS
         if is_short_lead and (self.bold_labels or block.lead[-1] in ":?"):
-            return LabelText(lead, "other", text[len(lead) :].lstrip(" :.-–"), known=False)
+            return LabelText(lead, field_of_label(lead), text[len(lead) :].lstrip(" :.-–"), known=False)
         if not (self.bold_labels and block.bold):
             return None
         short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
+
+
+def _with_field(label: LabelText) -> LabelText:
+    """A label that has its value beside or below it, with the field of its main word if the vocabulary lacks it."""
+    return replace(label, field=field_of_label(label.label)) if label.field == "other" else label
+
+
+def _may_be_title(label: LabelText, block: Block, below: Block) -> bool:
+    """Whether words such as "Corporate Plan" have no colon, and are above the meeting's line or one as bold as they."""
+    if label.marked or label.field != "other":
+        return False
+    return line_kind(below.text) == "meeting" or (block.bold and below.bold)
+
+
+def _is_type_of_decision(label: LabelText, field: Field) -> bool:
+    """Whether a cell such as "Key - affects two wards" answers a label of some field, and is no question itself."""
+    return field in ("key_decision", "status", "classification") and bool(label.value) and not is_option(label.value)
+
+
+def _awaits_value(label: LabelText | None) -> bool:
+    return label is not None and label.marked and not label.value
+
+
+def _is_plain_under_bold(first: Block, block: Block) -> bool:
+    return _starts_bold(first) and not _starts_bold(block)
 
 
 def _is_lead_in(text: str) -> bool:
@@ -343,7 +393,9 @@ def _lacks_colon(label: LabelText) -> bool:
 
 def _label_by_position(text: str) -> LabelText | None:
     """The label that a few words are because they are in a column of labels."""
-    if not text[:1].isupper() or not text[:2].isalpha() or len(text.split()) > MAX_LABEL_WORDS or text.endswith("."):
+    if not text[:1].isupper() or not text[:2].isalpha() or text.endswith("."):
+        return None
+    if len(text.split()) > (MAX_LABEL_WORDS if field_of_label(text) == "other" else _MAX_LONG_LABEL_WORDS):
         return None
     if _is_always_value(text) or read_heading(text) is not None:
         return None

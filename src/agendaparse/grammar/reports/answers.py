@@ -4,7 +4,7 @@ Each reader returns None or "" for a form that was not filled in, or whose ticks
 """
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field
+from agendaparse.grammar.reports.labels import LabelText, field_of_label
 from agendaparse.grammar.text import fold
 
 _MAX_TYPE_WORDS = 3  # "For Key Decision"
@@ -76,7 +76,14 @@ _KEY_NUMBER = regex.compile(
     regex.IX,
 )
 _DECISION_NUMBER = regex.compile(r"(?:[A-Z]{2,4}[ /-]?\d{3,}|\d\d/\d{4,6})\.?")  # "KD 5712", "31/00012"
-_KEY_AND_REASON = regex.compile(r"key\s+decision\s+(?:&|and)\s+reason\W*", regex.IGNORECASE)
+_NUMBER_AFTER_NO = regex.compile(r"(?i:no)\.?\s*(?:[A-Z]{1,4}[ /-]?){1,2}\d[\d/]+")  # "No. KD 5712"
+_DENIES_OTHER = regex.compile(
+    r"""
+    (?: (?:this|the)\s+(?:\w+\s+){0,4} )? no[nt]\b      # Non-exempt, This decision is not urgent
+    (?! [-–\s]* (?:\w+\s+){0,5}? (?:key|one)\b | \W*$ )   # ... but not "Not thought to be key"
+    """,
+    regex.IX,
+)
 _UNTICKED_KEY = regex.compile(r"^(?=[☒☐]).*?☐\s*key\b", regex.IGNORECASE)  # "☐ Key Decision ☒ Operational"
 _KEY_TYPE = regex.compile(
     r"""
@@ -151,16 +158,14 @@ def read_key_decision(label: str, value: str) -> bool | None:
 
     Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
     """
-    field = label_field(label) or opening_field(label)
+    field = field_of_label(label)
     is_question = field == "key_decision"
     if is_question and _DECISION_NUMBER.fullmatch(value):  # "Key decision: KD 5712"
         return True
     if is_question and _TICK_BETWEEN_OPTIONS.match(value):
         return None
-    if is_question or _KEY_AND_REASON.fullmatch(label):
-        answer = parse_yes_no(value.rpartition("?")[2])  # the value may start with the rest of the question
-        if answer is not None:
-            return answer
+    if is_question and (answer := _answer_on_key(label, value)) is not None:
+        return answer
     line = f"{label} {value}".strip()
     if "key" not in line.casefold():
         return None
@@ -170,7 +175,19 @@ def read_key_decision(label: str, value: str) -> bool | None:
     return states_key_decision(value) if by_type is None else by_type
 
 
-def _key_by_type(field: str | None, label: str, value: str) -> bool | None:
+def _answer_on_key(label: str, value: str) -> bool | None:
+    """The yes or no after the label for a key decision; None if the value starts by denying something else."""
+    value = value.rpartition("?")[2].strip() or value  # it may start with the rest of the question
+    if _NUMBER_AFTER_NO.fullmatch(value):
+        return True
+    answer = None if _DENIES_OTHER.match(value) else parse_yes_no(value)
+    types = {match["non"] is None for match in _KEY_TYPE.finditer(label)}
+    if answer is not None and types == {False} and not _KEY_TYPE.search(value):
+        return not answer  # "Is this a non-key decision? Yes"
+    return answer
+
+
+def _key_by_type(field: str, label: str, value: str) -> bool | None:
     """Read a type of decision, printed ("Non-Key") or ticked; None if the value names neither type or both."""
     holds_type = _may_hold_type(field, value)
     if not holds_type and not fold(label or value).endswith("key decision"):
@@ -186,7 +203,7 @@ def _key_by_type(field: str | None, label: str, value: str) -> bool | None:
     return None if may_be_label else is_key
 
 
-def _may_hold_type(field: str | None, value: str) -> bool:
+def _may_hold_type(field: str, value: str) -> bool:
     """Whether a field is one that gives the type of decision. A long purpose is prose, which may use "key" freely."""
     if field == "purpose":
         return len(value.split()) <= _MAX_TYPE_WORDS

@@ -1,16 +1,18 @@
 """Recognise a field of a title block by its words alone, without bold type, a colon or an empty line above it."""
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.field_types import is_plausible_ward
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import is_name, is_name_with_post, starts_contact
 from agendaparse.grammar.names.titles import CABINET_MEMBER
 from agendaparse.grammar.phrases import words_of
-from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.answers import is_option, read_key_decision, read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION, may_be_service
 from agendaparse.grammar.reports.contacts import BARE_EXTENSION, find_details
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, read_label
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import fold
@@ -62,6 +64,19 @@ def has_typical_value(label: LabelText) -> bool:
         is_whole = singular.endswith((" officer", "author", "by"))  # unlike "Contact Centre Review"
         return _names_officer(value) if is_whole else _is_name_with_details(value)
     return False
+
+
+def has_answer(label: LabelText) -> bool:
+    """Whether a label that is known only by its main word has a value of its field, as a title with a colon has not."""
+    if label.field == "date":
+        return is_date_line(label.value)
+    if label.field == "key_decision":
+        return read_key_decision(label.label, label.value) is not None
+    if label.field == "wards":
+        return is_plausible_ward(label.value)
+    if label.field == "classification":
+        return line_kind(label.value) == "release"
+    return has_typical_value(label)
 
 
 def is_officer_with_name(label: LabelText) -> bool:

@@ -7,8 +7,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.answers import is_option, parse_yes_no, ticked_option
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
-from agendaparse.grammar.reports.labels import is_release_status, label_field
-from agendaparse.grammar.reports.nil_values import is_nil_value
+from agendaparse.grammar.reports.labels import field_of_label, is_release_status
+from agendaparse.grammar.reports.nil_values import NOTHING, is_nil_value
 
 TITLE_BLOCKS = 25  # at the start of a paper, any of which may be its marking
 MAX_MARK_CHARS = 400  # a marking may give its ground
@@ -67,6 +67,15 @@ _DENIAL = regex.compile(rf"\bno[nt]?\b.{{0,20}}(?:{_CLOSED})", regex.IX)
 _GROUND = regex.compile(r"\bpara(?:graph)?s?\b|\bschedule\b|^(?:in )?part(?:ly|ial(?:ly)?)?$", regex.IGNORECASE)
 _EXCEPTION = regex.compile(r"\b(?:except|apart from|other than|save for)\b", regex.IGNORECASE)
 _ADVICE = regex.compile(r"[\[(](?:do not|if|please|delete)\b[^\])]{0,200}", regex.IGNORECASE)
+_EMPTY_PROMPT = regex.compile(
+    rf"""
+      \b(?:grounds?|reasons?|paragraphs?|category|if)\b [^:?.]{{0,160}} [:?] \s* (?:{NOTHING}\b|\W*$)  # Grounds: N/A
+    | (?<=\s) (?:{_CLOSED}) [\w ]{{0,20}} [:?] \s* (?:{NOTHING}|no)\b                               # Exempt: No
+    """,
+    regex.IX,
+)
+_FIRST_ANSWER = regex.compile(r"(?i:yes|no)(?= \p{Lu})")  # with the next cell after it: "No Public"
+_END_OF_QUESTION = regex.compile(r"[:?]")
 _FIELD = regex.compile(
     r"""
     (?P<label> [^:?]{3,100}? ) \s?
@@ -91,9 +100,14 @@ _PRIVATE_PACK = regex.compile(r"\((?:private|restricted)\b", regex.IGNORECASE)
 
 def read_access(text: str) -> bool | None:
     """Read a classification such as "Open" or "Public, with an exempt appendix". Exempt in part is exempt."""
-    text = ticked_option(text) if is_option(text, boxed=True) else _ADVICE.sub("", text[:MAX_MARK_CHARS])
+    text = ticked_option(text) if is_option(text, boxed=True) else _without_prompts(text)
     sides = () if _UNANSWERED.fullmatch(text) else _sides(text)
     return max(sides, default=None)
+
+
+def _without_prompts(text: str) -> str:
+    """A value without the words of the form itself: its advice, and further questions that have no answer."""
+    return _EMPTY_PROMPT.sub("", _ADVICE.sub("", text[:MAX_MARK_CHARS])).strip()
 
 
 def _sides(text: str) -> set[bool]:
@@ -102,16 +116,26 @@ def _sides(text: str) -> set[bool]:
 
 def is_access_label(label: str) -> bool:
     """Whether a label asks who may read the paper: "Public or private", "Is this report restricted?"."""
-    return bool(_LABELS.read(words_of(label.rstrip(" :?")))) or label_field(label) == "classification"
+    return bool(_LABELS.read(words_of(_question_in(label)))) or field_of_label(label) == "classification"
+
+
+def _question_in(label: str) -> str:
+    """A label without the instruction that follows its question mark or colon."""
+    return _END_OF_QUESTION.split(label, maxsplit=1)[0].rstrip()
 
 
 def read_marked_field(label: str, value: str) -> bool | None:
     """Read a field of a form. A yes or no takes its meaning from the label: "Exempt: No", "For publication: No"."""
     if not is_access_label(label) or _UNANSWERED.fullmatch(value):
         return None
-    asked = _sides(label)
+    asked = _sides(_question_in(label))
     stated = read_access(value)
-    if len(asked) != 1 or stated or _DENIAL.search(value[:MAX_MARK_CHARS]):
+    value = _without_prompts(value) or value
+    if len(asked) != 1 or stated:
+        return stated
+    if (first := _FIRST_ANSWER.match(value)) and not is_option(value, boxed=True):
+        value = f"{first[0]}: {value[first.end() :]}"
+    if _DENIAL.search(value) and parse_yes_no(value) is not True:
         return stated
     if (answer := parse_yes_no(value) if _is_answer(value) else None) is not None:
         return answer in asked or _EXCEPTION.search(value) is not None

@@ -7,6 +7,7 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.reports.flow_blocks import is_numbered, known_heading
 from agendaparse.extractors.reports.sections import LabelledValue
 from agendaparse.extractors.reports.structure import TitleBlock
+from agendaparse.grammar.reports.labels import is_release_status
 from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
     marks_title,
@@ -33,6 +34,9 @@ def find_exempt(
     by_line = dict(zip(lines, read_markings(lines), strict=True))
     if fields.classification and by_line.get(fields.classification) is None:
         by_line[fields.classification] = read_access(fields.classification)
+    for entry in labels:
+        if entry.kind == "status" and is_release_status(entry.value):  # "Status: Public report"
+            by_line.setdefault(entry.value, read_access(entry.value))
     in_margins = (exempt for text in running_heads for exempt in read_markings([text]))
     found = (*(exempt for _, exempt in answers), *by_line.values(), *in_margins)
     return max((exempt for exempt in found if exempt is not None), default=None)

@@ -46,9 +46,6 @@ _BEFORE_SUBJECT = regex.compile(  # a dash may also add a body's area or remit: 
     r"(?i): | [-–—] (?=\S+ \S)(?<!\b(?:area|scrutiny|select)\b.{1,20})"
 )
 _DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
-_DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
-    rf".+?{BODY_NOUN}\s+(?:meeting\s+)?date(?:\s+\d{{4}}/\d\d(?:\d\d)?)?", regex.IGNORECASE
-)
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
 _MEETING_DATE = regex.compile(rf"meeting|{BODY_NOUN}", regex.IGNORECASE)
 _CASE_EVENT = regex.compile(
@@ -191,14 +188,14 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
     bodies: list[str | None] = []
     dates: list[dt.date | None] = []
     writing_dates: list[dt.date | None] = []
-    for entry in sorted(labels, key=_is_run_on_heading):
+    for entry in sorted(labels, key=lambda entry: (label_field(entry.label) is None, _is_run_on_heading(entry))):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
         if entry.kind == "date" and _CASE_EVENT.search(value):  # a longer label: "Date" and "Plans Received: 4/3/31"
             continue
         if entry.kind == "committee":
             bodies.append(_first_of_meetings(entry, labels))
             bodies.append(_decision_maker(entry, value))
-        elif entry.kind == "date" or (entry.kind == "other" and _DATE_OF_BODY.fullmatch(entry.label)):
+        elif entry.kind == "date":
             bodies.append(read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None)
         elif _may_address_body(entry) and line_kind(value) == "meeting":
             bodies.append(read_meeting_line(value)[0])

@@ -21,7 +21,7 @@ def find_key_decision(segments: Segmentation) -> bool | None:
     """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
     entries = sorted(segments.labels, key=lambda entry: (entry.kind != "key_decision", _may_label_number(entry)))
     answers = (
-        *(read_key_decision(entry.label, entry.value) for entry in entries),
+        *map(_answer_of, entries),
         *(read_key_decision("", line.text) for line in segments.unlabelled),
     )
     answer = next((answer for answer in answers if answer is not None), None)
@@ -35,6 +35,17 @@ def find_key_decision(segments: Segmentation) -> bool | None:
         return in_rows[0]
     stated = {states_key_decision(item.text) for item in items if isinstance(item, Block)} - {None}
     return stated.pop() if len(stated) == 1 else None
+
+
+def _answer_of(entry: LabelledValue) -> bool | None:
+    """The answer in a value, or in one of its paragraphs: "Key" above "Exempt" and "Subject to call-in"."""
+    answer = read_key_decision(entry.label, entry.value)
+    if answer is not None or entry.kind not in ("key_decision", "status", "classification"):
+        return answer
+    if is_option(entry.value, boxed=True):
+        return None  # a box may be in another paragraph than its words
+    answers = {read_key_decision(entry.label, text) for text in entry.texts if is_option(text)}
+    return answers.pop() if len(answers) == 1 else None
 
 
 def _may_label_number(entry: LabelledValue) -> bool:

@@ -17,9 +17,10 @@ from agendaparse.extractors.reports.title_block.fragments import ALIGNMENT_PT, F
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
+from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
-from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.labels import LabelText, field_of_label, label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
@@ -114,8 +115,16 @@ def _label_line_count(chain: Sequence[Fragment], fragments: Sequence[Fragment]) 
     if complete or not _is_in_left_column(first, fragments):
         return count
     while count < len(texts) and _extends_label(texts[count], chain[count], fragments, known=bool(known)):
+        if known and _starts_label_with_value(chain[count:], fragments):
+            break
         count += 1
     return count
+
+
+def _starts_label_with_value(chain: Sequence[Fragment], fragments: Sequence[Fragment]) -> bool:
+    """Whether some lines of a column start with a label that wraps and has text beside it: "Date of" / "Decision"."""
+    texts = list(accumulate((line.text for line in chain), lambda a, b: f"{a} {b}"))
+    return _right_of(chain[0], fragments) is not None and any(map(label_field, texts[1:]))
 
 
 def _possible_lines(chain: Sequence[Fragment], fragments: Sequence[Fragment]) -> Iterator[Fragment]:
@@ -123,11 +132,19 @@ def _possible_lines(chain: Sequence[Fragment], fragments: Sequence[Fragment]) ->
     text = chain[0].text
     yield chain[0]
     for above, line in pairwise(chain):
+        is_unfinished = _is_unfinished_label(text)
         text = f"{text} {line.text}"
         ended = above.text.endswith((":", "?")) or above.bold != line.bold
-        if (ended and not _is_in_remark(text, line)) or _starts_own_row(chain[0], line, text, fragments):
+        if ended and not _is_in_remark(text, line):
+            return
+        if not is_unfinished and _starts_own_row(chain[0], line, text, fragments):
             return
         yield line
+
+
+def _is_unfinished_label(text: str) -> bool:
+    """Whether words need the next line to be a label: "Author and", "Date agreed with", but not "Report to"."""
+    return ends_mid_phrase(text) and (label_field(text) is None or words_of(text)[-1:] in (("and",), ("or",)))
 
 
 def _is_in_remark(text: str, line: Fragment) -> bool:
@@ -179,7 +196,7 @@ def _read_label(fragment: Fragment, fragments: Sequence[Fragment], style: LabelS
     marked = text.endswith((":", ":-", "?")) and not _wraps_after_colon(fragment, fragments)
     if not marked and not _has_style(fragment, fragments, style, known=False):
         return None
-    return LabelText(fragment.text.rstrip(" :-"), opening_field(text) or "other", "", known=False, marked=marked)
+    return LabelText(fragment.text.rstrip(" :-"), field_of_label(text), "", known=False, marked=marked)
 
 
 def _label_with_value(fragment: Fragment) -> LabelText | None:
@@ -205,7 +222,7 @@ def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelSt
     kind = line_kind(fragment.text)
     if kind in _NEVER_LABELS:
         return False
-    short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or opening_field(fragment.text) is not None
+    short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or field_of_label(fragment.text) != "other"
     if style == "left column":
         return (known or short) and _is_in_left_column(fragment, fragments)
     if style == "wording":
