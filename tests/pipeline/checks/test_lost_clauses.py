@@ -40,3 +40,10 @@ def test_a_clause_whose_outcome_runs_on_is_not_lost():
     pack = agendaparse.parse_text(head + motion)
     assert [clause.text for clause in pack.minutes[0].decisions()[0].clauses] == ["Piers", "Buoys."]
     assert "decision-unclaimed" not in [diagnostic.code for diagnostic in pack.diagnostics]
+
+
+@pytest.mark.parametrize("entry", ["the scale of mooring fees.", "Age;"])
+def test_a_list_in_the_body_is_no_part_of_the_recommendations(entry):
+    asked = "Recommendations | (a) To manage the pier; and | (b) To agree that the scale of mooring fees be raised."
+    body = f"Background | The options are these: | A. use of the reserve | B. cuts to the ferry | C. {entry}"
+    assert messages(agendaparse.parse_text(f"{TITLE_BLOCK} | {asked} | {body}".replace(" | ", "\n\n"))) == []

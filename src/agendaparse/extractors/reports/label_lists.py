@@ -1,4 +1,4 @@
-"""Read a list of papers that is a value in the title block. It may fill several rows of the grid, and several pages.
+"""Read a list of papers that is a value in the title block, where it may fill several rows and pages.
 
 Appendices | A    | Harbour Budget
            | B(i) | Mooring Fees
@@ -67,7 +67,7 @@ def has_empty_label(table: Table) -> bool:
 
 
 def with_lists_in_one_cell(rows: Sequence[Cells], open_label: Block | None) -> list[Cells]:
-    """Give each list one cell, with the entries beside its label and those in the unlabelled rows below.
+    """Give each list one cell, with the entries beside its label and in the unlabelled rows below.
 
     Args:
         rows: The filled cells of each row.

@@ -1,0 +1,192 @@
+"""Title blocks in a grid, where a cell is one label or one value, whatever its words are."""
+
+import datetime as dt
+
+import pytest
+
+from agendaparse.document import Cell, Table
+from tests.extractors.reports.build import heading, para, report, report_of
+from tests.layout.build import layout_pages, page, run
+
+TITLE = "Harbour Budget"
+TOP = ("*Report title | Harbour Budget", "*Committee | Cabinet", "*Wards | All")
+BODY = (heading("1. Background"), para("1.1 The channel was last dredged in 2019."))
+
+
+def grid(*rows):
+    """A table. " | " separates cells and " / " the paragraphs of a cell; "*" marks a bold paragraph."""
+
+    def block(text):
+        found = para(text.removeprefix("*"))
+        found.bold = text.startswith("*")
+        return found
+
+    cells = [
+        Cell(row, column, [block(part) for part in text.strip().split(" / ") if part])
+        for row, texts in enumerate(rows)
+        for column, text in enumerate(texts.split(" | "))
+    ]
+    return Table(cells, "ruled", ruled=True)
+
+
+def read(*rows):
+    return report_of([grid(*TOP, *rows), *BODY])
+
+
+def drawn(*rows):
+    """The report of rows of (x, text) without a grid; "*" marks bold text."""
+    lines = [*rows, [], [(72, "*1. Background")], [], [(72, "1.1 The channel was last dredged in 2019.")]]
+    runs = [
+        run(text.removeprefix("*"), x, 80 + 14 * index, bold=text.startswith("*"))
+        for index, row in enumerate(lines)
+        for x, text in row
+    ]
+    return report_of(layout_pages(page(runs))[0].items)
+
+
+@pytest.mark.parametrize(
+    "label", ["*Report Author & / *Department", "*Report author and / *contact details:", "*Lead / *Officer"]
+)
+def test_the_paragraphs_of_a_cell_are_one_label(label):
+    header = read(f"{label} | Jo Fir, Director of Place / Bo Elm, Head of Harbours").header
+    assert header[label.replace("*", "").replace(" / ", " ").rstrip(":")].endswith("Place Bo Elm, Head of Harbours")
+
+
+def test_a_cell_with_its_own_value_is_no_label_of_the_next():
+    assert read("*Date / 4 June 2030 | Item 4").date == dt.date(2030, 6, 4)
+
+
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ("*Decision classification / Key / Non Exempt report | *Item / 9", True),
+        ("*Decision classification / Key / Exempt / Subject to call-in | *Item / 9", True),
+        ("*Decision classification / Non-key / Exempt | *Item / 9", False),
+        ("*Decision type | Key / Non-key", None),
+        ("*Key decision: | Key - not urgent", True),
+        ("*Key decision and / *its reason | Yes / It affects two wards", True),
+        ("*Key decision or for information | Key decision, as it affects two wards", True),
+        ("*Key decision or for information | For information", None),
+        ("*Key decision | Not subject to call-in", None),
+        ("*Key decision | Non-urgent", None),
+        ("*Key decision | Not thought to be key", False),
+        ("*Key decision | No. KD 5712", True),
+        ("*Is this a non-key decision? | Yes", False),
+        ("*Reason for key decision | No other way", None),
+    ],
+)
+def test_key_decision_is_the_answer_to_its_own_label(row, expected):
+    assert read(row).key_decision is expected
+
+
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ("*Contains exempt information? | No | Public / Grounds for the exemption: N/A", False),
+        ("*Contains exempt information? | No | Grounds for the exemption:", False),
+        ("*Contains exempt information? | Yes | Grounds for the exemption: Paragraph 3", True),
+        ("*Contains exempt information? | Yes | Grounds for the exemption: N/A", True),
+        ("*Contains exempt information? | No | Appendix 2 is exempt", True),
+        ("*For publication? | Yes | Reason if exempt: None", False),
+        ("*Classification | Open / Exempt appendices: None", False),
+        ("Does the report contain exempt information? / If so, say which appendix is exempt: | No", False),
+        ("Does the report contain exempt information? / If so, say which appendix is exempt: | Yes", True),
+        ("*Status | Public report", False),
+    ],
+)
+def test_exempt_is_the_answer_to_its_own_label(row, expected):
+    assert read("*Classification | For decision", row).exempt is expected
+
+
+def test_a_grid_of_several_lone_lines_is_part_of_the_title_block():
+    top = grid("*Council | ", "4 June 2030", "Report of: Jo Fir | *Classification: / Open", f"*{TITLE} / *2030-33")
+    found = report_of([top, grid("*Lead Member | *Councillor Ann Ash", "*Wards affected | All"), *BODY])
+    assert (found.title, found.committee, found.date) == (f"{TITLE} 2030-33", "Council", dt.date(2030, 6, 4))
+
+
+def test_a_long_title_in_a_frame_outranks_the_subheading_below_it():
+    title = (
+        "GENERAL FUND, HARBOUR ACCOUNT AND FERRY ACCOUNT BUDGETS AND THE CAPITAL PROGRAMME FOR THE YEAR 2030 TO 2031"
+    )
+    lines = [grid(f"*{title}"), para("Reporting Officer: Town Clerk"), heading("Proposals for Mooring Fees")]
+    assert report_of([*lines, *BODY]).title == title
+
+
+def test_a_portfolio_holder_is_not_the_title():
+    assert (
+        report("# Councillor Ann Ash, Cabinet Member for Harbours\nWards: All\n# 1. Background\nIt is old.").title
+        is None
+    )
+
+
+@pytest.mark.parametrize("title", ["CORPORATE PLAN", "Budget", "Forward Plan"])
+def test_a_first_line_that_is_a_label_elsewhere_is_the_title(title):
+    found = report(f"# {title}\n# Harbour Committee - 4 June 2030\nReport of: Town Clerk\n# 1. Background\nIt is old.")
+    assert (found.title, found.committee) == (title, "Harbour Committee")
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (["*Date decision reached | 4 June 2030"], dt.date(2030, 6, 4)),
+        (["*Earliest decision date | 2 May 2030", "*Date of meeting | 4 June 2030"], dt.date(2030, 6, 4)),
+        (["*Date decision takes effect | 4 June 2030"], None),
+    ],
+)
+def test_a_date_is_known_by_the_main_word_of_its_label(rows, expected):
+    assert read(*rows).date == expected
+
+
+@pytest.mark.parametrize(
+    ("line", "field", "expected"),
+    [
+        ("Date decision reached: 4 June 2030", "date", dt.date(2030, 6, 4)),
+        ("Wards most affected: Quay", "wards", "Quay"),
+        ("Class: Part 1", "exempt", False),
+        ("Cabinet Meeting Dates: A Proposal", "title", "Cabinet Meeting Dates: A Proposal"),
+    ],
+)
+def test_a_line_with_an_unfamiliar_label_needs_a_value_of_its_field(line, field, expected):
+    assert getattr(report(f"{line}\nReport to: Cabinet\n# 1. Background\nIt is old."), field) == expected
+
+
+def test_a_label_may_wrap_into_the_line_of_its_value():
+    rows = [[(72, "*Title:"), (104, TITLE)], [], [(72, "*Report")], [(72, "*authorised by:"), (160, "Jo Fir")]]
+    assert drawn(*rows).header == {"Title": TITLE, "Report authorised by": "Jo Fir"}
+
+
+@pytest.mark.parametrize(
+    ("tables", "expected"),
+    [
+        ([["*Appendices | A | Survey", " | B(i) | Fees", " | AA | Map"]], ["A Survey", "B(i) Fees", "AA Map"]),
+        ([["*Appendices | A | Survey"], [" | B | Fees", " | C | Map"]], ["A Survey", "B Fees", "C Map"]),
+        ([["*Appendices | A / Survey / H1a / Fees"]], ["A Survey", "H1a Fees"]),
+        (
+            [["*Appendices | Two / Appendix 1 - Survey / Appendix 2 - Fees"]],
+            ["Appendix 1 - Survey", "Appendix 2 - Fees"],
+        ),
+        ([["*Further appendices | *Pier papers / P1 Survey / *Ferry papers / F1 Fares"]], ["P1 Survey", "F1 Fares"]),
+        ([["*Appendices | Survey / Fees"]], ["Survey", "Fees"]),
+        ([["*Appendices | None", "*Key decision | No"]], []),
+    ],
+)
+def test_a_list_of_appendices_in_the_title_block_is_whole(tables, expected):
+    first, *later = tables
+    found = report_of([grid(*TOP, *first), *(grid(*rows) for rows in later), *BODY])
+    assert list(found.appendices) == expected
+
+
+def test_the_lines_of_one_paragraph_are_entries_if_they_start_with_codes():
+    rows = [
+        [(72, "*Subject:"), (220, TITLE)],
+        [(72, "*Date:"), (220, "4 June 2030")],
+        [(72, "*Appendices:"), (220, "A – Survey of the Channel and of")],
+        [(220, "the Pier")],
+        [(220, "B – Tender Results")],
+    ]
+    assert list(drawn(*rows).appendices) == ["A – Survey of the Channel and of the Pier", "B – Tender Results"]
+
+
+def test_a_notice_of_decision_recommends_nothing():
+    found = report("# Notice of Decision\n# The Anchor\n# Decision\nThat the application for a licence be refused.")
+    assert (found.decision, found.recommendations) == ("That the application for a licence be refused.", ())

@@ -1,0 +1,134 @@
+"""A report is not lost or cut because of its title, its lists, its bookmarks or what it encloses."""
+
+import pytest
+
+import agendaparse
+from tests.split.build import AGENDA, REPORT, document, page, split
+from tests.split.inner_papers import parse
+
+SENTENCE = "The wall was surveyed in the spring, and it needs repair."
+ASKS = "# Recommendations\nCabinet is asked to approve the harbour budget."
+
+
+def top(title="Harbour Budget", body="Cabinet", date="4 June 2030"):
+    return f"Report to: {body}\nDate: {date}\nTitle: {title}\nReport of: Director of Place\nKey Decision: Yes"
+
+
+def kinds(pack):
+    return [(section.kind, section.first_page) for section in pack.sections]
+
+
+def test_a_report_about_minutes_is_a_report():
+    text = f"""**MINUTES OF THE FERRY BOARD: OFFICER RESPONSE**
+
+**Harbour Committee - 4 June 2030**
+
+Report of Director of Place
+
+Status: For Decision
+
+Key Decision: No
+
+**Recommendation:** That the response be approved.
+
+### Background
+
+- 1 At its meeting on 3 April 2030 Cabinet decided as follows.
+
+Resolved: That officers respond to the Board.
+"""
+    pack = agendaparse.parse_text(text)
+    assert (len(pack.reports), len(pack.minutes)) == (1, 0)
+
+
+def test_minutes_that_start_with_a_recommendation_stay_minutes():
+    text = f"# Minutes of the Cabinet\n{top()}\nPresent: Councillors Ann Ash and Bob Elm\n{ASKS}\nRESOLVED that it be approved."
+    assert [section.kind for section in agendaparse.parse_text(text.replace("\n", "\n\n")).sections] == ["minutes"]
+
+
+@pytest.mark.parametrize("title", ["Harbour Budget", "Forward Plan of Key Decisions"])
+def test_a_report_with_a_dated_table_is_no_work_plan(title):
+    rows = "\n".join(f"| Berth {n} lease | Cabinet | {n} July 2030 | Jo Fir |" for n in range(1, 25))
+    plan = f"| Decision | Decision maker | Date of decision | Lead officer |\n| --- | --- | --- | --- |\n{rows}"
+    background = "\n".join(["# Background", *[SENTENCE] * 90])
+    text = f"{top(title)}\nLead Officer: Jo Fir\n{background}\n{ASKS}".replace("\n", "\n\n")
+    assert [report.title for report in agendaparse.parse_text(f"{text}\n\n{plan}").reports] == [title]
+
+
+@pytest.mark.parametrize(
+    "second",
+    [
+        f"# Part One: The Case for Change\n{SENTENCE}\n{ASKS}",
+        f"# Ferry Papers\nF1 Fares\nF2 Timetable\n# Summary\n{SENTENCE}\n{ASKS}",
+        f"Appendix 3 - Map\n# Summary\n{SENTENCE}\n{ASKS}",
+        f"# Appendix 3 - Map\n# 1. Summary\n{SENTENCE}\n{ASKS}",
+    ],
+)
+def test_a_list_of_appendices_on_the_title_page_ends_nothing(second):
+    first = f"{top()}\n# Appendices\nAppendix 1 - Savings\nAppendix 2 - Fees"
+    assert kinds(parse(first, second)) == [("report", 1)]
+
+
+@pytest.mark.parametrize(
+    ("second", "expected"),
+    [
+        ("# Ferry Papers\nF1 Fares\nF2 Timetable", []),
+        ("# Ferry Papers\nAppendix F1 - Fares\nAppendix F2 - Timetable", []),
+        (f"# A Sound Wall\n{SENTENCE}", [("appendix", 2)]),
+    ],
+)
+def test_a_list_of_appendices_goes_on_under_a_subheading(second, expected):
+    first = f"{top()}\n{ASKS}\n# Appendices\n# Pier Papers\nP1 Savings\nP2 Fees"
+    assert kinds(parse(first, second))[1:] == expected
+
+
+ENCLOSURES = {
+    "the report that another body had": f"{top('The Harbour Budget', 'Audit Committee', '2 May 2030')}\n{ASKS}",
+    "an assessment": f"# Equality Analysis\nTitle: Mooring Fees\nAuthor: Bo Elm\nDate: 2 May 2030\n# Summary\n{SENTENCE}",
+    "a study": f"Subject: State of the Pier\nPrepared by: Quay Surveys Ltd\nDate: 2 May 2030\n# Summary\n{SENTENCE}\n"
+    "# Recommendations\nThe piles should be replaced.",
+}
+
+
+@pytest.mark.parametrize("enclosure", ENCLOSURES.values(), ids=ENCLOSURES)
+def test_what_a_lone_report_encloses_is_no_report(enclosure):
+    first = f"{top()}\n{ASKS}\n# Appendices\nAppendix 1 - Earlier papers\nAppendix 2 - Evidence"
+    assert kinds(parse(first, enclosure)) == [("report", 1), ("appendix", 2)]
+
+
+@pytest.mark.parametrize("date", ["4 June 2030", "2 May 2030"])
+def test_a_report_on_another_subject_stays_a_report(date):
+    first = f"{top()}\n{ASKS}\n# Appendices\nAppendix 1 - Savings"
+    assert kinds(parse(first, f"{top('Lamp Posts', date=date)}\n{ASKS}")) == [("report", 1), ("report", 2)]
+
+
+@pytest.mark.parametrize(
+    ("bookmark", "texts", "is_file"),
+    [
+        ("2. The Survey", (SENTENCE, "2. The Survey"), False),
+        ("The Survey", (SENTENCE, "The Survey"), False),
+        ("The Survey", ("and so the wall was seen again at low water.", "The Survey"), False),
+        ("Financial Implications", ("Financial Implications", SENTENCE), False),
+        ("9. Background Documents", (SENTENCE,), False),
+        ("The Survey", ("The Survey", SENTENCE), True),
+        ("2. The Survey", (SENTENCE,), True),
+        ("Executive Summary", ("Appendix A", "Executive Summary", SENTENCE), True),
+        ("Flood Relief", (SENTENCE, *REPORT), True),
+    ],
+)
+def test_the_bookmark_of_a_heading_starts_no_paper(bookmark, texts, is_file):
+    pages = [page(1, *AGENDA), page(2, *REPORT, stamp=1, item="1"), page(3, *texts, stamp=2)]
+    outline = [("Agenda", 0, 1), ("1 Flood Relief", 0, 2), (bookmark, 1, 3)]
+    papers = split(document(*pages, outline=outline), {"1": (1, 2)}).papers
+    assert (3 in [paper.first_page for paper in papers]) == is_file
+
+
+@pytest.mark.parametrize(("pages", "needs_review"), [(1, False), (3, True)])
+def test_several_pages_without_a_record_need_review(pages, needs_review):
+    pack = parse(*(f"The swifts came back {'very ' * n}early this year." for n in range(pages)))
+    assert pack.quality.needs_review == needs_review
+
+
+def test_an_addendum_to_a_report_is_a_report():
+    pack = parse(f"# Addendum to Harbour Report 2030-31\n{SENTENCE}")
+    assert [report.title for report in pack.reports] == ["Addendum to Harbour Report 2030-31"]
