@@ -71,7 +71,7 @@ def test_a_cell_with_its_own_value_is_no_label_of_the_next():
         ("*Key decision | Non-urgent", None),
         ("*Key decision | Not thought to be key", False),
         ("*Key decision | No. KD 5712", True),
-        ("*Is this a non-key decision? | Yes", False),
+        ("*Non-key cabinet decision | Yes", False),
         ("*Reason for key decision | No other way", None),
     ],
 )
@@ -143,7 +143,7 @@ def test_a_date_is_known_by_the_main_word_of_its_label(rows, expected):
         ("Date decision reached: 4 June 2030", "date", dt.date(2030, 6, 4)),
         ("Wards most affected: Quay", "wards", "Quay"),
         ("Class: Part 1", "exempt", False),
-        ("Cabinet Meeting Dates: A Proposal", "title", "Cabinet Meeting Dates: A Proposal"),
+        ("Local Author: A Visit", "title", "Local Author: A Visit"),
     ],
 )
 def test_a_line_with_an_unfamiliar_label_needs_a_value_of_its_field(line, field, expected):

@@ -13,6 +13,7 @@ from agendaparse.grammar.reports.label_main_words import main_word_field
         ("Ward(s) councillors consulted", None),
         ("Are any wards affected?", None),
         ("Electoral divisions covered", "wards"),
+        ("Quay Ward", None),
         ("Lead division", None),
         ("Date decision reached", "date"),
         ("Scrutiny Panel meeting date 2030/31", "date"),

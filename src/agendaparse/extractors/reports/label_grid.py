@@ -173,6 +173,11 @@ class _LabelGrid:
             return LabelText(text, label.field if label is not None else "other", "", known=False)
         if label is not None and is_instruction(label.value) and self._label(cells[1][0]) is None:
             return replace(label, value="")  # "Contact Officer: (name and telephone)"
+        first, *rest = cells[0]
+        if rest and (question := self._label(first)) is not None and _is_only_prompt(question, rest, cells[1][0]):
+            return question
+        if rest and _is_plain_under_bold(first, rest[0]) and _label_by_main_word(first) is not None:
+            return None  # the cell has its own value
         is_label = self.has_label_column and (self._label(cells[0][0]) is None or self._is_wrapped_label(cells))
         return _label_by_position(text) if is_label else None
 
@@ -202,10 +207,10 @@ class _LabelGrid:
         """Mark the labels and values inside one cell, and return a question whose answer is in the next cell."""
         open_label: Block | None = None
         for index, block in enumerate(cell):
-            label = self._label(block)
+            is_above_value = index + 1 < len(cell) and _is_plain_under_bold(block, cell[index + 1])
+            label = self._label(block) or (_label_by_main_word(block) if is_above_value else None)
             if label is not None and self._is_label_in_cell(label, cell, index):
-                is_above_value = index + 1 < len(cell) and _is_plain_under_bold(block, cell[index + 1])
-                block.field_label = _with_field(label) if is_above_value else label
+                block.field_label = _with_field(label) if is_above_value or label.value else label
                 open_label = block
             elif open_label is not None:
                 block.value_of = open_label
@@ -268,7 +273,7 @@ class _LabelGrid:
             return known
         if text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS:
             return LabelText(text, field_of_label(text), "", known=False)
-        if unknown is not None and unknown.field != "other" and has_answer(unknown):
+        if unknown is not None and _with_field(unknown).field != "other":
             return unknown
         return self._label_by_style(block, unknown)
 
@@ -287,7 +292,7 @@ class _LabelGrid:
             return None
         is_short_lead = lead and text.startswith(lead) and len(lead.split()) <= MAX_LABEL_WORDS
         if is_short_lead and (self.bold_labels or block.lead[-1] in ":?"):
-            return LabelText(lead, field_of_label(lead), text[len(lead) :].lstrip(" :.-–"), known=False)
+            return LabelText(lead, "other", text[len(lead) :].lstrip(" :.-–"), known=False)
         if not (self.bold_labels and block.bold):
             return None
         short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
@@ -295,8 +300,22 @@ class _LabelGrid:
 
 
 def _with_field(label: LabelText) -> LabelText:
-    """A label that has its value beside or below it, with the field of its main word if the vocabulary lacks it."""
-    return replace(label, field=field_of_label(label.label)) if label.field == "other" else label
+    """A label with the field of its main word, if the vocabulary lacks it and any value after it is of that field."""
+    if label.field != "other":
+        return label
+    found = replace(label, field=field_of_label(label.label))
+    return found if not label.value or has_answer(found) else label
+
+
+def _label_by_main_word(block: Block) -> LabelText | None:
+    """The label that a bold line is, if its main word names a field."""
+    label = _label_by_position(block.text) if block.bold else None
+    return label if label is not None and field_of_label(label.label) != "other" else None
+
+
+def _is_only_prompt(label: LabelText, below: Sequence[Block], beside: Block) -> bool:
+    """Whether a label has only advice under it, such as "If so, say why:", and its answer in the next cell."""
+    return not label.value and is_option(beside.text) and all(is_instruction(block.text) for block in below)
 
 
 def _may_be_title(label: LabelText, block: Block, below: Block) -> bool:

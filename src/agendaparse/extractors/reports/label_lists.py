@@ -17,6 +17,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import field_of_label
+from agendaparse.grammar.reports.paper_lists import lists_nothing
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
@@ -36,7 +37,7 @@ def listed_entries(value: LabelledValue) -> list[str]:
         if len(lines) > 1 and _STARTS_WITH_CODE.match(lines[0]) and any(map(_STARTS_WITH_CODE.match, lines[1:])):
             groups = group_consecutive(lines, lambda _, line: _STARTS_WITH_CODE.match(line) is None)
             entries.extend(map(join_lines, groups))
-        elif not _stands_above_entries(block, text, value.blocks):
+        elif not (lists_nothing(text) or _stands_above_entries(block, text, value.blocks)):
             entries.append(text)
     return entries
 

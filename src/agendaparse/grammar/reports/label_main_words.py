@@ -28,8 +28,7 @@ _OTHER_EVENTS = frozenset(
 _EXEMPTION = frozenset(("exempt", "confidential", "restricted"))
 
 _MAIN_WORDS: tuple[tuple[Field, str, str], ...] = (
-    ("wards", "ward", ""),
-    ("wards", "division", "electoral affected"),
+    ("wards", "ward division", "affected concerned covered electoral impacted involved relevant"),
     ("report_author", "author", ""),
     ("contact", "contact", ""),
     ("contact", "officer", "contact"),
@@ -59,6 +58,8 @@ def main_word_field(label: str) -> Field | None:
     if "date" in (phrase[0], main) or (main.isdecimal() and "date" in phrase):  # "Panel meeting date 2030/31"
         is_of_meeting = not _MEETING.isdisjoint(words) and _OTHER_EVENTS.isdisjoint(words)
         return "date" if is_of_meeting else None
+    if phrase == ("ward",):
+        return "wards"  # but "Quay Ward" is a name
     field, needed = _BY_MAIN_WORD.get(main, (None, ()))
     if needed and set(words).isdisjoint(needed):
         return None
@@ -77,4 +78,6 @@ def _main_phrase(words: Sequence[str]) -> tuple[str, ...]:
 
 
 def _follows_main_word(word: str) -> bool:
-    return word in (*_CONTAINERS, "responsible") or (word.endswith(_NOT_NOUNS) and word not in _NOUNS_WITH_THOSE)
+    return word in (*_CONTAINERS, "most", "responsible") or (
+        word.endswith(_NOT_NOUNS) and word not in _NOUNS_WITH_THOSE
+    )
