@@ -143,7 +143,7 @@ def test_a_date_is_known_by_the_main_word_of_its_label(rows, expected):
         ("Date decision reached: 4 June 2030", "date", dt.date(2030, 6, 4)),
         ("Wards most affected: Quay", "wards", "Quay"),
         ("Class: Part 1", "exempt", False),
-        ("Local Author: A Visit", "title", "Local Author: A Visit"),
+        ("Harbour Class: A Review", "title", "Harbour Class: A Review"),
     ],
 )
 def test_a_line_with_an_unfamiliar_label_needs_a_value_of_its_field(line, field, expected):

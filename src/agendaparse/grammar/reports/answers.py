@@ -181,9 +181,9 @@ def _answer_on_key(label: str, value: str) -> bool | None:
     if _NUMBER_AFTER_NO.fullmatch(value):
         return True
     answer = None if _DENIES_OTHER.match(value) else parse_yes_no(value)
-    types = {match["non"] is None for match in _KEY_TYPE.finditer(label)}
-    if answer is not None and types == {False} and not _KEY_TYPE.search(value):
-        return not answer  # "Is this a non-key decision? Yes"
+    asks_if_not_key = "key" not in _NON_KEY.sub("", label).casefold() and _NON_KEY.search(label) is not None
+    if answer is not None and asks_if_not_key and "key" not in value.casefold():
+        return not answer  # "Non-key cabinet decision: Yes"
     return answer
 
 
