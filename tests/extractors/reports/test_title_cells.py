@@ -72,7 +72,15 @@ def test_a_cell_with_its_own_value_is_no_label_of_the_next():
         ("*Key decision | Not thought to be key", False),
         ("*Key decision | No. KD 5712", True),
         ("*Non-key cabinet decision | Yes", False),
+        ("*Not a key decision | Yes", False),
         ("*Reason for key decision | No other way", None),
+        ("*Key Decision & Reason | No | Spending or savings", False),
+        ("*Key Decision / Yes | *Urgent / No", True),
+        ("*Urgent / Yes | *Key Decision / No", False),
+        ("*Key Decision: Yes/No | Yes", True),
+        ("*Key Decision No | Non Key", False),
+        ("*Key decision | No notice was given, but this is a key decision", True),
+        ("*Decision category | Key", True),
     ],
 )
 def test_key_decision_is_the_answer_to_its_own_label(row, expected):
@@ -92,6 +100,9 @@ def test_key_decision_is_the_answer_to_its_own_label(row, expected):
         ("Does the report contain exempt information? / If so, say which appendix is exempt: | No", False),
         ("Does the report contain exempt information? / If so, say which appendix is exempt: | Yes", True),
         ("*Status | Public report", False),
+        ("*Contains exempt information? | No | [Public/Exempt]", False),
+        ("*Contains exempt information? | No | Public / Exempt under paragraph(s): -", False),
+        ("*Part 1 (open) or Part 2 (exempt) | Part 1", False),
     ],
 )
 def test_exempt_is_the_answer_to_its_own_label(row, expected):

@@ -166,6 +166,8 @@ class _LabelGrid:
 
     def _row_label(self, cells: Cells) -> LabelText | None:
         """The label that the first cell is because of its position, although its words are not only a label."""
+        if _has_plain_answer(cells[0]):
+            return None
         text = " ".join(block.text for block in cells[0])
         label = read_label(text)
         is_answered = label is not None and is_option(label.value, boxed=True)
@@ -236,6 +238,8 @@ class _LabelGrid:
 
     def _cell_label(self, cell: Sequence[Block]) -> LabelText | None:
         """The label that is the whole text of a cell."""
+        if _has_plain_answer(cell):
+            return None
         label = read_label(" ".join(block.full_text for block in cell))
         if len(cell) == 1 and (label is None or label.value):
             label = self._label(cell[0])
@@ -248,7 +252,7 @@ class _LabelGrid:
             return None
         if not self.has_title_label and subject_after_form_name(text):
             return None
-        known = read_label(text)
+        known = read_key_decision_line(text) if _has_plain_answer([block]) else read_label(text)
         if known is not None and not known.value:
             return known
         if not _outranks_heading(known, block):
@@ -311,6 +315,12 @@ def _label_by_main_word(block: Block) -> LabelText | None:
     """The label that a bold line is, if its main word names a field."""
     label = _label_by_position(block.text) if block.bold else None
     return label if label is not None and field_of_label(label.label) != "other" else None
+
+
+def _has_plain_answer(cell: Sequence[Block]) -> bool:
+    """Whether a cell has "Key Decision" in bold type and then a plain "No", which together could label a number."""
+    text = " ".join(block.text for block in cell)
+    return _starts_bold(cell[0]) and not cell[-1].bold and read_key_decision_line(text) is not None
 
 
 def _is_only_prompt(label: LabelText, below: Sequence[Block], beside: Block) -> bool:

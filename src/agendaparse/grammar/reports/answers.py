@@ -81,6 +81,7 @@ _DENIES_OTHER = regex.compile(
     r"""
     (?: (?:this|the)\s+(?:\w+\s+){0,4} )? no[nt]\b      # Non-exempt, This decision is not urgent
     (?! [-–\s]* (?:\w+\s+){0,5}? (?:key|one)\b | \W*$ )   # ... but not "Not thought to be key"
+    | no\s+ (?-i:\p{Ll}) .{0,200} \bis\s+a\s+key\b        # No notice was given, but this is a key decision
     """,
     regex.IX,
 )
@@ -94,6 +95,7 @@ _KEY_TYPE = regex.compile(
 )
 _KEY_MARK = regex.compile(r"[(\[](?P<not>non[-\s]?|not\s+a\s+)?key\s+decision[)\]]\.?", regex.IGNORECASE)
 _NON_KEY = regex.compile(r"non[-–\s]*key(?:\s+decision)?", regex.IGNORECASE)
+_NOT_KEY = regex.compile(r"\bno[nt][-–\s]*(?:an?\s+)?key\b", regex.IGNORECASE)
 _TICK_BETWEEN_OPTIONS = regex.compile(r"[xX✓✔√]\s+(?i:non)\b")  # "Key Decision X Non-Key Decision" may tick either
 _KEY_SENTENCE = regex.compile(
     r"""
@@ -171,6 +173,8 @@ def read_key_decision(label: str, value: str) -> bool | None:
         return None
     if _KEY_NUMBER.match(line):
         return True
+    if field == "reference" and is_non_key(value):  # in place of a key decision's number
+        return False
     by_type = _key_by_type(field, label, value)
     return states_key_decision(value) if by_type is None else by_type
 
@@ -181,7 +185,7 @@ def _answer_on_key(label: str, value: str) -> bool | None:
     if _NUMBER_AFTER_NO.fullmatch(value):
         return True
     answer = None if _DENIES_OTHER.match(value) else parse_yes_no(value)
-    asks_if_not_key = "key" not in _NON_KEY.sub("", label).casefold() and _NON_KEY.search(label) is not None
+    asks_if_not_key = _NOT_KEY.search(label) is not None and "key" not in _NOT_KEY.sub("", label).casefold()
     if answer is not None and asks_if_not_key and "key" not in value.casefold():
         return not answer  # "Non-key cabinet decision: Yes"
     return answer

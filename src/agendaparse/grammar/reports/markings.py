@@ -69,7 +69,9 @@ _EXCEPTION = regex.compile(r"\b(?:except|apart from|other than|save for)\b", reg
 _ADVICE = regex.compile(r"[\[(](?:do not|if|please|delete)\b[^\])]{0,200}", regex.IGNORECASE)
 _EMPTY_PROMPT = regex.compile(
     rf"""
-      \b(?:grounds?|reasons?|paragraphs?|category|if)\b [^:?.]{{0,160}} [:?] \s* (?:{NOTHING}\b|\W*$)  # Grounds: N/A
+      \b(?:exempt\ (?:under\ )?)? (?:grounds?|reasons?|paragraphs?|category|if)\b
+      [^:?.]{{0,160}} [:?] \s* (?:{NOTHING}\b|\W*$)                                                   # Grounds: N/A
+    | [\[(] (?:{_OPEN}) \ ?/\ ? (?:{_CLOSED}) [\])]                                                   # [Public/Exempt]
     | (?<=\s) (?:{_CLOSED}) [\w ]{{0,20}} [:?] \s* (?:{NOTHING}|no)\b                               # Exempt: No
     """,
     regex.IX,
@@ -116,7 +118,9 @@ def _sides(text: str) -> set[bool]:
 
 def is_access_label(label: str) -> bool:
     """Whether a label asks who may read the paper: "Public or private", "Is this report restricted?"."""
-    return bool(_LABELS.read(words_of(_question_in(label)))) or field_of_label(label) == "classification"
+    question = _question_in(label)
+    offers_both = " or " in question and len(_sides(question)) > 1  # "Part 1 (open) or Part 2 (exempt)"
+    return offers_both or bool(_LABELS.read(words_of(question))) or field_of_label(label) == "classification"
 
 
 def _question_in(label: str) -> str:
