@@ -19,7 +19,7 @@ def kinds(pack):
 
 
 def test_a_report_about_minutes_is_a_report():
-    text = f"""**MINUTES OF THE FERRY BOARD: OFFICER RESPONSE**
+    text = """**MINUTES OF THE FERRY BOARD: OFFICER RESPONSE**
 
 **Harbour Committee - 4 June 2030**
 
@@ -42,7 +42,7 @@ Resolved: That officers respond to the Board.
 
 
 def test_minutes_that_start_with_a_recommendation_stay_minutes():
-    text = f"# Minutes of the Cabinet\n{top()}\nPresent: Councillors Ann Ash and Bob Elm\n{ASKS}\nRESOLVED that it be approved."
+    text = f"# Minutes of the Cabinet\n{top()}\nPresent: Cllrs Ash and Elm\n{ASKS}\nRESOLVED that it be done."
     assert [section.kind for section in agendaparse.parse_text(text.replace("\n", "\n\n")).sections] == ["minutes"]
 
 
@@ -73,7 +73,7 @@ def test_a_list_of_appendices_on_the_title_page_ends_nothing(second):
     ("second", "expected"),
     [
         ("# Ferry Papers\nF1 Fares\nF2 Timetable", []),
-        ("# Ferry Papers\nAppendix F1 - Fares\nAppendix F2 - Timetable", []),
+        ("# Ferry Papers\nAppendix 3 - Fares\nAppendix 4 - Timetable", []),
         (f"# A Sound Wall\n{SENTENCE}", [("appendix", 2)]),
     ],
 )
@@ -84,7 +84,7 @@ def test_a_list_of_appendices_goes_on_under_a_subheading(second, expected):
 
 ENCLOSURES = {
     "the report that another body had": f"{top('The Harbour Budget', 'Audit Committee', '2 May 2030')}\n{ASKS}",
-    "an assessment": f"# Equality Analysis\nTitle: Mooring Fees\nAuthor: Bo Elm\nDate: 2 May 2030\n# Summary\n{SENTENCE}",
+    "an assessment": f"# Equality Analysis\nTitle: Fees\nAuthor: Bo Elm\nDate: 2 May 2030\n# Summary\n{SENTENCE}",
     "a study": f"Subject: State of the Pier\nPrepared by: Quay Surveys Ltd\nDate: 2 May 2030\n# Summary\n{SENTENCE}\n"
     "# Recommendations\nThe piles should be replaced.",
 }

@@ -14,18 +14,15 @@ from agendaparse.extractors.reports.label_grid import Cells
 from agendaparse.extractors.reports.list_tables import names_columns
 from agendaparse.extractors.reports.sections import LabelledValue
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
+from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import field_of_label
-from agendaparse.grammar.reports.paper_lists import lists_nothing
+from agendaparse.grammar.reports.paper_lists import lists_nothing, starts_entry
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
 _CODE = regex.compile(  # "Appendix B:", "AA", "H1a", "C(ii)", "4."
     rf"(?:(?i:{APPENDIX}) \w{{1,4}}|[A-Z]{{1,2}}\d{{0,2}}[a-z]?|\d{{1,2}}[a-zA-Z]?)(?: ?\([a-z]{{1,4}}\))?[.: –-]*"
-)
-_STARTS_WITH_CODE = regex.compile(  # a line that wraps may start with "A" or "2030" too
-    rf"(?:(?i:{APPENDIX}) )?(?:[A-Z]{{1,2}}\d{{0,2}}[a-z]?|\d{{1,2}}[a-zA-Z]?)(?:\([a-z]{{1,4}}\))?(?: ?[–:.)-]) \p{{Lu}}"
 )
 
 
@@ -34,8 +31,8 @@ def listed_entries(value: LabelledValue) -> list[str]:
     entries: list[str] = []
     for block, text in zip(value.blocks, value.texts, strict=True):
         lines = [line.text for line in block.lines] if text == block.full_text else []
-        if len(lines) > 1 and _STARTS_WITH_CODE.match(lines[0]) and any(map(_STARTS_WITH_CODE.match, lines[1:])):
-            groups = group_consecutive(lines, lambda _, line: _STARTS_WITH_CODE.match(line) is None)
+        if len(lines) > 1 and starts_entry(lines[0]) and any(map(starts_entry, lines[1:])):
+            groups = group_consecutive(lines, lambda _, line: not starts_entry(line))
             entries.extend(map(join_lines, groups))
         elif not (lists_nothing(text) or _stands_above_entries(block, text, value.blocks)):
             entries.append(text)
@@ -53,7 +50,7 @@ def _stands_above_entries(block: Block, text: str, listed: Sequence[Block]) -> b
 
 def _has_code(text: str) -> bool:
     first, _, rest = text.partition(" ")
-    return bool(rest) and bool(_CODE.fullmatch(first) or read_appendix(text))
+    return bool(rest) and bool(_CODE.fullmatch(first) or starts_entry(text))
 
 
 def labels_list(text: str) -> bool:

@@ -7,6 +7,7 @@ from itertools import groupby, takewhile
 from agendaparse.document import Block, Line
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
+from agendaparse.extractors.reports.label_lists import listed_entries
 from agendaparse.extractors.reports.list_tables import names_columns
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
@@ -51,7 +52,7 @@ def find_appendices(
     rest: list[Block] = []
     for entry in labels:
         if entry.kind == "appendices":
-            names.extend(map(attached_name, split_appendix_entries(entry.texts)))
+            names.extend(map(attached_name, split_appendix_entries(listed_entries(entry))))
     for section in sections:
         if section.kind == "appendices":
             names.extend(_listed_appendices(section, rest))
