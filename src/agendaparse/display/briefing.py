@@ -26,7 +26,7 @@ from agendaparse.display.view import (
 )
 from agendaparse.display.warnings import warnings_of_item
 from agendaparse.display.wording import cited, counted, file_and_page, joined, short_date
-from agendaparse.grammar.reports.restatements import restates
+from agendaparse.grammar.reports.restatements import Printing, printed_again
 from agendaparse.grammar.reports.wards import names_wards
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.meeting_papers import MeetingPapers
@@ -123,10 +123,11 @@ def _report_marks(report: Report, *, is_item_exempt: bool = False) -> Iterator[s
 
 def _asked(report: Report, titles: Sequence[str | None]) -> Iterator[Content]:
     """What a report under some titles recommends or records, and its cost; its summary only if it does neither."""
+    repeats = printed_again([_printing(recommendation) for recommendation in report.recommendations])
     for index, recommendation in enumerate(report.recommendations):
         outline = recommendation_outline(recommendation)
         place = cited(recommendation.where)
-        if any(_is_repeat(recommendation, first) for first in report.recommendations[:index]):
+        if index in repeats:
             yield screen_fold("Printed again, in other words", [outline], place)
         else:
             yield outline._replace(cue=joined((outline.cue, place)))
@@ -157,10 +158,8 @@ def _summary(report: Report) -> str | None:
     return report.executive_summary or report.purpose
 
 
-def _is_repeat(recommendation: Recommendation, first: Recommendation) -> bool:
-    """Many reports print their recommendation at the start and again at the end."""
-    is_for_same_body = not recommendation.to or not first.to or recommendation.to.casefold() == first.to.casefold()
-    return is_for_same_body and restates(recommendation.text, first.text)
+def _printing(recommendation: Recommendation) -> Printing:
+    return Printing(recommendation.to, [clause.text for clause in recommendation.clauses] or [recommendation.text])
 
 
 def _applications(

@@ -1,40 +1,17 @@
 """The verdict on each clause of a recommendation, from the papers to the view."""
 
-import datetime as dt
-from pathlib import Path
-from typing import NamedTuple
-
 import pytest
 
 from agendaparse.display.verdicts import verdict_lines
-from agendaparse.matching.verdicts.changed_words import changed_words
 from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
 from tests.archive.papers import archive_of, minutes, report, saved_page
+from tests.matching.verdicts.cases import CASES, VERDICTS
 
-VERDICTS = {"A": "adopted", "M": "amended", "R": "rejected", "D": "deferred", "-": None}
-
-
-class Case(NamedTuple):
-    title: str
-    lead_in: str
-    marks: list[str]
-    clauses: list[str]
-    minute: str
-
-    @property
-    def name(self):
-        return self.title.replace("/", "-")
-
-
-def read_case(text):
-    title, *lines = text.strip().splitlines()
-    lead_in = lines.pop(0)[2:] if lines[0].startswith("> ") else ""
-    count = next(index for index, line in enumerate(lines) if not line.startswith("["))
-    marks, clauses = [line[1] for line in lines[:count]], [line[4:] for line in lines[:count]]
-    return Case(title, lead_in, marks, clauses, "\n\n".join(lines[count:]))
-
-
-CASES = list(map(read_case, Path(__file__).with_name("verdict_cases.txt").read_text("utf-8").split("\n== ")[1:]))
+THROUGH_AN_ARCHIVE = (
+    "Allotment Rents", "Evening Charges", "Market Move", "Roads Budget", "Consent Street", "Market Days",
+    "30/00413/FUL - Barn at Ash Farm",
+)  # fmt: skip
+CASE = {case.title: case for case in CASES}
 
 
 def papers_of(case, date="4 June 2030"):
@@ -42,37 +19,24 @@ def papers_of(case, date="4 June 2030"):
     asked = "\n\n".join((case.lead_in, *(numbered if len(numbered) > 1 else case.clauses)))
     return {
         f"{case.name}.md": report(case.title, date=date).replace("That the Cabinet support the scheme.", asked),
-        f"{case.name} minutes.md": minutes((case.title, case.minute), date=date),
+        f"{case.name} minutes.md": minutes((case.title, case.minute.replace("\n", "\n\n")), date=date),
     }
 
 
-def all_papers():
-    days = (dt.date(2030, 1, 1) + dt.timedelta(days=2 * index) for index in range(len(CASES)))
-    papers = (papers_of(case, f"{day.day} {day:%B %Y}") for case, day in zip(CASES, days, strict=True))
-    return {name: text for own in papers for name, text in own.items()}
-
-
-@pytest.fixture(scope="module")
-def rows(tmp_path_factory):
-    with archive_of(tmp_path_factory.mktemp("verdicts"), all_papers()) as archive:
-        return archive.tables.recommendation_outcomes.rows()
-
-
-@pytest.mark.extended  # one archive holds all the cases, and takes as long to build as a third of the short run
-@pytest.mark.parametrize("case", CASES, ids=lambda case: case.title)
-def test_the_verdict_on_each_clause(rows, case):
-    own = [row for row in rows if row["file"] == f"{case.name}.md"]
-    for row, mark in zip(own, case.marks, strict=True):
-        assert row["verdict"] == VERDICTS[mark.upper()] or (mark.islower() and row["verdict"] is None)
+@pytest.mark.parametrize("title", THROUGH_AN_ARCHIVE)
+def test_the_view_has_the_verdict_on_each_clause(tmp_path, title):
+    case = CASE[title]
+    with archive_of(tmp_path, papers_of(case)) as archive:
+        rows = archive.tables.recommendation_outcomes.rows()
+    assert [row["verdict"] for row in rows] == [VERDICTS[mark] for mark in case.marks]
+    for row in rows:
         assert bool(row["evidence"]) == bool(row["verdict"])
-        assert all(line in " ".join(case.minute.split()) for line in (row["evidence"] or "").splitlines())
         assert row["decision_file"] == (row["verdict"] and f"{case.name} minutes.md")
 
 
 def meeting_of(folder, title):
     """The meeting of a case, which has an agenda."""
-    (case,) = (case for case in CASES if case.title == title)
-    papers = papers_of(case) | {"page.html": saved_page(("Apologies", ""), (title, ""))}
+    papers = papers_of(CASE[title]) | {"page.html": saved_page(("Apologies", ""), (title, ""))}
     return archive_of(folder, papers).meeting("Elmbury", "Cabinet", "2030-06-04")
 
 
@@ -107,17 +71,3 @@ def test_an_amended_clause_does_not_show_the_vote_on_the_whole_decision():
 
 def test_a_meeting_that_did_as_recommended_has_no_such_part(tmp_path):
     assert "Not as recommended" not in words(meeting_of(tmp_path, "Tenancy Policy"))
-
-
-@pytest.mark.parametrize(
-    ("clause", "decided", "dropped", "added"),
-    [
-        ("Spend £2 million on the pier.", "that £3m be spent on the pier", ("£2 million",), ("£3m",)),
-        ("Sell the pier.", "that the pier be sold, subject to a survey of its legs", (), ("survey of its legs",)),
-        ("Advertise the pier for 21 days.", "that the pier be advertised for 28 days", ("21 days",), ("28 days",)),
-        ("Let the old pier for 12 months.", "that the old pier be let for 24 months", ("12 months",), ("24 months",)),
-        ("Sell the pier.", "that the recommendation be approved as amended", (), ()),
-    ],
-)
-def test_the_changed_words_ignore_tense_and_voice(clause, decided, dropped, added):
-    assert changed_words(clause, decided) == (dropped, added)

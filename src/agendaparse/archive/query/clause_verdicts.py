@@ -6,16 +6,16 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.views.recommendations import judged_clauses
-from agendaparse.matching.verdicts.changed_words import changed_words
 from agendaparse.models import ClauseVerdict
 
 
 class JudgedItem(NamedTuple):
-    """An item with a verdict on at least one of its clauses."""
+    """An item with a verdict on at least one of its clauses. `added` has those that an amendment added to it."""
 
     item_id: str
     title: str | None
     verdicts: list[ClauseVerdict]
+    added: list[ClauseVerdict]
 
 
 def judged_items(tables: Tables) -> list[JudgedItem]:
@@ -28,15 +28,20 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     papers = (tables[name].where(exempt=True) for name in ("agenda_items", "reports", "minutes"))
     exempt = {row["item_id"] for table in papers for row in table.rows("item_id")}
     return [
-        JudgedItem(item["id"], item["title"], [_record(row, item["id"] in exempt) for row in rows[item["id"]]])
+        _judged(item, rows[item["id"]], item["id"] in exempt)
         for item in items
         if any(row.get("verdict") for row in rows[item["id"]])
     ]
 
 
+def _judged(item: Row, rows: list[Row], is_exempt: bool) -> JudgedItem:
+    added = [_record(row | clause, is_exempt) for row in rows for clause in row.get("added_clauses", ())]
+    return JudgedItem(item["id"], item["title"], [_record(row, is_exempt) for row in rows], added)
+
+
 def _record(row: Row, is_exempt: bool) -> ClauseVerdict:
     verdict = row.get("verdict")
-    dropped, added = changed_words(row["clause"], row["evidence"]) if verdict == "amended" else ((), ())
+    dropped, added = row.get("dropped", ()), row.get("added", ())
     shown = {name: row.get(name) for name in ("evidence", "decision_file", "decision_page", "ayes", "noes")}
     return ClauseVerdict(
         row["clause_label"],

@@ -1,11 +1,16 @@
 """Say what a meeting did with each clause that was recommended to it.
 
-`judge.verdicts_on` weighs four kinds of evidence:
+    Recommended:  (a) Let the pier for £900 a year.   (b) Sell the crane.
+    Decided:      that the pier be let for £700 a year, and that recommendation (b) be deferred.
+    Verdicts:     (a) amended                         (b) deferred
 
-1. `planning`: the outcome of an application, against the one that was recommended.
-2. `references`: words that name a recommendation without repeating it, as in "that recommendation 2 be deferred".
-3. `passages` and `changes`: the parts of the decisions that repeat a clause, and how they differ from it.
-4. Motions that were lost, and the deferral of the whole item.
+`judge.RULES` lists the kinds of evidence, the strongest first. The other modules prepare them:
+
+1. `wording` reduces a text to its terms and main verbs.
+2. `requests` reads what each clause asks, and `passages` cuts the decisions into statements.
+3. `alignment` pairs the two, and `comparison` and `differences` say what a pair amounts to.
+4. `references` and `by_reference` read what is decided without being repeated, and `planning` compares outcomes.
+5. `evidence` holds these results for one item.
 
 A false verdict is much worse than none, so a difference that no rule explains gives none. Only archives use this
 package, and it needs their libraries.

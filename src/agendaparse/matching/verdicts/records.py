@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Literal, NamedTuple
+from enum import Enum, auto
+from typing import Final, Literal, NamedTuple
 
 VerdictName = Literal["adopted", "amended", "rejected", "deferred"]
 
@@ -16,7 +17,7 @@ class AskedClause:
         label: Its letter or number, if it has one.
         lead_in: The words that introduce the clauses.
         recommendation: What the clauses of one recommendation share, such as its id.
-        is_onward: Whether the meeting is asked to recommend it to another body.
+        is_onward: Whether it is addressed to another body than the meeting.
         application: The reference of the application that its report is about, if there is just one.
     """
 
@@ -28,6 +29,14 @@ class AskedClause:
     application: str | None = None
 
 
+class DecidedClause(NamedTuple):
+    """A clause of a decision. Its kind is `resolved`, `recommended` or `noted`."""
+
+    label: str | None
+    text: str
+    kind: str | None
+
+
 class MinutedText(NamedTuple):
     """A decision, a motion, a minute or the outcome of an application.
 
@@ -36,14 +45,16 @@ class MinutedText(NamedTuple):
         text: Its words.
         kind: The kind of a decision or a motion, or the reference of an application.
         outcome: The outcome of a motion or an application.
-        clauses: The texts of a decision's clauses.
+        clauses: The clauses of a decision.
+        has_cue: Whether it is a decision that follows a formula such as "RESOLVED".
     """
 
     source: str
     text: str
     kind: str | None = None
     outcome: str | None = None
-    clauses: Sequence[str] = ()
+    clauses: Sequence[DecidedClause] = ()
+    has_cue: bool = False
 
 
 class MinutedItem(NamedTuple):
@@ -61,9 +72,31 @@ class MinutedItem(NamedTuple):
 class Verdict(NamedTuple):
     """What became of a clause, the words of the minutes that show it, and their source.
 
-    A name of None says that the minutes speak of the clause and leave it unclear, so weaker evidence must not decide.
+    An amended clause also has the phrases that the meeting dropped and added, where the minutes show them.
     """
 
-    name: VerdictName | None
-    evidence: str = ""
-    source: str = ""
+    name: VerdictName
+    evidence: str
+    source: str
+    dropped: tuple[str, ...] = ()
+    added: tuple[str, ...] = ()
+
+
+class NoVerdict(Enum):
+    """Why a rule gives no verdict."""
+
+    NO_EVIDENCE = auto()
+    """The rule does not apply, so the next one is tried."""
+    UNCLEAR = auto()
+    """The minutes speak of the clause and leave it in doubt, so weaker evidence must not decide."""
+
+
+NO_EVIDENCE: Final = NoVerdict.NO_EVIDENCE
+UNCLEAR: Final = NoVerdict.UNCLEAR
+
+type Finding = Verdict | NoVerdict
+
+
+def name_of(finding: Finding) -> VerdictName | None:
+    """Return the name of a verdict, or None if a finding is not one."""
+    return finding.name if isinstance(finding, Verdict) else None

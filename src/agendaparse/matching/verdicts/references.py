@@ -1,6 +1,7 @@
 """Read the words that decide on a recommendation without repeating it: "that recommendation (b) be deferred"."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
+from itertools import zip_longest
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -9,7 +10,7 @@ from agendaparse.grammar.debates.outcome_words import CARRIED, LOST
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import terms_of
-from agendaparse.matching.verdicts.records import AskedClause, VerdictName
+from agendaparse.matching.verdicts.records import NO_EVIDENCE, UNCLEAR, NoVerdict, VerdictName
 from agendaparse.matching.verdicts.vocabulary import NO_CHANGE
 
 MAX_CONTEXT_CHARS = 200  # on each side of the word "recommendation"
@@ -22,6 +23,8 @@ _LABELS = rf"""(?P<label>{_LABEL})
     (?: (?P<joint> ,\ and\ | ,\ ? | \ and\ | \ &\ | \ to\ | \ ?[-–]\ ? ) (?P<label>{_LABEL}) ){{0,20}}"""
 _MEETING = rf"""(?: (?:the\ )? (?: members | (?-i: (?: [A-Z][\w-]{{1,20}}\ ){{0,5}} )
     {BODY_NOUN} ) \b (?!\ member\b) )"""
+DECISION_MAKER = r"""(?: the\ (?: leader | mayor | (?: cabinet | executive | lead )\ member | portfolio\ holder )
+    (?: \ (?:for|of|in) (?-i: ,? \ (?: [A-Z]\w+ | and | the ) ){1,8} )? )"""  # one person, who may decide alone
 _ORDINAL = r"(?P<ordinal> first | second | third | fourth | fifth | sixth | last | final )"
 _IN_THE_REPORT = rf"""
     (?: ,? \ (?: as\ )? (?: (?: set\ out | contained | detailed | outlined | listed | printed | stated | shown ) \  )?
@@ -64,6 +67,7 @@ _VERB_BEFORE = regex.compile(
           | voted\ (?:unanimously\ )? (?: in\ favour\ of | for ) ) ) ) \ $
     | (?: ^ \W* | \b (?: approved | agreed | resolved ) \W+ )
     (?P<adopted> (?:as\ )? per | in\ (?: accordance | line )\ with ) \ $
+    | ^ {DECISION_MAKER} \  (?P<adopted> agreed | approved ) \ $
     | \b (?P<rejected> contrary\ to ) \ $
     | \b (?: (?P<amended> (?<!\bno\ ) (?: amendments? | changes? | addition | modifications? ) \ (?: to | of | in ) )
            | (?P<deferred> deferral\ of ) ) \ $""",
@@ -122,83 +126,94 @@ _AS_RECOMMENDED = regex.compile(
 _OPENS_AN_ACT = regex.compile(
     rf"""(?ix) (?: (?: (?:up)?on | after | following | having | when ) \b [^,]{{0,80}}
         (?: , | vote | taken | hands ) \  )?
-    (?: {_MEETING} | it\ was | an?\ (?:\w+\ )? vote
+    (?: {_MEETING} | {DECISION_MAKER} \ (?: agreed | approved ) | it\ was | an?\ (?:\w+\ )? vote
       | (?: all\ (?:of\ )? )? (?: the\ (?:[\w'’]+\ )? )? recommendation )"""
 )
 _MOVED_BEFORE = regex.compile(r"(?: moved | proposed | seconded ) \ $", regex.IX)
 _ONLY_MOVERS = regex.compile(
-    r"""(?x) (?: ,? \ (?: and | by | duly | formally | it | the | this | was | were | which | [A-Z][\w.'’-]*
-        | (?P<verb> moved | proposed | seconded ) ) )* \.?"""
+    rf"""(?x) (?: ,? \ (?: and | by | duly | formally | it | the | they | this | these | was | were | which
+        | unanimously | [A-Z][\w.'’-]* | {CARRIED} | (?P<verb> moved | proposed | seconded ) ) )* \.?"""
 )
+_ENDS_HEADING = regex.compile(r"\W*$|\W+\p{Lu}")
 _NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board|Group|Council|Forum|Commission)\b")
 _REPORTS_A_CHANGE = regex.compile(
     r"(?i)\b(?:(?<!\bbe )(?:withdrew|withdrawn|amended|revised|corrected|deleted|removed)|should (?:\w+ )?read)\b"
 )
 _NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
+_VERDICT_NAMES: tuple[VerdictName, ...] = ("rejected", "deferred", "amended", "adopted")
 
 
 class Reference(NamedTuple):
     """A statement on some recommendations, or on all.
 
     Attributes:
-        verdict: What it does with them; None if it only sets them apart, or changes them in a way that it does not say.
+        verdict: What it does with them. It is unclear if it only sets them apart, or does not say how it changes them.
         sentence: The sentence that it is in.
         labels: The labels that it names, with "to" between the ends of a range.
         positions: The places that it names, as indexes: -1 for "the last recommendation".
         is_pointer: Whether the labels are those of paragraphs, which may just be where the recommendations are.
-        is_understood: False if it does something unknown with numbered clauses, such as delete them.
     """
 
-    verdict: VerdictName | None
+    verdict: VerdictName | NoVerdict
     sentence: str
     labels: tuple[str, ...] = ()
     positions: tuple[int, ...] = ()
     is_pointer: bool = False
-    is_understood: bool = True
+
+
+def mentions_recommendation(text: str) -> bool:
+    """Return whether a text has the word "recommendation"."""
+    return "recommendation" in text.lower()
+
+
+def sentences_of_lines(text: str) -> Iterator[str]:
+    """Yield the sentences of a minute, in which a line is a paragraph."""
+    for line in text.splitlines():
+        for _, sentence in sentences(line):
+            yield sentence
 
 
 def references_in_decision(text: str) -> Iterator[Reference]:
-    """Yield the statements of a decision or a motion on recommendations."""
-    lower = text.lower()
+    """Yield the statements of a decision on recommendations."""
     if _AS_RECOMMENDED.fullmatch(text):
         yield Reference("adopted", text)
-    if "recommendation" in lower or "the proposals" in lower:
+    elif mentions_recommendation(text) or "proposals" in text:
         for _, sentence in sentences(text):
             yield from _references(sentence)
 
 
-def references_in_narrative(text: str, names: str) -> Iterator[Reference]:
-    """Yield the statements of a minute that report what this meeting did. `names` has its council and committee."""
-    lines = (line for line in text.splitlines() if "ecommendation" in line)
-    for sentence in (sentence for line in lines for _, sentence in sentences(line) if "ecommendation" in sentence):
-        if _is_act_of_meeting(sentence, names):
-            yield from (found for found in _references(sentence) if found.verdict or found.labels)
-        elif _REPORTS_A_CHANGE.search(sentence):
-            yield from _set_apart(sentence)
+def references_in_motion(text: str) -> Iterator[Reference]:
+    """Yield the statements of a motion on recommendations. The heading "Recommendation 5." moves that one."""
+    mention = _MENTION.match(text)
+    if mention and _is_numbered(mention) and _ENDS_HEADING.match(text, mention.end()):
+        yield _reference("adopted", text, mention)
+    else:
+        yield from references_in_decision(text)
 
 
-def _set_apart(sentence: str) -> Iterator[Reference]:
-    """The numbered recommendations of a sentence such as "The Leader withdrew recommendation 2"."""
-    for mention in _MENTION.finditer(sentence):
-        if mention["label"] or mention["ordinal"]:
-            yield _reference(None, sentence, mention)._replace(is_understood=False)
+def references_in_narrative(sentence: str, names: str) -> Iterator[Reference]:
+    """Yield the statements of a sentence that report what this meeting did. `names` has its council and committee."""
+    if _OPENS_AN_ACT.match(sentence) and is_about_this_meeting(sentence, names):
+        yield from _references(sentence)
+    elif _REPORTS_A_CHANGE.search(sentence):  # "The Leader withdrew recommendation 2"
+        for mention in filter(_is_numbered, _MENTION.finditer(sentence)):
+            yield _reference(UNCLEAR, sentence, mention)
 
 
-def recommendations_moved(text: str) -> Iterator[Reference]:
-    """Yield the statements of a minute that somebody moved recommendations as they stood."""
-    for line in text.splitlines():
-        for _, sentence in sentences(line):
-            mention = _MENTION.search(sentence)
-            rest = mention and not mention["amended"] and _ONLY_MOVERS.fullmatch(sentence, mention.end())
-            if mention and rest:
-                before = sentence[: mention.start()]
-                if _MOVED_BEFORE.search(before) if before else rest["verb"]:
-                    yield _reference("adopted", sentence, mention)
+def recommendations_moved(sentence: str) -> Iterator[Reference]:
+    """Yield the statement of a sentence that somebody moved recommendations as they stood."""
+    mention = _MENTION.search(sentence)
+    if mention is None or mention["amended"]:
+        return
+    before = sentence[: mention.start()]
+    rest = _ONLY_MOVERS.fullmatch(sentence, mention.end())
+    if rest and (_MOVED_BEFORE.search(before) if before else rest["verb"]):
+        yield _reference("adopted", sentence, mention)
 
 
-def _is_act_of_meeting(sentence: str, names: str) -> bool:
-    """Whether a sentence is about neither a wish, nor another day, nor another body or a few members."""
-    if _NOT_TODAY.search(sentence) or not _OPENS_AN_ACT.match(sentence):
+def is_about_this_meeting(sentence: str, names: str) -> bool:
+    """Return whether a sentence is about neither a wish, nor another day, nor another body."""
+    if _NOT_TODAY.search(sentence):
         return False
     return all(terms_of(body) - {"committee"} <= terms_of(names) for body in _NAMED_BODY.findall(sentence))
 
@@ -206,22 +221,26 @@ def _is_act_of_meeting(sentence: str, names: str) -> bool:
 def _references(sentence: str) -> Iterator[Reference]:
     mentions = list(_MENTION.finditer(sentence))
     start = 0
-    for index, mention in enumerate(mentions):
-        following = mentions[index + 1] if index + 1 < len(mentions) else None
+    for mention, following in zip_longest(mentions, mentions[1:]):
         end = _turn(sentence, mention.end(), following.start()) if following else len(sentence)
         before = sentence[max(start, mention.start() - MAX_CONTEXT_CHARS) : mention.start()]
         after = sentence[mention.end() : min(end, mention.end() + MAX_CONTEXT_CHARS)]
         start = end
-        is_numbered = bool(mention["label"] or mention["ordinal"])
-        is_read, verdict = _read(before, after)
-        if is_read or is_numbered:
-            is_understood = is_read or _EXCEPTED.search(before) is not None
-            if verdict == "adopted":
-                verdict = "amended" if mention["amended"] else _approval(before, after, sentence[end:], following)
-            yield _reference(verdict, sentence, mention)._replace(is_understood=is_understood)
+        verdict = _verb_around(before, after)
+        if verdict == "adopted":
+            rest = sentence[end : end + MAX_CONTEXT_CHARS]
+            verdict = "amended" if mention["amended"] else _approval(before, after, rest, following)
+        if verdict is not NO_EVIDENCE:
+            yield _reference(verdict, sentence, mention)
+        elif _is_numbered(mention):  # something unknown is done with it, such as deleting it
+            yield _reference(UNCLEAR, sentence, mention)
 
 
-def _reference(verdict: VerdictName | None, sentence: str, mention: regex.Match[str]) -> Reference:
+def _is_numbered(mention: regex.Match[str]) -> bool:
+    return bool(mention["label"] or mention["ordinal"])
+
+
+def _reference(verdict: VerdictName | NoVerdict, sentence: str, mention: regex.Match[str]) -> Reference:
     positions = tuple(DAY_WORDS.get(word.lower(), 0) - 1 for word in mention.captures("ordinal"))
     return Reference(verdict, sentence, _labels(mention), positions, mention["pointer"] is not None)
 
@@ -233,31 +252,32 @@ def _turn(sentence: str, start: int, end: int) -> int:
     return next(strong, turns[-1]).start() if turns else end
 
 
-def _read(before: str, after: str) -> tuple[bool, VerdictName | None]:
-    """Whether the words around a mention decide on the report's recommendations, and how."""
+def _verb_around(before: str, after: str) -> VerdictName | NoVerdict:
+    """What the words around a mention do with the report's recommendations."""
     if _OF_ANOTHER.match(after):
-        return False, None
+        return NO_EVIDENCE
     rest = _AS_AMENDED.sub("", after, count=1)
-    verb = None
-    if _SUBJECT.search(before) or _EXCEPTED.search(before) or after.startswith(", which w"):
-        verb = _VERB_AFTER.match(rest)
-    verb = verb or _VERB_BEFORE.search(before) or (_TOPIC.search(before) and _VERB_OF_TOPIC.match(rest))
-    if not verb:
-        return False, None
-    names: Sequence[VerdictName] = ("rejected", "deferred", "amended", "adopted")
-    return True, next(name for name in names if verb.groupdict().get(name))
+    is_subject = _SUBJECT.search(before) or _EXCEPTED.search(before) or after.startswith(", which w")
+    verbs = (
+        _VERB_AFTER.match(rest) if is_subject else None,
+        _VERB_BEFORE.search(before),
+        _VERB_OF_TOPIC.match(rest) if _TOPIC.search(before) else None,
+    )
+    for verb in filter(None, verbs):
+        return next(name for name in _VERDICT_NAMES if verb.groupdict().get(name))
+    return NO_EVIDENCE
 
 
-def _approval(before: str, after: str, rest: str, following: regex.Match[str] | None) -> VerdictName | None:
+def _approval(before: str, after: str, rest: str, following: regex.Match[str] | None) -> VerdictName | NoVerdict:
     """What an approval amounts to with its riders. A change to a numbered clause, or a new clause, is no rider."""
-    rest = rest[:MAX_CONTEXT_CHARS]
     if _ADDITION.search(after + rest) and not _AS_AMENDED.search(after):
         return "adopted"
-    is_located = following is not None and bool(following["label"] or following["ordinal"])
-    context = NO_CHANGE.sub("", before + after + ("" if is_located else rest))
+    if following and _is_numbered(following):
+        rest = ""
+    context = NO_CHANGE.sub("", before + after + rest)
     if _CHANGE.search(context):
         return "amended"
-    return None if _RIDER.search(context) else "adopted"
+    return UNCLEAR if _RIDER.search(context) else "adopted"
 
 
 def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
@@ -269,28 +289,3 @@ def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
     texts = (regex.sub(r"[() ]", "", text.lower()) for _, text in parts)
     plain = ("to" if text in ("-", "–") else _NUMBERS.get(text, text) for text in texts)
     return tuple(text for text in plain if text not in (",", "and", ",and", "&"))
-
-
-def clauses_named(reference: Reference, clauses: Sequence[AskedClause]) -> list[AskedClause] | None:
-    """Return the clauses of one recommendation that a statement names, or None if it is about all of them."""
-    if reference.positions:
-        return [clauses[index] for index in reference.positions if index < len(clauses)]
-    labels = [(clause.label or "").lower() for clause in clauses]
-    found = [_index_of(label, labels) for label in reference.labels]
-    named = {index for index in found if index is not None}
-    for first, joint, last in zip(found, reference.labels[1:], found[2:], strict=False):
-        if joint == "to" and first is not None and last is not None:
-            named.update(range(first, last))
-    if reference.is_pointer:
-        is_section = len(found) == 1 and not any("." in labels[index] for index in named)  # "in section 2" has them all
-        if is_section or len(named) in (0, len(clauses)):
-            return None
-    return [clauses[index] for index in sorted(named)] if found else None
-
-
-def _index_of(label: str, labels: Sequence[str]) -> int | None:
-    """The place of the one clause with a label. "2" may be the clause "3.2", and "4b" the clause "b"."""
-    letter = label.lstrip("0123456789.")
-    same = [index for index, own in enumerate(labels) if own == label]
-    same = same or [index for index, own in enumerate(labels) if own.endswith(f".{label}") or own == letter != ""]
-    return same[0] if len(same) == 1 else None

@@ -11,15 +11,17 @@ from agendaparse.grammar.names.words import MEMBER_TITLES
 from agendaparse.grammar.values import ONES, TENS
 
 Role = Literal[
-    "small", "joint", "word", "name", "sum", "percentage", "number", "time", "option", "appendix",
+    "small", "joint", "bracket", "word", "name", "sum", "percentage", "number", "time", "option", "appendix",
     "approves", "notes", "considers", "refuses", "not", "defers", "onward",
-    "condition", "consultation", "exception", "amendment", "contrast", "reason",
+    "condition", "consultation", "exception", "amendment", "contrast", "reason", "aside",
 ]  # fmt: skip
 """What a word does. The rows: what is decided, what is done with it, and what starts a rider."""
 
 FIGURES: Final = frozenset[Role]({"sum", "percentage", "number", "time"})
 CONTENT: Final = FIGURES | frozenset[Role]({"word", "name", "option"})
-RIDERS: Final = frozenset[Role]({"condition", "consultation", "exception", "amendment", "contrast", "reason"})
+QUALIFIERS: Final = frozenset[Role]({"condition", "consultation", "exception", "amendment", "contrast"})
+"""The riders that change what is decided. The others only explain it."""
+RIDERS: Final = QUALIFIERS | frozenset[Role]({"reason", "aside"})
 
 _SMALL_WORDS = """
     a an any the that to of be is are was were been being it its their they them as at in on for by with this these
@@ -31,7 +33,9 @@ _SMALL_WORDS = """
     said effect go ahead proceed proceeds proceeded progressed pursued cabinet council committee sub board panel
     member members full resolve resolves resolved decide decides decided decision recommended recommendation
     recommendations ask asks asked request requests requested instruct instructs instructed invited
-    sum amount namely therein thereof herein forthwith
+    sum amount namely therein thereof herein forthwith own respective his her our whose where whereby via through
+    throughout toward towards onto across both hereto thereto thereon thereafter aforementioned abovementioned
+    undernoted pursuant accordance enclosed referenced
 """
 _ROLES: Final[dict[Role, str]] = {
     "small": " ".join((_SMALL_WORDS, *map(str.lower, MEMBER_TITLES))),
@@ -101,12 +105,12 @@ _ENDING = _stems(
     "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
 )
 _PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility pause delay suspend")
-_DEGREES = _stems("before after until all some more less over under minimum permanent free without off half part least")
+_DEGREES = _stems("before after until all some more less over minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
 CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
-FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate")
+FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate under")
 """Words that a clerk may put before a subject without changing it."""
 CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
 """Verbs whose object is a person or a firm."""

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
+from itertools import pairwise
 from typing import NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
@@ -24,20 +25,24 @@ from agendaparse.matching.verdicts.vocabulary import (
 )
 
 _LABEL = r"(?: \d{1,3} (?:\.\d{1,3}){0,3} [a-z]? | [a-z] | [ivx]{2,4} ) \b"
+_APPENDIX_LABEL = rf"['‘]? (?: {_LABEL} | (?:{'|'.join(ONES[1:10])}) \b ) ['’]?"
 _TENS_AND_UNITS = rf"(?:{'|'.join(TENS)})[ -](?:{'|'.join((*ONES[1:10], *list(DAY_WORDS)[:9]))})\b"
 _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     rf"""\ ? (?: (?<![\w£.]) (?:
-      (?P<appendix> (?: appendi(?:x|ces) | annexe?s? ) \  {_LABEL} (?: (?:,|\ and|\ &|\ to)\ (?!a\ ){_LABEL} ){{0,9}} )
+      (?P<appendix> (?: appendi(?:x|ces) | annexe?s? ) \  {_APPENDIX_LABEL}
+                    (?: (?:,|\ and|\ &|\ to)\ (?!a\ ){_APPENDIX_LABEL} ){{0,9}} )
     | (?P<option> option \  (?: {_LABEL} | (?:one|two|three|four|five)\b ) )
-    | (?P<small> (?: para(?:graph)? | section | table | recommendation ) s? \  \(? {_LABEL} \)?
+    | (?P<small> (?: para(?:graph)? | section | table | recommendation | resolution | page ) s? \  \(? {_LABEL} \)?
                  (?: (?:,|\ and|\ &|\ to|\ ?[-–])\ ?\d[\d.]{{0,8}} ){{0,9}}
+        | \d{{1,2}} (?:\.\d{{1,2}}){{0,2}} (?= \ (?: above | below ) (?: [,.;] | $ ) )   # "in line with 2.1 above"
         | \( (?: annex | appendix | see | copy ) [^()]{{0,80}} \)   # "(see page 4)"
         | (?: ^ \d{{1,2}}[a-z]? | \(? (?: [a-z] | [ivx]{{2,4}} ) | \(\d{{1,2}} ) [.)] (?=\s|$)   # a label
         | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
         | (?! approved | agreed | noted | refused | rejected | deferred ) [a-z]{{3,20}}ed
           (?= \ (?: in | at )\ (?: section | para | appendix | table | th(?:e|is)\ report ) )  # "costed in table 2"
         | {UNCHANGED}
-        | for\ the\ purposes?\ of | (?: plus | \+ )\ vat | as\ soon\ as\ (?: possible | practicable )
+        | with\ immediate\ effect | on\ behalf\ of | for\ the\ purposes?\ of
+        | (?: plus | \+ )\ vat | as\ soon\ as\ (?: possible | practicable )
         | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
         | or\ not\b | (?<!be\ ) (?: submitted | presented | circulated ) \b
         | no\.?(?=\ ?\d) | up\ to\b | as\ (?:well\ as|follows) | (?: to | of )\ the(?:se)?\ minutes
@@ -49,7 +54,7 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
         | stands?\ (?: over | deferred | adjourned )
         | continue (?= \ consideration | \ the\ (?: item | matter | report | application ) )
         | continued (?= \ to\ (?:\w+\ ){{1,3}} meeting ) | (?<=no\ decision\ be\ ) (?: taken | made ) )
-    | (?P<onward> (?: recommend(?:s|ed|ation)? | refer(?:s|red)? | commend(?:s|ed)? | forward(?:ed)? )
+    | (?P<onward> (?<!is\ ) (?: recommend(?:s|ed|ation)? | refer(?:s|red)? | commend(?:s|ed)? | forward(?:s|ed)? )
                   (?= (?: (?:\ [\w'’-]+){{0,8}}? \ to | \ that )
                       \ (?:the\ )? (?:\w+\ )? (?: council | cabinet | executive )\b
                       (?! \ member | \ director | \ tax ) ) )
@@ -72,13 +77,23 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
     | (?P<percentage> \d{{1,3}} (?:\.\d{{1,4}})? ) \ ? (?: % | per\ ?cent\b )
     | (?P<time> \d\d? (?: [.:]\d\d )? \ ? [ap]\.?m\b | \d\d:\d\d ) )
     | (?P<number> \d{{1,3}} (?:,\d{{3}}){{1,4}} | \d{{1,12}} (?:\.\d{{1,6}})? | {_TENS_AND_UNITS} )
-    | (?P<joint> [,&] | and\b )
+    | (?P<aside> \( | ,\ which\b ) | (?P<joint> [,&] | and\b ) | (?P<bracket> \) )
     | (?P<word> [^\W\d_]+ ) )""",
     re.VERBOSE,
 )
-_LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place", a firm's "Limited"
+_LEFT_OUT = re.compile(  # "(HRA)", "report by the Director of Place", a firm's "Limited", "Housing Act 1985"
     r"\([A-Z]{2,8}s?\)|[Rr]eport (?:by|of|from) the [A-Z]\w+(?:(?: (?:of|for|and))? [A-Z]\w+){0,6}"
-    r"|L(?:td|imited)\b(?! [A-Z]| to\b)"
+    r"|L(?:td|imited)\b(?! [A-Z]| to\b)|(?:\b[A-Z][a-z]{1,20} (?:and )?){1,5}Act,? \d{4}"
+)
+_NUMBERING = re.compile(  # "R1.", "A:", and the number of a decision in "71/2032 The Cabinet agreed"
+    r"^\W*(?:[A-Z]{0,4}\d[\w./]{0,12}(?:[.):]|(?= (?:The|That|that|To|It)\b))|[A-Z]:)(?= )"
+)
+_POST_OF_DEPARTMENT = re.compile(  # "Director of Care, Health and Housing" is one name, and no list
+    r"\b(?:Director|Head|Member|Holder|Officer|Manager)(?: of| for|,| [-–])(?:(?:,| and| &)? [A-Z][\w’']{1,20}){1,8}"
+)
+_JOINT = re.compile(r",| and\b| &")
+_LISTED = re.compile(  # in the marks of `_mark`; "be approved and signed" is no list
+    r"(?<!v) ,?&x | x,?&(?!v) | (?<=[,t]) ,x+,[tx]+,?&", re.VERBOSE
 )
 _DIGIT = re.compile(r"\d")
 _NUMERIC_DATE = re.compile(r"\d[-./]\d\d?[-./]\d")
@@ -89,6 +104,7 @@ _PERIOD = regex.compile(
 _LONGER_UNITS = {"day": (7, "week"), "month": (12, "year")}
 _CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
 _DETERMINERS = frozenset("the a an of any its previously".split())  # "the approved budget", "of refuse"
+_GOVERNING_VERBS = frozenset("note notes consider considers".split())  # what follows is their object
 _VERBS = frozenset[Role]({"approves", "notes", "considers", "refuses", "not", "defers", "onward"})
 
 
@@ -138,16 +154,73 @@ class Wording:
         """Return how many words have a role."""
         return self._roles.count(role)
 
+    def sequence(self) -> list[str]:
+        """Return the terms in order, with their repeats."""
+        return [word.text for word in self.words if word.role in CONTENT]
+
+    def passives(self) -> Terms:
+        """Return the ordinary words that follow "be"."""
+        pairs = pairwise(self.words)
+        return frozenset(word.text for before, word in pairs if before.text == "be" and word.role == "word")
+
+    def places(self, terms: Terms) -> set[tuple[str, str]]:
+        """Return the pair of terms on either side of each of some terms."""
+        texts = ["", *self.sequence(), ""]
+        return {(texts[index - 1], texts[index + 1]) for index, text in enumerate(texts) if text in terms}
+
+    def neighbours(self, terms: Terms) -> set[str]:
+        """Return the terms beside some terms, and the very next words, which may be their units."""
+        following = {word.text for before, word in pairwise(self.words) if before.text in terms}
+        return following.union(*self.places(terms)) - {""}
+
+    def lists(self, terms: Terms) -> bool:
+        """Return whether a run of some terms is a whole entry of a list, as "carers" is in "children and carers"."""
+        words = [word for word in self.words if word.role in CONTENT or word.role in ("joint", "approves")]
+        marks = "".join(_mark(word, terms) for word in words)
+        return _LISTED.search(marks) is not None
+
+
+def _mark(word: Word, terms: Terms) -> str:
+    """One character for a word: x for one of some terms, t for another term, v for a verb, and the joints."""
+    if word.role == "joint":
+        return "," if word.text == "," else "&"
+    if word.role == "approves":
+        return "v"
+    return "x" if word.text in terms else "t"
+
 
 @lru_cache(maxsize=8192)
 def wording_of(text: str) -> Wording:
     """Read a text. A rider, such as "subject to a survey", lasts until the next one or until the main verb."""
-    words = _words_in(_with_plain_figures(text))
-    for index, word in enumerate(words):
-        if word.role in _VERBS and word.role != "not" and index and words[index - 1].text in _DETERMINERS:
-            words[index] = Word(word.text, "word" if word.role in ("refuses", "defers") else "small")
+    words = list(_with_main_verbs(_words_in(_with_plain_figures(_NUMBERING.sub("", text)))))
     start = next((index for index, word in enumerate(words) if word.role in RIDERS), len(words))
     return Wording((*words[:start], *_with_riders(words, start)))
+
+
+def _with_main_verbs(words: Sequence[Word]) -> Iterator[Word]:
+    """The words, in which a verb keeps its role only if it says what the meeting does.
+
+    It does not in "the approved budget", or in "consider an application for a licence to be granted".
+    """
+    is_governed = False
+    for index, word in enumerate(words):
+        if word.role not in _VERBS or word.role == "not":
+            yield word
+            continue
+        before = words[max(index - 2, 0) : index]
+        is_adjective = bool(before) and before[-1].text in _DETERMINERS
+        if is_adjective or (is_governed and not _starts_predicate(before)):
+            yield Word(word.text, "word" if word.role in ("refuses", "defers") else "small")
+        else:
+            is_governed = word.text in _GOVERNING_VERBS
+            yield word
+
+
+def _starts_predicate(before: Sequence[Word]) -> bool:
+    """Whether two words lead to a main verb, as "and then" and "plan be" do, unlike "to be"."""
+    if any(word.role == "joint" for word in before):
+        return True
+    return before[-1].text == "be" and before[0].text not in ("to", "will", "would", "may")
 
 
 def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
@@ -155,10 +228,14 @@ def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
     rider: Role | None = None
     main = list(words[:start])
     for index, word in enumerate(words[start:], start):
-        if word.role in RIDERS:
+        if word.role == "aside":
+            rider = rider or "aside"
+        elif word.role in RIDERS:
             rider = word.role
-        elif word.role in _VERBS and any(near.text == "be" for near in words[index - 1 : index + 2]):
+        elif rider == "aside" and word.text in (")", ","):
             rider = None
+        elif word.role in _VERBS and any(near.text == "be" for near in words[index - 1 : index + 2]):
+            rider = None  # "that, subject to a survey, it be approved"
         elif rider == "reason" and word.text == "," and not any(earlier.role in CONTENT for earlier in main):
             rider = None  # "having heard the objectors, to make the order"
         if rider is None:
@@ -194,6 +271,7 @@ def _value_of(number: str) -> float:
 def _words_in(text: str) -> list[Word]:
     """The phrases are found in lower case, which is twice as fast as ignoring case."""
     text = _LEFT_OUT.sub(" ", text.replace("İ", "I"))  # the one letter that is longer in lower case
+    text = _POST_OF_DEPARTMENT.sub(lambda post: _JOINT.sub("", post[0]), text)
     words = []
     for found in _PHRASE.finditer(text.lower()):
         role = cast("Role", found.lastgroup)
@@ -216,7 +294,10 @@ def _plain_form(text: str, role: Role) -> str:
     if role == "time" and (clock := _CLOCK.match(text)):
         hour = int(clock[1]) % 12 + 12 if clock[3] == "p" else int(clock[1])
         return f"{hour}:{clock[2] or '00'}"
-    return text.partition(" ")[2] if role == "appendix" else text
+    if role == "appendix":
+        label = text.partition(" ")[2].strip("'‘’")
+        return str(NUMBER_OF_WORD.get(label, label))
+    return text
 
 
 @lru_cache(maxsize=65_536)

@@ -35,7 +35,7 @@ def _passages(decision: Row, resolution: Row) -> Iterator[_Passage]:
     if not clauses:
         yield _Passage(None, decision["text"], decision["kind"])
         return
-    kinds = resolution["clause_kinds"] or _kinds_by_wording(decision, clauses)
+    kinds = clause_kinds(decision, resolution)
     *lead_ins, ending = _around(decision["text"], clauses)
     for lead_in, clause, kind in zip(lead_ins, clauses, kinds, strict=True):
         yield from _if_it_has_sums(lead_in, decision)
@@ -63,8 +63,11 @@ def _around(text: str, clauses: Sequence[Row]) -> list[str]:
     return [*pieces, text[end:].strip()]
 
 
-def _kinds_by_wording(decision: Row, clauses: Sequence[Row]) -> list[str]:
-    """The kinds of the clauses in a row of an earlier release, which did not store them."""
+def clause_kinds(decision: Row, resolution: Row) -> list[str]:
+    """Return the kind of each clause of a decision. Earlier releases did not store them, so the wording shows those."""
+    clauses = resolution.get("clauses")
+    if not clauses or resolution["clause_kinds"]:
+        return list(resolution.get("clause_kinds") or ())
     if decision["kind"] == "noted":
         return ["noted"] * len(clauses)
     lead_in = _around(decision["text"], clauses)[0]

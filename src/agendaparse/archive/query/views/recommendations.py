@@ -1,16 +1,18 @@
 """The view `recommendation_outcomes`: each clause that was recommended, with the meeting's verdict on it."""
 
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final
 
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
+from agendaparse.archive.query.views.clauses import clause_kinds
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
-from agendaparse.matching.titles import term_list
-from agendaparse.matching.verdicts.judge import verdicts_on
-from agendaparse.matching.verdicts.planning import recommended_outcome
-from agendaparse.matching.verdicts.records import AskedClause, MinutedItem, MinutedText
+from agendaparse.grammar.decisions.kinds import is_formula
+from agendaparse.grammar.reports.restatements import Printing, printed_again
+from agendaparse.matching.verdicts.judge import judge
+from agendaparse.matching.verdicts.passages import opening_of
+from agendaparse.matching.verdicts.planning import is_one_recommendation
+from agendaparse.matching.verdicts.records import AskedClause, DecidedClause, MinutedItem, MinutedText
 
 _CITED: Final = ("id", "item_id", "pack", "page", "page_file")
 
@@ -21,17 +23,28 @@ def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
 
 
 def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
-    """Return the rows of the view for the tables of an archive or of one meeting, given the rows of their `files`."""
+    """Return the rows of the view for the tables of an archive or of one meeting, given the rows of their `files`.
+
+    A row with a verdict also has the words that were `dropped` and `added`. The first row of an item may have
+    `added_clauses`: its columns that differ for each clause that an amendment added to the decision.
+    """
     outcomes = Outcomes(tables)
     reports = by_id(tables["reports"], "title", "council", "committee", "meeting_date", "written_for", "report_date")
+    minutes = _Minutes(tables, outcomes, files)
     rows = []
-    for row in _recommendations(tables, reports, files):
+    recommendations = _printed_once(_recommendations(tables, reports, files), minutes)
+    paragraphs = {_start(row, row["text"]) for row in recommendations if not row["clauses"] and not row["lead_in"]}
+    for row in recommendations:
         item = outcomes.items.get(row["item_id"])
         meeting = outcomes.minuted.get(row["meeting_key"])
         outcome = outcomes.of_item(item) if item else outcomes.without_item(meeting, "no_decision_found")
         whole = row | outcome | {"title": (item or reports[row["report"]])["title"], "recommendation": row["text"]}
-        rows += _clause_rows(whole)
-    minutes = _Minutes(tables, outcomes, files)
+        # Beside "That Cabinet lets the pier", the parts of "That Cabinet recommends:" are not outermost clauses.
+        lead_in = row["lead_in"] or ""
+        is_paragraph = _start(row, lead_in) in paragraphs and bool(lead_in) and not is_formula(lead_in)
+        rows += _clause_rows(
+            whole, is_paragraph=is_paragraph, is_on_application=bool(minutes.references_in(row["report"]))
+        )
     items = (outcomes.items.get(row["item_id"]) for row in rows)
     keys = {item["id"]: item["taken_with"] or item["id"] for item in items if item}  # one minute may record several
     for key, own in grouped(rows, lambda row: keys.get(row["item_id"])).items():
@@ -49,26 +62,40 @@ def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[R
         row["id"]: row["item_id"] for row in rows if row["pack"] not in appendices and row["report"] not in reprints
     }
     with_main = set(main.values()) - {None}
-    rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
-    counts = Counter(map(_subject, rows))
-    same = grouped(rows, lambda row: (_subject(row), *(term_list(row["text"]) if counts[_subject(row)] > 1 else ())))
-    return [row for row, *_ in same.values()]
+    return [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
 
 
-def _subject(row: Row) -> object:
-    return row["item_id"] or row["report"]
+def _printed_once(rows: Sequence[Row], minutes: _Minutes) -> list[Row]:
+    """Each recommendation of an item once. Those on different applications are worded alike, and all count."""
+    repeats = set()
+    subjects = grouped(rows, lambda row: (row["item_id"] or row["report"], *minutes.references_in(row["report"])))
+    for own in subjects.values():
+        if len(own) > 1:
+            printings = [Printing(row["addressed_to"], _clause_texts(row) or [row["text"]]) for row in own]
+            repeats.update(own[index]["id"] for index in printed_again(printings))
+    return [row for row in rows if row["id"] not in repeats]
+
+
+def _start(row: Row, text: str) -> tuple[str, ...]:
+    """The report of a recommendation and its first two words, if it starts like a paragraph: "That Cabinet"."""
+    words = text.split()[:2]
+    return (row["report"], *words) if words[:1] == ["That"] else (row["id"],)
+
+
+def _clause_texts(row: Row) -> list[str]:
+    return [clause["text"] for clause in row["clauses"] or () if clause["text"]]
 
 
 def _is_reprint(report: Row) -> bool:
     return report["report_date"] not in (None, report["meeting_date"]) or not is_body_of(report["written_for"], report)
 
 
-def _clause_rows(row: Row) -> list[Row]:
+def _clause_rows(row: Row, *, is_paragraph: bool, is_on_application: bool) -> list[Row]:
     """A row for each clause. The conditions or reasons under "That permission be granted" are a part of that."""
     clauses = [clause for clause in row["clauses"] or () if clause["text"]]
-    opening = row["text"].partition(clauses[0]["text"])[0] if clauses else ""
-    whole = row | {"whole": row["id"], "opening": f"{row['lead_in'] or ''} {opening.rstrip().rpartition(' ')[0]}"}
-    if not clauses or recommended_outcome(whole["opening"]):
+    opening = opening_of(row["text"], clauses[0]["text"]) if clauses else ""
+    whole = row | {"whole": row["id"], "opening": f"{row['lead_in'] or ''} {opening}".strip()}
+    if not clauses or is_paragraph or is_one_recommendation(whole["opening"], is_on_application=is_on_application):
         return [whole | {"clause": row["text"], "clause_label": None, "opening": row["lead_in"] or ""}]
     return [
         whole | {"id": f"{row['id']}/clauses/{index}", "clause": clause["text"], "clause_label": clause["label"]}
@@ -82,7 +109,7 @@ class _Minutes:
     def __init__(self, tables: Readers, outcomes: Outcomes, files: Sequence[Row]) -> None:
         self._outcomes = outcomes
         self._files = files_by_pack(files, {})
-        self._clauses = by_id(tables["resolutions"], "clauses")
+        self._resolutions = by_id(tables["resolutions"], "clauses", "clause_kinds")
         votes = {row["motion"]: row for row in tables["votes"].rows("motion", "ayes", "noes")}
         motions = tables["motions"].rows(*_CITED, "text", "kind", "outcome")
         self._motions = grouped((row | votes.get(row["id"], {}) for row in motions), "item_id")
@@ -92,6 +119,10 @@ class _Minutes:
         )
         self._decided = grouped((row for row in applications if row["record_table"] == "minutes"), "item_id")
         self._applied_for = grouped(applications, "record")
+
+    def references_in(self, report: str) -> list[str | None]:
+        """Return the reference of each application that a report is about."""
+        return [application["reference"] for application in self._applied_for[report]]
 
     def add_verdicts(self, rows: Sequence[Row], item: Row) -> None:
         """Fill in the verdicts on the clauses of an item."""
@@ -103,9 +134,7 @@ class _Minutes:
         minuted = MinutedItem(
             title=item["title"] or "",
             names=f"{item['council'] or ''} {item['committee'] or ''}",
-            decisions=[
-                MinutedText(row["id"], row["text"], row["kind"], None, self._clauses_of(row)) for row in decisions
-            ],
+            decisions=list(map(self._decision, decisions)),
             motions=[MinutedText(row["id"], row["text"] or "", row["kind"], row["outcome"]) for row in motions],
             minutes=[MinutedText(row["id"], row["text"] or "") for row in minutes],
             applications=[
@@ -115,23 +144,34 @@ class _Minutes:
             is_deferred=bool(item["deferred"]),
         )
         sources = {row["id"]: row for row in (*decisions, *motions, *minutes, *applications)}
-        for row, verdict in zip(rows, verdicts_on(list(map(self._asked, rows)), minuted), strict=True):
+        judgement = judge(list(map(self._asked, rows)), minuted)
+        for row, verdict in zip(rows, judgement.verdicts, strict=True):
             if verdict and verdict.evidence:
-                source = sources[verdict.source]
-                file = self._files.get(source["pack"], PackFile()).name_for(source)
-                row.update(
-                    verdict=verdict.name, evidence=verdict.evidence, decision_file=file, decision_page=source["page"]
-                )
-                row.update(ayes=source.get("ayes"), noes=source.get("noes"))
+                row.update(self._citation(sources[verdict.source]), verdict=verdict.name, evidence=verdict.evidence)
+                row.update(dropped=verdict.dropped, added=verdict.added)
+        no_verdict = {"verdict": None, "evidence": None, "dropped": (), "added": ()}
+        rows[0]["added_clauses"] = [
+            self._citation(sources[source]) | no_verdict | {"clause_label": clause.label, "clause": clause.text}
+            for clause, source in judgement.added
+        ]
 
-    def _clauses_of(self, decision: Row) -> tuple[str, ...]:
-        clauses = self._clauses.get(decision["resolution"], {}).get("clauses") or ()
-        return tuple(clause["text"] for clause in clauses if clause["text"])
+    def _citation(self, source: Row) -> Row:
+        return {
+            "decision_file": self._files.get(source["pack"], PackFile()).name_for(source),
+            "decision_page": source["page"],
+            "ayes": source.get("ayes"),
+            "noes": source.get("noes"),
+        }
+
+    def _decision(self, row: Row) -> MinutedText:
+        resolution = self._resolutions.get(row["resolution"], {})
+        kinds = clause_kinds(row, resolution)
+        printed = zip(resolution.get("clauses") or (), kinds, strict=True)
+        clauses = [DecidedClause(clause["label"], clause["text"], kind) for clause, kind in printed if clause["text"]]
+        return MinutedText(row["id"], row["text"], row["kind"], None, clauses, has_cue=row["basis"] == "cue")
 
     def _asked(self, row: Row) -> AskedClause:
-        references = [application["reference"] for application in self._applied_for[row["report"]]]
+        references = self.references_in(row["report"])
         is_onward = not is_body_of(row["addressed_to"], row)
         reference = references[0] if len(references) == 1 else None
-        return AskedClause(
-            row["clause"], row["clause_label"], row["opening"].strip(), row["whole"], is_onward, reference
-        )
+        return AskedClause(row["clause"], row["clause_label"], row["opening"], row["whole"], is_onward, reference)
