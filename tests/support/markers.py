@@ -1,7 +1,7 @@
 """Which tests each command runs.
 
     make test, pytest                     the short run: a sample of the quick tests, to check an installation
-    make precommit, pytest --all-cases    the quick tests, which include every case of every rule
+    make precommit, pytest --all-cases    the quick tests, with all their written cases
     make test-more                        the slow tests
     pytest PATH, -k or -m                 all tests that match; with `--all-cases`, the quick ones
 
