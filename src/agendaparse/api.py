@@ -66,6 +66,7 @@ def parse(
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
     model: ModelLike | ModelReader | None = None,
+    answers: str | os.PathLike[str] | None = None,
 ) -> AgendaPack:
     """Parse an agenda pack, or any paper from one.
 
@@ -98,6 +99,8 @@ def parse(
         model: A language model as a second reader, which may only point at printed text: its name on the server,
             "manual" for request files, a function from a request to its answer, or `ModelSettings`. Without it nothing
             is sent.
+        answers: The folder of the model's stored answers; by default one in the user's cache. Without `model`, its
+            answers are used and no model is called.
 
     Returns:
         The pack. Each record cites its page and box, and `diagnostics` lists anything uncertain.
@@ -116,7 +119,7 @@ def parse(
         password=password, engine=engine, ocr=ocr, pages=select_pages(pages), progress=progress, form=form,
         tables=tables, corrections=corrections, parts=checked_parts(parts), name=name, timeout=timeout,
     )  # fmt: skip
-    return files.parse_all(source, profile, model)
+    return files.parse_all(source, profile, model, answers)
 
 
 @checks_types("model", "pages")
@@ -132,6 +135,7 @@ def parse_text(
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
     model: ModelLike | ModelReader | None = None,
+    answers: str | os.PathLike[str] | None = None,
 ) -> AgendaPack:
     """Parse a string of plain text, Markdown, HTML or OCR output.
 
@@ -142,7 +146,7 @@ def parse_text(
     with errors_about_text(text):
         return parse(
             encode_text(text), form=form, pages=pages, corrections=corrections, parts=parts,
-            profile=profile, model=model, name=name, timeout=timeout, progress=progress,
+            profile=profile, model=model, answers=answers, name=name, timeout=timeout, progress=progress,
         )  # fmt: skip
 
 
@@ -184,6 +188,7 @@ class FileParser:
         source: SourceLike | Sequence[SourceLike],
         profile: ProfileLike | None,
         model: ModelLike | ModelReader | None,
+        answers: str | os.PathLike[str] | None,
     ) -> AgendaPack:
         """Parse one file, or parse several and merge them."""
         is_list = isinstance(source, list | tuple)
@@ -192,7 +197,7 @@ class FileParser:
             raise UsageError("There is no file to parse.", remedy="Give at least one.")
         parser = self if len(files) == 1 else self._for_whole_papers()
         progress = ParseProgress(self.progress, len(files))
-        with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model) as reader:
+        with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model, answers) as reader:
             packs = [parser._parse_file(file, reader, progress, is_merged=is_list) for file in self._open_each(files)]
             pack = only_parts(_merged(packs) if is_list else packs[0], self.parts)
             checkpoint()

@@ -54,6 +54,7 @@ class ExtractOptions(TypedDict, total=False):
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None
     profile: ProfileLike | None
     model: ModelLike | ModelReader | None
+    answers: str | os.PathLike[str] | None
 
 
 @checks_types("source")
@@ -185,10 +186,11 @@ def _parse(
         file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
     profile = file_options.pop("profile")
     model = file_options.pop("model")
+    answers = file_options.pop("answers")
     parser = FileParser(**file_options, expected=part)
     sources = _source_of(function.__name__, source, text)
     with nullcontext() if text is None else errors_about_text(text):
-        return parser.parse_all(sources, profile, model)
+        return parser.parse_all(sources, profile, model, answers)
 
 
 def _check_options(function: Callable[..., object], options: ExtractOptions) -> None:

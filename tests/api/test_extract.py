@@ -135,9 +135,9 @@ def test_a_fragment_keeps_to_the_budget_of_requests_and_reports_a_failure(tmp_pa
         requests.append(request)
         return "no answer"
 
-    settings = agendaparse.ModelSettings(model, answers=tmp_path, max_requests=1)
+    settings = agendaparse.ModelSettings(model, max_requests=1)
     with pytest.warns(AgendaParseWarning, match="model-failed"):
-        items = extract_agenda(text=AGENDA, model=settings)
+        items = extract_agenda(text=AGENDA, model=settings, answers=tmp_path)
     assert (len(items), len(requests)) == (3, 1)
 
 

@@ -66,7 +66,7 @@ def attempt(stored, tmp_path, monkeypatch):
         ("ap.extract_minutes('a.txt', flavor='lattice')", TypeError, "Did you mean 'tables'"),
         ("ap.run_batch('a.txt', 'new', n_jobs=1)", UsageError, "Did you mean 'workers'"),
         ("ap.check('a.txt', modle='x')", TypeError, "Did you mean 'model'"),
-        ("ap.parse('a.txt', answers='.')", TypeError, "model=agendaparse.ModelSettings"),
+        ("ap.parse('a.txt', send_exempt=True)", TypeError, "model=agendaparse.ModelSettings"),
         ("ap.review(pack, output='a.html')", TypeError, "'output'"),
         ("ap.review('a.txt', pages=1)", TypeError, "Did you mean 'page'"),
         ("ap.review([])", UsageError, "no file to review"),

@@ -107,7 +107,7 @@ def test_a_command_only_adds_files(home, command):
         lambda pack: pack.export(Path("~/out.xlsx")),
         lambda pack: agendaparse.save_pdf("~/agenda.pdf", pack.sections, "~/out.pdf", pack=pack),
         lambda _: agendaparse.review("~/minutes.md").save("~/out.html"),
-        lambda _: agendaparse.parse("~/minutes.md", model=agendaparse.ModelSettings("manual", answers="~/answers")),
+        lambda _: agendaparse.parse("~/minutes.md", model="manual", answers="~/answers"),
         lambda _: agendaparse.RagTable(rows=(agendaparse.RagRow(status="red"),)).plot().savefig("~/out.png"),
     ],
     ids=["csv", "excel", "pdf", "review", "requests", "plot"],
@@ -137,9 +137,7 @@ def test_files_inside_an_archive_survive_all_its_cleaning(home, monkeypatch):
 def test_settings_are_read_from_the_home_folder(home):
     (home / "town.toml").write_text('council = "Harnwell Town Council"')
     (home / "saved").mkdir()
-    pack = agendaparse.parse(
-        "~/minutes.md", profile="~/town.toml", corrections="~/saved", model=agendaparse.ModelSettings(answers="~/saved")
-    )
+    pack = agendaparse.parse("~/minutes.md", profile="~/town.toml", corrections="~/saved", answers="~/saved")
     assert pack.minutes[0].council == "Harnwell Town Council"
     assert "correction-unplaced" not in {diagnostic.code for diagnostic in pack.diagnostics}
 

@@ -49,9 +49,7 @@ def test_manual_says_what_to_do(papers):
 
 
 def test_the_summary_and_the_review_page_say_what_the_model_chose(papers):
-    report = agendaparse.check(
-        papers[0], model=agendaparse.ModelSettings(Scripted(UNFAMILIAR_ANSWER), answers="answers")
-    )
+    report = agendaparse.check(papers[0], model=Scripted(UNFAMILIAR_ANSWER), answers="answers")
     assert len(pickle.loads(pickle.dumps(report)).papers) == 1
     line = "Chosen by a language model (Scripted): attendance, items"
     assert line in invoke("parse", papers[0], "--format", "summary").stdout

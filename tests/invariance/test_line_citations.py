@@ -79,7 +79,7 @@ def test_a_diagnostic_cites_lines():
 
 def test_a_value_from_a_model_cites_lines(tmp_path):
     text = joining.markdown(saved_work.report("Harbour Dues", "labelled")).decode()
-    pack = agendaparse.parse_text(text, model=agendaparse.ModelSettings(saved_work.model, answers=tmp_path))
+    pack = agendaparse.parse_text(text, model=saved_work.model, answers=tmp_path)
     assert pack.sections[0].model
     assert [where.lines for where in pack.reports[0].recommendations[0].where] == lines_with(text, "four per cent")
 

@@ -72,7 +72,7 @@ def printed_text(path):
 def check_paper(paper, url, answers):
     """Parse a paper with the model, and return the errors that the rules alone do not make."""
     rules = agendaparse.parse(paper.path)
-    pack = agendaparse.parse(paper.path, model=agendaparse.ModelSettings(MODEL, model_url=url, answers=answers))
+    pack = agendaparse.parse(paper.path, model=agendaparse.ModelSettings(MODEL, model_url=url), answers=answers)
     messages = [one.message for one in pack.diagnostics if one.code.startswith("model-")]
     print(paper.name, *messages, sep="\n  ", flush=True)
     assert messages or any(one.model for one in pack.sections), "the model was not asked"

@@ -174,8 +174,8 @@ class Scripted:
 def parse(text, answer, folder, parts=None, **settings):
     """Parse a Markdown text with a model that gives this answer."""
     model = answer if callable(answer) else Scripted(answer)
-    model = agendaparse.ModelSettings(model, answers=folder, **settings)
-    return agendaparse.parse(text.encode(), form="markdown", parts=parts, model=model)
+    model = agendaparse.ModelSettings(model, **settings)
+    return agendaparse.parse(text.encode(), form="markdown", parts=parts, model=model, answers=folder)
 
 
 def with_minute(text, fields, folder, *later):

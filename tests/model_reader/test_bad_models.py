@@ -153,7 +153,7 @@ def test_wrong_starts_lose_no_paper(tmp_path, kinds):
         return {"papers": [{"page": page, "kind": kind, "first_words": words[page]} for page, kind in kinds.items()]}
 
     path = FIXTURES / "packs" / "ashcombe-schools-forum" / "pack.pdf"
-    pack = agendaparse.parse(path, model=agendaparse.ModelSettings(model, answers=tmp_path))
+    pack = agendaparse.parse(path, model=model, answers=tmp_path)
     assert (pack.agenda, len(pack.minutes[0].items)) == (parsed(path).agenda, len(parsed(path).minutes[0].items))
     assert "model-rejected" in codes(pack)
 

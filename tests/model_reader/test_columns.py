@@ -33,7 +33,7 @@ def as_pdf():
 @pytest.mark.parametrize("paper", [as_text, as_markdown, as_pdf])
 def test_each_name_is_under_its_heading(tmp_path, paper):
     model = Scripted("{}")
-    agendaparse.parse(paper(), model=agendaparse.ModelSettings(model, answers=tmp_path))
+    agendaparse.parse(paper(), model=model, answers=tmp_path)
     shown = model.requests[0].text
     assert re.sub(r"\[.*?\] ", "", shown).splitlines()[-5:] == [
         "Motion | Amendment", "Councillor Ash | Councillor Elm", "| Councillor Oak", "| Councillor Yew", CLOSING,
@@ -48,9 +48,7 @@ GATE = ["The gate to the playing field is still not mended,", "and the sheep fro
 def shown_lines(tmp_path, content):
     model = Scripted("{}")
     opening = text(OPENING[0], x=72, y=760)
-    agendaparse.parse(
-        make_pdf(f"{opening}{content}".encode()), model=agendaparse.ModelSettings(model, answers=tmp_path)
-    )
+    agendaparse.parse(make_pdf(f"{opening}{content}".encode()), model=model, answers=tmp_path)
     entries = NumberedText.from_request(model.requests[0].text).entries
     assert [entry.number for entry in entries] == list(range(1, len(entries) + 1))
     return re.sub(r"\[.*?\] ", "", model.requests[0].text).splitlines()
@@ -112,11 +110,7 @@ def test_the_records_of_a_tall_row_stay_in_their_minutes(tmp_path):
         action = {"text": at("It has still not come"), "owner": at("AA")}
         return {"kind": "minutes", "items": [*items, {"title": at("Bench"), "sub_item": True, "actions": [action]}]}
 
-    items = (
-        agendaparse.parse(make_pdf(page.encode()), model=agendaparse.ModelSettings(model, answers=tmp_path))
-        .minutes[0]
-        .items
-    )
+    items = agendaparse.parse(make_pdf(page.encode()), model=model, answers=tmp_path).minutes[0].items
     assert [(item.title, [action.owner for action in item.actions]) for item in items] == [
         ("SEATS", []), ("Bench", ["AA"]), ("FIELD", ["BE"]), ("HALL", []),
     ]  # fmt: skip

@@ -46,9 +46,9 @@ def rename(folder, old, new):
     [("p1-5", True, False), ("p1-2", True, True), ("p1-1", False, True), ("p4-6", False, True)],
 )
 def test_an_answer_for_other_pages(tmp_path, pages, is_used, is_outdated):
-    first = agendaparse.parse(PDF, model=agendaparse.ModelSettings(Scripted(UNFAMILIAR_ANSWER), answers=tmp_path))
+    first = agendaparse.parse(PDF, model=Scripted(UNFAMILIAR_ANSWER), answers=tmp_path)
     rename(tmp_path, "p1-3", pages)
-    pack = agendaparse.parse(PDF, model=agendaparse.ModelSettings(answers=tmp_path))
+    pack = agendaparse.parse(PDF, answers=tmp_path)
     assert records(first) != records(agendaparse.parse(PDF))
     assert records(pack) == records(first if is_used else agendaparse.parse(PDF))
     assert ("model-outdated" in pack.quality.reasons) == is_outdated
@@ -56,9 +56,9 @@ def test_an_answer_for_other_pages(tmp_path, pages, is_used, is_outdated):
 
 def test_a_named_model_is_asked_about_the_new_pages(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
-    first = agendaparse.parse(PDF, model=agendaparse.ModelSettings(model, answers=tmp_path))
+    first = agendaparse.parse(PDF, model=model, answers=tmp_path)
     rename(tmp_path, "p1-3", "p1-2")
-    assert (agendaparse.parse(PDF, model=agendaparse.ModelSettings(model, answers=tmp_path)), len(model.requests)) == (
+    assert (agendaparse.parse(PDF, model=model, answers=tmp_path), len(model.requests)) == (
         first,
         2,
     )
@@ -70,11 +70,9 @@ def test_without_pages_an_answer_follows_its_paper(tmp_path):
     other = minutes.replace("Fir\n", "Fir as well\n").replace("RESOLVED", "After tea it was RESOLVED")
     other = other.replace("Councillor Elm", "Then Councillor Elm").replace("The motion", "At last the motion")
     paper = f"{minutes}\n{other.replace('2031', '2032')}".encode()
-    first = agendaparse.parse(
-        paper, form="markdown", model=agendaparse.ModelSettings(Scripted("", paper1=MINUTES_ANSWER), answers=tmp_path)
-    )
+    first = agendaparse.parse(paper, form="markdown", model=Scripted("", paper1=MINUTES_ANSWER), answers=tmp_path)
     rename(tmp_path, "paper1", "paper2")
-    pack = agendaparse.parse(paper, form="markdown", model=agendaparse.ModelSettings(answers=tmp_path))
+    pack = agendaparse.parse(paper, form="markdown", answers=tmp_path)
     assert [bool(one.model) for one in pack.sections] == [True, False]
     assert records(pack) == records(first)
 
@@ -96,9 +94,7 @@ def test_windows_that_have_moved(tmp_path, monkeypatch, then, now):
     first = parse(LONG, long_model, tmp_path)
     assert len(first.minutes[0].decisions()) == len(TOPICS)
     monkeypatch.setattr(requests, "PAGE_CHARS", now)
-    assert records(
-        agendaparse.parse(LONG.encode(), form="markdown", model=agendaparse.ModelSettings(answers=tmp_path))
-    ) == records(first)
+    assert records(agendaparse.parse(LONG.encode(), form="markdown", answers=tmp_path)) == records(first)
 
 
 def test_an_incomplete_set_is_not_used(tmp_path, monkeypatch):
@@ -121,12 +117,8 @@ def test_stored_starts_are_used_although_they_would_not_be_asked_for(tmp_path, m
     ]
     with monkeypatch.context() as patch:
         patch.setattr("agendaparse.pipeline.model._needs_starts", lambda rules: True)
-        agendaparse.parse(
-            PDF, model=agendaparse.ModelSettings(Scripted("{}", starts={"papers": starts}), answers=tmp_path)
-        )
-    assert [
-        one.first_page for one in agendaparse.parse(PDF, model=agendaparse.ModelSettings(answers=tmp_path)).sections
-    ] == [1, 3]
+        agendaparse.parse(PDF, model=Scripted("{}", starts={"papers": starts}), answers=tmp_path)
+    assert [one.first_page for one in agendaparse.parse(PDF, answers=tmp_path).sections] == [1, 3]
 
 
 def parse_under_two_splits(folder, monkeypatch, *, is_joined_first):
@@ -139,7 +131,7 @@ def parse_under_two_splits(folder, monkeypatch, *, is_joined_first):
             if is_joined:
                 patch.setattr(split, "initial_starts", lambda *given: find_starts(*given)[:-1])
                 patch.setattr(split, "with_listed_starts", lambda _layout, starts, _agenda: starts)
-            pack = agendaparse.parse(paper, model=agendaparse.ModelSettings(model, answers=folder))
+            pack = agendaparse.parse(paper, model=model, answers=folder)
         assert len(pack.sections) == (2 if is_joined else 3)
     return pack
 
@@ -158,6 +150,4 @@ def test_the_start_and_answer_of_a_paper_that_is_now_joined_are_reported(tmp_pat
 def test_a_damaged_answer_is_reported(tmp_path):
     parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
     next(tmp_path.iterdir()).write_text("{")
-    assert codes(
-        agendaparse.parse(UNFAMILIAR.encode(), form="markdown", model=agendaparse.ModelSettings(answers=tmp_path))
-    ) == ["model-failed"]
+    assert codes(agendaparse.parse(UNFAMILIAR.encode(), form="markdown", answers=tmp_path)) == ["model-failed"]

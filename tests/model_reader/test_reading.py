@@ -134,9 +134,7 @@ def test_a_pack_without_stamps_is_split_and_cited(tmp_path):
         "recommendations": ["@let the pier."],
         "contacts": [{"name": "@Ann Ash"}],
     }
-    pack = agendaparse.parse(
-        pdf, model=agendaparse.ModelSettings(Scripted(report, starts={"papers": starts}), answers=tmp_path)
-    )
+    pack = agendaparse.parse(pdf, model=Scripted(report, starts={"papers": starts}), answers=tmp_path)
     assert [(one.kind, one.first_page, one.model.parts[0]) for one in pack.sections] == [
         ("other", 1, "start"), ("report", 9, "start"),
     ]  # fmt: skip
@@ -157,7 +155,7 @@ def test_a_pack_without_stamps_is_split_and_cited(tmp_path):
 )
 def test_the_starts_of_a_meeting_page_are_not_asked_for(tmp_path, page):
     model = Scripted("{}")
-    assert len(agendaparse.parse(page.encode(), model=agendaparse.ModelSettings(model, answers=tmp_path)).sections) == 2
+    assert len(agendaparse.parse(page.encode(), model=model, answers=tmp_path).sections) == 2
     assert not any(request.key.endswith("starts") for request in model.requests)
 
 

@@ -41,7 +41,8 @@ def ask(tmp_path, monkeypatch, caplog):
         pack = agendaparse.parse(
             UNFAMILIAR.encode(),
             form="markdown",
-            model=agendaparse.ModelSettings("m", model_url=server.url, answers=tmp_path),
+            model=agendaparse.ModelSettings("m", model_url=server.url),
+            answers=tmp_path,
         )
         assert KEY not in pack.to_json() + caplog.text + "".join(path.read_text("utf8") for path in tmp_path.iterdir())
         return pack

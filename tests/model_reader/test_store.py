@@ -29,14 +29,14 @@ def test_a_second_run_is_free_and_identical(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
     first = parse(UNFAMILIAR, model, tmp_path)
     assert parse(UNFAMILIAR, model, tmp_path) == first
-    assert agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings(answers=tmp_path)) == first
+    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
     assert len(model.requests) == 1
 
 
 def test_an_upgrade_reuses_answers(tmp_path, monkeypatch):
     first = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
     renumber(monkeypatch)
-    assert agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings(answers=tmp_path)) == first
+    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
 
 
 def test_another_model_is_asked_again_and_a_damaged_answer_too(tmp_path):
@@ -57,9 +57,7 @@ def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_manual_answers(tmp_path, monkeypatch, encoding):
     def run():
-        return agendaparse.parse(
-            PAPER, form="markdown", model=agendaparse.ModelSettings("manual", answers=tmp_path / "manual")
-        )
+        return agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path / "manual")
 
     model = Scripted(UNFAMILIAR_ANSWER)
     expected = parse(UNFAMILIAR, model, tmp_path)
@@ -84,7 +82,6 @@ def test_manual_answers(tmp_path, monkeypatch, encoding):
         {"model": "manual", "max_requests": -1},
         {"model": "manual", "concurrent_requests": 0},
         {"model_url": "http://127.0.0.1:1/v1"},
-        {"answers": "no-such-folder"},
     ],
 )
 def test_options_that_do_not_fit(options, monkeypatch):
@@ -93,13 +90,18 @@ def test_options_that_do_not_fit(options, monkeypatch):
         agendaparse.parse(PAPER, model=ModelSettings(**options))
 
 
+def test_answers_without_a_model_must_exist():
+    with pytest.raises(UsageError, match="not a folder"):
+        agendaparse.parse(PAPER, answers="no-such-folder")
+
+
 def test_a_bad_reply_does_not_replace_an_answer(tmp_path):
     first = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
     assert parse(UNFAMILIAR, lambda request: "Sorry.", tmp_path) == first
 
 
 def test_a_model_replaces_an_answer_file_once(tmp_path):
-    agendaparse.parse(PAPER, form="markdown", model=agendaparse.ModelSettings("manual", answers=tmp_path))
+    agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path)
     (request,) = tmp_path.iterdir()
     request.with_name(request.name.replace("request.md", "answer.json")).write_text("I cannot.", "utf8")
     model = Scripted(UNFAMILIAR_ANSWER)
@@ -115,11 +117,11 @@ def test_a_failed_write_leaves_no_draft(tmp_path):
 
 
 def test_the_commands_have_an_option_for_each_setting():
-    assert list(inspect.signature(ModelSettings).parameters) == list(ModelOptions.__annotations__)
+    assert {*inspect.signature(ModelSettings).parameters, "answers"} == set(ModelOptions.__annotations__)
 
 
 def test_settings_without_a_model_or_answers_read_no_stored_answer():
-    assert settings_of(ModelSettings(send_exempt=True)) is None
+    assert settings_of(ModelSettings(send_exempt=True), None) is None
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])

@@ -27,7 +27,7 @@ def errors(paper, pack):
 @pytest.mark.parametrize("name", PARTS)
 def test_stored_answers_are_taken_and_right(name):
     (paper,) = (one for one in fixture_papers() if one.name == name)
-    pack = agendaparse.parse(paper.path, model=agendaparse.ModelSettings(answers=FIXTURES / "answers"))
+    pack = agendaparse.parse(paper.path, answers=FIXTURES / "answers")
     assert {part for section in pack.sections if section.model for part in section.model.parts} >= PARTS[name]
     assert errors(paper, pack) == errors(paper, parsed(paper.path))
     records = [*pack.agenda, *(one for report in pack.reports for one in report.recommendations)]

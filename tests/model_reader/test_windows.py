@@ -22,7 +22,7 @@ def read(folder, pages, first, second):
     model = Scripted(
         part1={"kind": "minutes", "items": items}, part2={"kind": "minutes", "items": [second, {"title": "@Arcade"}]}
     )
-    pack = agendaparse.parse(make_pdf(*contents), model=agendaparse.ModelSettings(model, answers=folder))
+    pack = agendaparse.parse(make_pdf(*contents), model=model, answers=folder)
     assert "items" in pack.sections[0].model.parts
     return pack, pack.minutes[0].items[6]
 

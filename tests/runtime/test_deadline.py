@@ -76,7 +76,7 @@ def test_waiting_for_a_model_counts(skip_an_hour, tmp_path):
         finished.wait()
 
     with pytest.raises(ParseTimeoutError):
-        agendaparse.parse(TEXT, timeout=HOUR, model=agendaparse.ModelSettings(slow_model, answers=tmp_path))
+        agendaparse.parse(TEXT, timeout=HOUR, model=slow_model, answers=tmp_path)
     finished.set()
 
 

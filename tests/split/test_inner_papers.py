@@ -47,7 +47,7 @@ def test_the_later_pages_are_cited_as_the_first_meeting():
 
 def test_a_model_is_asked_about_the_whole_minutes(tmp_path):
     model = Scripted("{}")
-    assert numbers(parse(*BOUND, model=agendaparse.ModelSettings(model, answers=tmp_path))) == [
+    assert numbers(parse(*BOUND, model=model, answers=tmp_path)) == [
         [21, 22, 23, 24],
         [5, 6],
     ]

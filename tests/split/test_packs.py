@@ -103,7 +103,7 @@ class TestPapersOnOnePage:
 
     def test_a_model_is_asked_about_each(self, tmp_path):
         model = Scripted("{}")
-        assert len(agendaparse.parse(self.FILE, model=agendaparse.ModelSettings(model, answers=tmp_path)).reports) == 2
+        assert len(agendaparse.parse(self.FILE, model=model, answers=tmp_path).reports) == 2
         assert len({one.key for one in model.requests if not one.key.endswith("starts")}) == 4
 
     def test_inspect_says_why_each_starts(self, tmp_path):

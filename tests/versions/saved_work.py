@@ -118,7 +118,7 @@ def read_by_model(pack):
 def run_release(folder):
     """This runs with the release's source on the path."""
     for path in sorted((folder.parent / "packs").iterdir()):
-        pack = agendaparse.parse(path, model=agendaparse.ModelSettings(model, answers=folder / "answers"))
+        pack = agendaparse.parse(path, model=model, answers=folder / "answers")
         (folder / f"{path.name}.read.json").write_text(json.dumps(read_by_model(pack)), "utf8")
         (folder / f"{path.name}.html").write_text(agendaparse.review(path), "utf8")
 

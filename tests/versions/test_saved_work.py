@@ -46,9 +46,7 @@ def test_each_report_is_listed_once_with_its_own_correction(saved, name):
 def test_each_answer_is_used_for_its_own_report(saved, release, name):
     printed = RECOMMENDATIONS | {NOTE_TITLE: NOTE_ADVICE}
     before = json.loads((saved / release / f"{name}.read.json").read_text("utf8"))
-    pack = agendaparse.parse(
-        saved / "packs" / name, model=agendaparse.ModelSettings(answers=saved / release / "answers")
-    )
+    pack = agendaparse.parse(saved / "packs" / name, answers=saved / release / "answers")
     assert all([title, text] in read_by_model(pack) for title, text in before if printed.get(title) == text)
     assert all(report.recommendations[0].text == printed[report.title] for report in pack.reports)
     assert [report.title for report in pack.reports][:4] == list(RECOMMENDATIONS)

@@ -62,6 +62,7 @@ def run_batch(
     profile: ProfileLike | None = None,
     councillors: str | os.PathLike[str] | pd.DataFrame | None = None,
     model: ModelLike | None = None,
+    answers: str | os.PathLike[str] | None = None,
 ) -> Summary:
     """Parse many files into an archive.
 
@@ -92,6 +93,7 @@ def run_batch(
             keeps it, and nothing is parsed again.
         model: A language model as a second reader, as in `parse`. The archive keeps the answers, and later runs use
             them whether they name a model or not.
+        answers: A folder of your own for the answers, besides the archive's.
 
     Returns:
         A summary of the run.
@@ -115,7 +117,7 @@ def run_batch(
     names = _as_names(sources)
     loaded = _load_profile(profile)
     members = None if councillors is None else read_councillors(councillors)
-    settings = settings_of(model)
+    settings = settings_of(model, answers)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise MissingExtraError(f"OCR needs {missing}, which is not installed.", remedy=how_to_install_ocr())
     listed = list(decode_list(sys.stdin.buffer.read())) if "-" in names else []
@@ -135,7 +137,7 @@ def run_batch(
     running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
     reporter = progress or suitable()
     try:
-        with reporter, _model(settings, store) as (model_setup, waiting, usage):
+        with reporter, _model(settings, store, answers) as (model_setup, waiting, usage):
             _count_files(reporter, names, listed)
             empty: list[str] = []
             run = BatchRun(
@@ -212,7 +214,7 @@ def _check_helpers(engine: object, progress: object) -> None:
 
 
 def _model(
-    settings: ModelSettings | None, store: Store
+    settings: ModelSettings | None, store: Store, answers: str | os.PathLike[str] | None
 ) -> AbstractContextManager[tuple[ModelSetup | None, WaitingFiles[Any] | None, Usage | None]]:
     """Open the model reader, if the run names a model or the archive has answers."""
     from agendaparse.batch.jobs import ANSWERS_FOLDER
@@ -221,7 +223,7 @@ def _model(
         return nullcontext((None, None, None))
     from agendaparse.batch.model import model_of_run
 
-    return model_of_run(settings, store)
+    return model_of_run(settings, store, answers)
 
 
 def _load_profile(profile: ProfileLike | None) -> Profile | None:

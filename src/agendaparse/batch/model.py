@@ -5,6 +5,7 @@ the answers and submits the file again. So waiting costs no worker and no parse 
 """
 
 import hashlib
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
@@ -17,7 +18,7 @@ from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import HASH_CHARS, Request
-from agendaparse.model_reader.settings import ModelSettings, Selection
+from agendaparse.model_reader.settings import ModelSettings, Selection, answers_folder
 from agendaparse.model_reader.store import AnswerStore, Files, LocalFiles
 
 WAITING_PER_REQUEST = 4  # files that may wait for answers, for each concurrent request
@@ -68,13 +69,14 @@ class ModelSetup:
     settled: Settled = field(default_factory=dict)
 
     @classmethod
-    def of(cls, settings: ModelSettings, store: Store) -> ModelSetup:
+    def of(cls, settings: ModelSettings, store: Store, own_folder: Path | None = None) -> ModelSetup:
         """Keep answers in the archive, and also in the user's folder if there is one."""
         folders: list[Files] = [ArchiveFiles(store)]
-        if settings.answers is not None:
-            folders.insert(0, LocalFiles(settings.folder))
-        identity = repr((settings.selection, _given_answers(Path(folders[0].path("")), settings)))
-        is_named = settings.model is not None or settings.answers is not None
+        if own_folder is not None:
+            folders.insert(0, LocalFiles(own_folder))
+        given = _given_answers(Path(folders[0].path("")), with_stored=settings.model is None and own_folder is not None)
+        identity = repr((settings.selection, given))
+        is_named = settings.model is not None or own_folder is not None
         digest = hashlib.sha256(identity.encode(errors="replace")).hexdigest()[:12] if is_named else ""
         return cls(settings.selection, AnswerStore(folders), digest)
 
@@ -146,10 +148,10 @@ class WaitingFiles[T]:
 
 @contextmanager
 def model_of_run(
-    settings: ModelSettings | None, store: Store
+    settings: ModelSettings | None, store: Store, answers: str | os.PathLike[str] | None
 ) -> Iterator[tuple[ModelSetup, WaitingFiles[Any] | None, Usage | None]]:
     """Yield the workers' setup and, if a model is named, the queue of waiting files and the counts of its requests."""
-    setup = ModelSetup.of(settings or ModelSettings(), store)
+    setup = ModelSetup.of(settings or ModelSettings(), store, None if answers is None else answers_folder(answers))
     if settings is None or settings.model is None:
         yield setup, None, None
         return
@@ -157,8 +159,8 @@ def model_of_run(
         yield setup, WaitingFiles(asker, store), asker.usage
 
 
-def _given_answers(folder: Path, settings: ModelSettings) -> list[tuple[str, int]]:
+def _given_answers(folder: Path, *, with_stored: bool) -> list[tuple[str, int]]:
     """The answers that the user has put in a folder, so that files are parsed again when these change."""
     edited = {path.name.partition(".")[0]: path.stat().st_mtime_ns for path in folder.glob("*.answer.json")}
-    stored = folder.glob("*.stored.json") if settings.model is None and settings.answers is not None else ()
+    stored = folder.glob("*.stored.json") if with_stored else ()
     return sorted(({path.name.partition(".")[0]: 0 for path in stored} | edited).items())

@@ -105,7 +105,7 @@ def batch(
             sources, out, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
             reset_corrections=reset_corrections, restore_removed=restore_removed, councillors=councillors,
-            model=settings_from(model_options),
+            model=settings_from(model_options), answers=model_options.get("answers"),
         )  # fmt: skip
         for line in _closing_lines(summary, without_login(out), council):
             typer.echo(escape_controls(line))

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal, NamedTuple, TypedDict
+from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple, TypedDict
 
 import typer
 
@@ -32,7 +32,7 @@ class Flag(NamedTuple):
 
 
 class ModelOptions(TypedDict, total=False):
-    """The options of the commands, which are the fields of `ModelSettings`."""
+    """The options of the commands, which are `answers` and the fields of `ModelSettings`."""
 
     model: Annotated[
         str | None,
@@ -71,7 +71,8 @@ def settings_from(options: ModelOptions) -> ModelSettings | None:
         return None
     from agendaparse.model_reader.settings import ModelSettings
 
-    return ModelSettings(**options)
+    settings: dict[str, Any] = {name: value for name, value in options.items() if name != "answers"}
+    return ModelSettings(**settings)
 
 
 def with_model_options[Command: Callable[..., None]](command: Command) -> Command:
@@ -92,7 +93,7 @@ def _parameter(name: str, flag: Flag) -> inspect.Parameter:
 @contextmanager
 def reporting_reader(options: ModelOptions) -> Iterator[ModelReader | None]:
     """Open the reader that a command's files share. Show what it waits for, and afterwards what it asked."""
-    with reader_of(settings_from(options)) as reader:
+    with reader_of(settings_from(options), options.get("answers")) as reader:
         if reader and reader.ask and reader.status and sys.stderr.isatty():
             reader = replace(reader, ask=status_line(reader.status)(reader.ask))
         yield reader

@@ -1,5 +1,6 @@
 """The answers that one parse uses: stored ones first, and new ones for what is missing."""
 
+import os
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -8,7 +9,7 @@ from typing import NamedTuple
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.earlier import Answers, earlier_answers, earlier_starts, is_about
 from agendaparse.model_reader.requests import HASH_CHARS, Key, Question, Request, starts_pages
-from agendaparse.model_reader.settings import ModelSettings, Selection
+from agendaparse.model_reader.settings import ModelSettings, Selection, answers_folder
 from agendaparse.model_reader.store import AnswerStore, LocalFiles, StoredAnswer
 from agendaparse.models import Diagnostic
 
@@ -126,9 +127,9 @@ def _why_lacking(key: str, stored: StoredAnswer | None, reason: Unanswered | Non
 
 
 @contextmanager
-def open_reader(settings: ModelSettings) -> Iterator[ModelReader]:
+def open_reader(settings: ModelSettings, answers: str | os.PathLike[str] | None) -> Iterator[ModelReader]:
     """A reader that asks from this process, and keeps its answers in a local folder."""
-    store = AnswerStore([LocalFiles(settings.folder)])
+    store = AnswerStore([LocalFiles(answers_folder(answers))])
     if settings.model is None:
         yield ModelReader(settings.selection, store)
         return

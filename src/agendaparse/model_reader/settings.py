@@ -52,8 +52,6 @@ class ModelSettings:
     Attributes:
         model: Its name on the server, "manual" for request files, or a function from a request to its answer.
         model_url: A server with OpenAI's chat protocol; by default `AGENDAPARSE_MODEL_URL`.
-        answers: The folder of stored answers; by default one in the user's cache. Without `model`, its answers are used
-            and no model is called.
         model_for: Which papers the model is asked about: "all", those that the rules have "flagged" for review, or
             "minutes", which is all minutes and the other flagged papers.
         send_exempt: Whether to send papers that are marked confidential or not for publication.
@@ -63,7 +61,6 @@ class ModelSettings:
 
     model: str | ModelFunction | None = None
     model_url: str | None = field(default=None, repr=False)
-    answers: str | os.PathLike[str] | None = None
     model_for: ModelFor = "all"
     send_exempt: bool = False
     max_requests: int | None = None
@@ -81,8 +78,6 @@ class ModelSettings:
             raise UsageError("A server's URL is given without a model.", remedy="Name the model with --model.")
         if self.is_served:
             _check_url(self.url)
-        if self.answers is not None:
-            _check_folder(self.answers, must_exist=self.model is None)
 
     @property
     def is_served(self) -> bool:
@@ -101,14 +96,14 @@ class ModelSettings:
         name = getattr(model, "__name__", type(model).__name__) if callable(model) else model
         return Selection(name, self.model_for, bool(self.send_exempt))
 
-    @property
-    def folder(self) -> Path:
-        """The folder of answers: the one given, or else one in the user's cache."""
-        if self.answers is not None:
-            return Path(expand_home(self.answers)).absolute()
-        from platformdirs import user_cache_path
 
-        return user_cache_path("agendaparse") / "answers"
+def answers_folder(answers: str | os.PathLike[str] | None) -> Path:
+    """The folder of answers: the one given, or else one in the user's cache."""
+    if answers is not None:
+        return Path(expand_home(answers)).absolute()
+    from platformdirs import user_cache_path
+
+    return user_cache_path("agendaparse") / "answers"
 
 
 def reply_text(reply: object) -> str:
@@ -138,7 +133,8 @@ def _check_url(url: object) -> None:
         raise UsageError("The model's URL is not an http or https address.", remedy=remedy)
 
 
-def _check_folder(folder: object, *, must_exist: bool) -> None:
+def check_folder(folder: object, *, must_exist: bool) -> None:
+    """Raise `UsageError` if a value cannot be the folder of answers."""
     if not isinstance(folder, str | os.PathLike) or "://" in str(folder):
         raise UsageError(f"`answers` is {folder!r}.", remedy="Give the path of a local folder.")
     path = expand_home(folder)

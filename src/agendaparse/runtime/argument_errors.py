@@ -55,7 +55,7 @@ _SYNONYMS: Final = (
 _OTHER_CALLS: Final = {("parse", "text"): "For a string of text, call parse_text(text)."}
 """A function and an argument that it lacks → the call that takes such a value."""
 
-_MODEL_SETTINGS: Final = ("model_url", "answers", "model_for", "send_exempt", "max_requests", "concurrent_requests")
+_MODEL_SETTINGS: Final = ("model_url", "model_for", "send_exempt", "max_requests", "concurrent_requests")
 """The commands have an option for each of these, so users expect an argument too."""
 
 

@@ -161,9 +161,7 @@ def test_a_model_finds_a_minute_that_the_rules_missed(tmp_path, suffix, field, v
     answer["items"][1]["motions"][0] |= {field: value, "mover": "@Fir^Elm moved" if field == "outcome" else value}
     answer["items"].insert(1, {"title": "@the subject of the gate"})
     file = in_format(paper.replace("## ", "").replace("# ", "").replace("\n\n", "\n"), suffix)
-    pack = agendaparse.parse(
-        file, name=f"minutes.{suffix}", model=agendaparse.ModelSettings(samples.Scripted(answer), answers=tmp_path)
-    )
+    pack = agendaparse.parse(file, name=f"minutes.{suffix}", model=samples.Scripted(answer), answers=tmp_path)
     assert len(pack.minutes[0].items) == 4
     assert (3, "2", code) in marked(pack)
     assert {number for _, number, _ in marked(pack)} == {"2"}

@@ -74,6 +74,7 @@ def review(
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
     model: ModelLike | ModelReader | None = None,
+    answers: str | os.PathLike[str] | None = None,
 ) -> ReviewPage:
     """Make a page that shows a document next to its parsed data, for checking and correcting.
 
@@ -90,6 +91,7 @@ def review(
         profile: The council's own names and wording, as in `parse`.
         progress: Called after each page is rendered, with the number of pages done and the total.
         model: A language model as a second reader, as in `parse`.
+        answers: The folder of its stored answers, as in `parse`.
 
     Returns:
         A self-contained HTML page, as a string. A notebook shows it, and its `save` writes a file for a browser.
@@ -102,7 +104,7 @@ def review(
         return _render_html(ReviewData(source, []), corrections, page)
     parts: list[ReviewData] = []
     block_numbers = count(1)
-    with using_profile(profile), reader_of(model) as reader, nullcontext() if reader else collector_paused():
+    with using_profile(profile), reader_of(model, answers) as reader, nullcontext() if reader else collector_paused():
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         if not given:
             raise UsageError("There is no file to review.", remedy="Give at least one.")

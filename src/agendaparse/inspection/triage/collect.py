@@ -62,6 +62,7 @@ def check(
     profile: ProfileLike | None = None,
     compare: bool = False,
     model: ModelLike | None = None,
+    answers: str | os.PathLike[str] | None = None,
 ) -> CheckReport:
     """Find out which results need review. The minutes in an archive are also compared with the council's others.
 
@@ -75,6 +76,7 @@ def check(
         compare: Also parse each paper without the profile, and put the differences in the report's `comparison`. Your
             own `parser` is then called with the keyword `profile` too.
         model: A language model as a second reader, as in `parse`, for the default parser.
+        answers: The folder of its stored answers, as in `parse`.
 
     Returns:
         The report. A file that cannot be parsed, or a stored result that is damaged, is in it as a paper that needs
@@ -88,10 +90,10 @@ def check(
         warn_caller('Nothing was checked. Give papers, a folder or an archive, as in check("minutes").')
     if compare and profile is None:
         raise UsageError("There is no profile to compare with.", remedy="Give one with --profile or `profile=`.")
-    if parser is not None and ((profile is not None and not compare) or model is not None):
+    if parser is not None and ((profile is not None and not compare) or model is not None or answers is not None):
         raise UsageError("A profile or model applies only to the default parser.", remedy="Give it to your parser.")
     loaded = None if profile is None else as_profile(profile)
-    with reader_of(model) as reader:
+    with reader_of(model, answers) as reader:
         default = partial(_parse, password=password, profile=loaded, model=reader)
         if not compare or loaded is None:
             return _check(sources, _FileChecker(parser or default, password, loaded))
