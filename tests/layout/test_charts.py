@@ -33,6 +33,7 @@ SCALE = column("30%", "20%", "10%", "0%")
         pytest.param([AXIS], SCALE, True, id="a scale without a frame"),
         pytest.param([AXIS], column("£1,000", "£500", "£0", "-£500"), True, id="a scale of sums"),
         pytest.param([FRAME, PIE], [], True, id="a pie"),
+        pytest.param([FRAME, PIE], [run("Q1 Q2 " * 12, x=90, y=450, size=9)], True, id="a long row of labels"),
         pytest.param([FRAME, *bars(40, 90, 70)], [], True, id="upright bars"),
         pytest.param([FRAME, *bars(40, 90, 70, sideways=True)], [], True, id="sideways bars"),
         pytest.param([FRAME], [], False, id="only a frame"),

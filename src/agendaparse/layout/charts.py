@@ -6,6 +6,7 @@ from itertools import pairwise
 from math import isclose
 
 from agendaparse.document import Block, Box, Item, Page, Run, Shape
+from agendaparse.grammar.sentences import has_finite_verb, is_finished
 from agendaparse.layout.tolerances import ALIGNED_PT
 from agendaparse.utils.grouping import group_by, group_consecutive
 
@@ -27,9 +28,14 @@ def mark_chart_text(items: Iterable[Item], page: Page) -> None:
         return
     for chart in chart_boxes(page):
         inside = [block for block in blocks if _is_inside(block.lines[0].box, chart)]
-        if all(block.word_count <= MAX_TITLE_WORDS for block in inside):  # otherwise it is a panel of text
+        if not any(map(_is_prose, inside)):  # otherwise it is a panel of text
             for block in inside:
                 block.in_chart = True
+
+
+def _is_prose(block: Block) -> bool:
+    """Whether a block is a long sentence. The labels of an axis may be joined into a block that is as long."""
+    return block.word_count > MAX_TITLE_WORDS and (is_finished(block.text) or has_finite_verb(block.text))
 
 
 def chart_boxes(page: Page) -> set[Box]:

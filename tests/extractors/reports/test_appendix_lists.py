@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse.document import Link
+from agendaparse.grammar.reports.paper_lists import split_appendix_entries
 from tests.extractors.reports.build import items, report, report_of
 from tests.layout.build import layout_pages, page, run
 
@@ -66,14 +67,15 @@ def test_bold_codes_beside_titles_under_bold_subheadings():
     assert found.appendices == ("B1 Capital Strategy", "H1a Mooring Fees", "HA2 Rents")
 
 
-def test_the_second_line_of_a_title_joins_its_entry():
+@pytest.mark.parametrize(("rest", "x"), [("In Earlier Years", 180), ("(In Earlier Years)", 72)])
+def test_the_second_line_of_a_title_joins_its_entry(rest, x):
     found = printed(
         run("Appendices", y=100, bold=True),
         run("Appendix 1 Schemes Approved", y=130),
-        run("In Earlier Years", 180, 144),
+        run(rest, x, 144),
         run("Appendix 2 Fees", y=172),
     )
-    assert found.appendices == ("Appendix 1 Schemes Approved In Earlier Years", "Appendix 2 Fees")
+    assert found.appendices == (f"Appendix 1 Schemes Approved {rest}", "Appendix 2 Fees")
 
 
 def test_a_link_under_a_numbered_paper_is_its_address():
@@ -87,3 +89,20 @@ def test_a_link_under_a_numbered_paper_is_its_address():
     )
     papers = [(paper.title, paper.url) for paper in found.background_papers]
     assert papers == [("Harbour Survey", "https://example.org/may"), ("Harbour Plan", None)]
+
+
+@pytest.mark.parametrize(
+    ("texts", "expected"),
+    [
+        (
+            ["Appendix 1 - Harbour", "Plan 2030", "Appendix 2 - Fees"],
+            ["Appendix 1 - Harbour Plan 2030", "Appendix 2 - Fees"],
+        ),
+        (["Appendix 1 - Harbour Plan", "(draft)"], ["Appendix 1 - Harbour Plan (draft)"]),
+        (["Appendix 1 - Plan", "Table of Fees"], ["Appendix 1 - Plan", "Table of Fees"]),
+        (["Appendix 1 - Plan", "2. Fees", "Appendix 3 - Map"], ["Appendix 1 - Plan", "2. Fees", "Appendix 3 - Map"]),
+        (["Plan", "Fees", "Appendix 3 - Map"], ["Plan", "Fees", "Appendix 3 - Map"]),
+    ],
+)
+def test_the_lines_of_a_cell_are_joined_into_entries(texts, expected):
+    assert split_appendix_entries(texts) == expected

@@ -68,3 +68,15 @@ def test_a_numbered_subheading_is_in_no_clause():
 )
 def test_a_paragraph_and_a_new_list_start_another_recommendation(rest, expected):
     assert labels(f"Cabinet is asked to: | 1. {FEES} | 2. {RISKS} | {rest}") == expected
+
+
+@pytest.mark.parametrize(
+    ("above", "expected"),
+    [
+        ("All sums are net of tax. | ## Revenue", "1 2"),
+        ("All sums are net of tax. | # Revenue", ""),
+        ("That the plan be adopted. | ## Revenue", ""),
+    ],
+)
+def test_a_remark_may_come_before_the_first_subheading(above, expected):
+    assert labels(f"{above} | 1. {FEES} | 2. {RISKS}") == expected

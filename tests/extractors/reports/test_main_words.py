@@ -34,8 +34,16 @@ def test_recommendations_under_an_unfamiliar_heading(heading):
     assert clauses(read(f"# {heading}\n{CLAUSES}# Timetable\n{PROSE}")) == ["1", "2", "3"]
 
 
-def test_requests_without_a_lead_in_confirm_the_heading():
-    assert clauses(read("# Particulars of Recommendations | 1. Agree the fees. | 2. Note the risks.")) == ["1", "2"]
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1. Agree the fees. | 2. Note the risks.",
+        "All sums are net of tax. | ## Revenue | 1. Agree the fees. | 2. Note the risks.",
+        "The Harbour Committee has put forward these: | 1. Higher fees. | 2. A new shed.",
+    ],
+)
+def test_a_request_or_an_unfamiliar_lead_in_confirms_the_heading(text):
+    assert clauses(read(f"# Particulars of Recommendations | {text}")) == ["1", "2"]
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,8 @@ from agendaparse.utils.grouping import commonest
 _MIN_PROSE_WORDS = 10
 _SMALLER_PT = 3  # by which the labels of a chart are smaller than the text, at least
 _MAX_INDENT_PT = 75  # of a heading, from the text
+_FOOTNOTE_MARKS = ("*", "†")
+_TICK_BOXES = ("☐", "☑", "☒", "[]", "[X]", "[x]")
 _COMPLETE_SECTIONS = ("recommendations", "supports", "contents", *CLOSING_SECTIONS)  # no later text is added to them
 
 
@@ -59,12 +61,13 @@ def _is_end_matter(line: Block, section: ReportSection) -> bool:
 
 
 def _is_text(line: Block, section: ReportSection) -> bool:
-    """Whether a line is a sentence, a caption, a footnote, or a row of a table that was not read as one."""
+    """Whether a line is a sentence, a caption, a footnote, a choice in a form, or a row of an unread table."""
     if section.number:  # only a paragraph that introduces a list: "3.5 The principles are these:"
         return "." in number_stem(section.number) and line.text.endswith(":") and is_sentence(line.text)
     if any(beside.position.follows_in_row and is_figure(beside.full_text) for beside in section.blocks[:1]):
         return True
-    return is_sentence(line.text) or is_numbered_caption(line.text) or line.text.startswith(("*", "†"))
+    is_marked = line.text.startswith(_FOOTNOTE_MARKS) or line.text.replace(" ", "").endswith(_TICK_BOXES)
+    return is_marked or is_sentence(line.text) or is_numbered_caption(line.text)
 
 
 def _labels_figure(line: Block, section: ReportSection, size: int, margin: int) -> bool:

@@ -12,7 +12,7 @@ from agendaparse.extractors.reports.list_tables import list_kind, names_columns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.contacts import find_details, find_emails
-from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind
+from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind, names_topic
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import FIGURE
@@ -299,15 +299,22 @@ def _has_header(rows: Rows) -> bool:
 def lists_implications(table: Table) -> bool:
     """Whether a table is a list of implications, with their kinds in the first column.
 
-    A row with several figures is a line of a budget, whose category may be "Policy" or "Financing".
+    A row with several figures is a line of a budget, whose category may be "Policy" or "Financing", and one with only
+    a page is a line of the contents. If a column is headed "Implications", a kind may have any words beside its topic.
     """
     rows = [cells for cells in table.rows if cells and cells[0].column == 0 and cells[0].text]
-    count = sum(is_implication_kind(cells[0].text) and not _has_figures(cells) for cells in rows)
+    has_header = any(heading_kind(cell.text) == "implications" for cells in rows[:1] for cell in cells[1:])
+    kinds = (cells[0].text for cells in rows if not _has_figures(cells))
+    count = sum(is_implication_kind(kind) or (has_header and _is_short_topic(kind)) for kind in kinds)
     return count >= max(_MIN_IMPLICATION_ROWS, len(rows) / 2)
 
 
 def _has_figures(row: Sequence[Cell]) -> bool:
-    return sum(FIGURE.fullmatch(cell.text) is not None for cell in row) > 1
+    return sum(FIGURE.fullmatch(cell.text) is not None for cell in row) > 1 or row[-1].text.isdecimal()
+
+
+def _is_short_topic(text: str) -> bool:
+    return len(text.split()) <= MAX_LABEL_WORDS and names_topic(text)
 
 
 def _is_text_in_columns(table: Table, rows: Rows) -> bool:

@@ -12,7 +12,7 @@ from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import PartKind, cites_access_law, combined_with_recommendations, is_sentence
 from agendaparse.grammar.reports.main_words import heads_statutory_advice, subjects_of
 from agendaparse.grammar.reports.paper_lists import lists_nothing, starts_entry
-from agendaparse.grammar.reports.recommendations import is_request, read_lead_in, starts_with_lead_in
+from agendaparse.grammar.reports.recommendations import addresses_body, is_request, read_lead_in, starts_with_lead_in
 from agendaparse.grammar.sentences import has_finite_verb, is_unfinished
 
 _OPENING_BLOCKS = 2  # a subheading or a remark may come before the first request
@@ -27,7 +27,12 @@ def heads_recommendations(heading: Block, following: Flow) -> bool:
         return "decision" in subjects and any(read_lead_in(block.text) for block in blocks[:1])
     if combined_with_recommendations(title) is not None:  # narrative comes first
         return any(starts_with_lead_in(block.text) for block in blocks)
-    return any(starts_with_lead_in(block.text) or is_request(block.text) for block in blocks[:_OPENING_BLOCKS])
+    first_clause = [block for block in blocks if block.label][:1]
+    return any(_asks(block.text) for block in (*blocks[:_OPENING_BLOCKS], *first_clause))
+
+
+def _asks(text: str) -> bool:
+    return is_request(text) or starts_with_lead_in(text) or (addresses_body(text) and is_unfinished(text))
 
 
 def kind_by_main_word(heading: Block, following: Flow) -> PartKind | None:
@@ -52,7 +57,7 @@ def _items_under(heading: Block, following: Flow) -> list[Item]:
 def _ends_section(item: Item, heading: Block) -> bool:
     if not isinstance(item, Block) or not is_heading(item) or starts_with_lead_in(item.text):
         return False
-    is_alike = item.emphasis == heading.emphasis and is_numbered(item) == is_numbered(heading)
+    is_alike = (item.emphasis, item.level, is_numbered(item)) == (heading.emphasis, heading.level, is_numbered(heading))
     return (is_alike and not starts_entry(item.text)) or known_heading(item) is not None
 
 

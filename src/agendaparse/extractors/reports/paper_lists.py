@@ -152,7 +152,8 @@ def _with_wrapped_lines(entries: Sequence[list[Block]]) -> list[list[Block]]:
 def _continues_entry(block: Block, entry: Sequence[Block]) -> bool:
     if block.label or block.position.grid or _is_named([block]) or not _is_named(entry):
         return False
-    return block.left > entry[0].left + _MIN_HANGING_PT and follows_below(entry[-1], block, _MAX_LINE_STEP)
+    is_hanging = block.left > entry[0].left + _MIN_HANGING_PT
+    return (is_hanging or not block.text[:1].isupper()) and follows_below(entry[-1], block, _MAX_LINE_STEP)
 
 
 def _unheaded_list(section: ReportSection) -> list[Block]:

@@ -200,9 +200,21 @@ def _starts_group(section: ReportSection, lines: Sequence[Block], below: Sequenc
         return True
     if any(map(_is_usual_heading, lines)):
         return False
+    if wording is _Wording.REQUESTS and _has_only_remarks(section) and _ranks_below(lines[0], section.heading):
+        return True
     if wording is _Wording.UNDECIDED:  # under a numbered heading, only another number starts the report's next section
         return section.number is not None and _is_like_subheading(section, lines[0]) and _lists_subjects(section)
     return _is_like_subheading(section, lines[0]) or has_next_clause(section, group)
+
+
+def _has_only_remarks(section: ReportSection) -> bool:
+    """Whether nothing in a section is a clause or a request yet: "All sums are net of tax."."""
+    blocks = _blocks(section.items[-MAX_SERIES_ITEMS:])
+    return not any(block.label or block.bullet or _asks(section, block) for block in blocks)
+
+
+def _ranks_below(line: Block, heading: Block | None) -> bool:
+    return heading is not None and (line.emphasis, -line.level) < (heading.emphasis, -heading.level)
 
 
 def _is_further_lead_in(section: ReportSection, line: Block) -> bool:

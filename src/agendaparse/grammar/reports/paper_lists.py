@@ -76,6 +76,7 @@ _CODE = regex.compile(
     """,
     regex.VERBOSE,
 )
+_ENTRY_LABEL = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]?\s")
 _ATTACHMENT = regex.compile(rf"\b(?:{APPENDIX}|{APPENDICES}|attached|appended|enclosed)\b")
 _ELSEWHERE = regex.compile(
     r"""\b(?:
@@ -93,8 +94,21 @@ _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2
 
 
 def split_appendix_entries(texts: Sequence[str]) -> list[str]:
-    """Split texts where the name of another appendix starts."""
-    return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
+    """Split texts where the name of another appendix starts, and join the rest of a title that has wrapped."""
+    parts = [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
+    entries: list[str] = []
+    for part, below in pairwise([*parts, ""]):
+        is_inside_list = starts_entry(below) or not part[:1].isupper()
+        if entries and is_inside_list and starts_entry(entries[-1]) and not _may_be_entry(part):
+            entries[-1] = f"{entries[-1]} {part}"
+        else:
+            entries.append(part)
+    return entries
+
+
+def _may_be_entry(text: str) -> bool:
+    """Whether a text has a name, a code, a number or a letter, as the other entries of its list do."""
+    return starts_entry(text) or starts_with_appendix_word(text) or _ENTRY_LABEL.match(text) is not None
 
 
 def refers_to_attachment(texts: Sequence[str]) -> bool:
