@@ -14,7 +14,7 @@ import re
 import textwrap
 import types
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
@@ -24,6 +24,7 @@ from pydantic import BaseModel
 import agendaparse
 from agendaparse import models
 from agendaparse.cli import app
+from agendaparse.models.lists import field_types
 from agendaparse.tabular.definitions.schema import TABLES
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
@@ -51,6 +52,8 @@ def type_name(annotation: Any) -> str:
         return " or ".join(map(type_name, arguments))
     if origin is tuple:
         return f"tuple of {type_name(arguments[0])}"
+    if origin is Callable:
+        return "function"
     if origin is Mapping:
         return f"dict of {type_name(arguments[1])}"
     return "`None`" if annotation is types.NoneType else f"`{annotation.__name__}`"
@@ -61,14 +64,32 @@ def summary(documented: object) -> str:
     return (inspect.getdoc(documented) or "").partition("\n\n")[0]
 
 
-def member_rows(model: type[BaseModel]) -> Iterator[tuple[str, str, str]]:
+def entries(documented: object, heading: str) -> dict[str, str]:
+    """The names under a heading of a docstring, such as "Args", with their texts."""
+    section = (inspect.getdoc(documented) or "").partition(f"{heading}:\n")[2].partition("\n\n")[0]
+    return dict(re.findall(r"(?m)^(\w+): (.*(?:\n .*)*)", textwrap.dedent(section)))
+
+
+def meanings_of(model: type) -> dict[str, str]:
+    """The description of each field of a pydantic model or a dataclass."""
+    if issubclass(model, BaseModel):
+        return {name: field.description or "" for name, field in model.model_fields.items()}
+    return entries(model, "Attributes")
+
+
+def member_rows(model: type) -> Iterator[tuple[str, str, str]]:
     """A row for each field of a model, and for each property and method that it defines itself."""
-    for name, field in model.model_fields.items():
+    for name, description in meanings_of(model).items():
         if name == "where":  # every record has it, so `fields` mentions it once
             continue
-        meaning = re.sub(r",? or null\.$", ".", field.description or "")  # which the type says
-        yield f"`{name}`", type_name(field.annotation), re.sub(r"\b[Nn]ull\b", "`None`", meaning)
-    for name, member in vars(model).items():
+        meaning = re.sub(r",? or null\.$", ".", description)  # which the type says
+        yield f"`{name}`", type_name(field_types(model)[name]), re.sub(r"\b[Nn]ull\b", "`None`", meaning)
+    if model is agendaparse.ModelSettings:  # its properties serve the model reader
+        return
+    members = dict(vars(model))
+    if model is models.AgendaPack:  # other models inherit these too, but they are listed once
+        members |= {name: getattr(model, name) for name in ("to_markdown", "to_html")}
+    for name, member in members.items():
         if name.startswith(("_", "model_")):
             continue
         if isinstance(member, property):
@@ -81,10 +102,10 @@ def member_rows(model: type[BaseModel]) -> Iterator[tuple[str, str, str]]:
 def fields(*names: str) -> str:
     """A heading and a table for each of some models."""
     parts = []
-    if any("where" in getattr(models, name).model_fields for name in names):
+    if any("where" in field_types(getattr(agendaparse, name)) for name in names):
         parts.append("Records also have [`where`](parse.md#see-where-a-record-is-from), their place in the source.")
     for name in names:
-        model = getattr(models, name)
+        model = getattr(agendaparse, name)
         parts += [f"### {name}", summary(model), table(("name", "type", "meaning"), member_rows(model))]
     return "\n\n".join(parts)
 
@@ -127,8 +148,7 @@ def tree() -> str:
 
 def options() -> str:
     """A table of the keyword arguments of `parse`, with the texts of its docstring."""
-    arguments = (inspect.getdoc(agendaparse.parse) or "").partition("Args:\n")[2].partition("\n\n")[0]
-    meanings = dict(re.findall(r"(?m)^(\w+): (.*(?:\n .*)*)", textwrap.dedent(arguments)))
+    meanings = entries(agendaparse.parse, "Args")
     rows = [
         (f"`{name}`", f"`{parameter.default!r}`".replace("'", '"'), meanings[name])
         for name, parameter in inspect.signature(agendaparse.parse).parameters.items()

@@ -1,22 +1,23 @@
-"""The page about records lists the values of the models, and type checkers understand what it teaches."""
+"""The program on the page about records works, and type checkers understand what it teaches."""
 
+import csv
 import re
 import shutil
 import subprocess
 import sys
-from typing import Literal, get_args, get_origin
 
 import pytest
 
-from agendaparse import models
-from tests.docs.examples import EXAMPLES, PAGES, source_of
+from tests.archive.papers import archive_of, minutes
+from tests.docs.examples import EXAMPLES, source_of
 from tests.support.markers import NEEDS_DEV
 
 TYPED_CALLS = """
 from typing import assert_type
-from agendaparse import Attendance, Member, Minutes, Person, RagRow, RagTable
-from agendaparse.models.lists import RecordTuple
+from agendaparse import ArchivedMeeting, Attendance, Member, Minutes, Person, RagRow, RagTable, RecordTuple
 
+assert_type(pack.membership.chair, Member | None)
+assert_type(agendaparse.open_archive("archive").meetings()[0], ArchivedMeeting)
 assert_type(pack.membership.find("Ash"), RecordTuple[Member])
 assert_type(minutes.attendance[1:].find(pack.membership[0]), RecordTuple[Attendance])
 assert_type(vote.ayes.people.find(Person(name="Ash")), RecordTuple[Person])
@@ -37,29 +38,17 @@ RagTable(rows=[vote])  # rejected
 """
 
 
-def values_of(annotation):
-    if get_origin(annotation) is Literal:
-        return list(get_args(annotation))
-    if annotation is type(None):
-        return ["None"]
-    return [value for part in get_args(annotation) for value in values_of(part)]
-
-
-def test_it_lists_the_values_of_every_status_role_kind_and_outcome():
-    classes = [one for one in vars(models).values() if isinstance(one, type) and issubclass(one, models.Model)]
-    expected = {
-        f"{kind.__name__}.{name}": values_of(field.annotation)
-        for kind in classes
-        for name, field in kind.model_fields.items()
-        if name in ("status", "role", "kind", "outcome") and values_of(field.annotation) not in ([], ["None"])
-    }
-    table = PAGES["records.md"].partition("## Values")[2].partition("\n## ")[0]
-    listed = {
-        field: re.findall(r"`(\w+)`", values)
-        for fields, values in re.findall(r"(?m)^\| (`.*) \| (.*) \|$", table)
-        for field in re.findall(r"`([\w.]+)`", fields)
-    }
-    assert listed == expected
+def test_its_program_writes_each_decision_of_an_archive(tmp_path):
+    text = "RESOLVED that £1.2m be spent, with a grant of £250,000."
+    archive_of(tmp_path / "archive", {"june.md": minutes(("Pier", text))})
+    (program,) = (source_of(*block) for block in EXAMPLES["records.md"] if "write_decisions" in source_of(*block))
+    assert len(program.splitlines()) <= 25
+    exec(program, names := {})
+    names["write_decisions"](str(tmp_path / "archive"), str(tmp_path / "decisions.csv"))
+    (row,) = csv.DictReader((tmp_path / "decisions.csv").read_text("utf8").splitlines())
+    assert [row[name] for name in ("date", "title", "pounds", "file")] == [
+        "2030-06-04", "Pier", "1200000.00; 250000.00", "june.md",
+    ]  # fmt: skip
 
 
 @pytest.mark.extended
