@@ -96,6 +96,18 @@ def test_what_a_lone_report_encloses_is_no_report(enclosure):
     assert kinds(parse(first, enclosure)) == [("report", 1), ("appendix", 2)]
 
 
+@pytest.mark.parametrize(
+    ("later", "kind"),
+    [
+        (f"Subject: Lights\nAuthor: Bo Elm\nWards: Quay\nKey decision: Yes\n# Summary\n{SENTENCE}", "appendix"),
+        (f"To: Audit Committee\nSubject: Lamp Posts\nFrom: Town Clerk\nMeeting date: 2 July 2030\n{ASKS}", "report"),
+    ],
+)
+def test_behind_the_listed_appendices_only_a_report_to_a_committee_is_one(later, kind):
+    first = f"{top()}\n{ASKS}\n# Appendices\nAppendix 1 - Evidence"
+    assert kinds(parse(first, f"# Appendix 1\n{SENTENCE}", later))[-1] == (kind, 3)
+
+
 @pytest.mark.parametrize("date", ["4 June 2030", "2 May 2030"])
 def test_a_report_on_another_subject_stays_a_report(date):
     first = f"{top()}\n{ASKS}\n# Appendices\nAppendix 1 - Savings"

@@ -15,11 +15,13 @@ from agendaparse.document import Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.names.words import COMPANY_SUFFIX
 from agendaparse.grammar.reports.appendices import cited_appendices, names_addendum
 from agendaparse.grammar.reports.labels import starts_with_report_of
+from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.paper_lists import refers_to_attachment
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.text import fold
@@ -66,6 +68,7 @@ class _Cover:
 
     paper: Paper
     item_title: str
+    is_alone: bool  # it starts a file without an agenda, which is the papers of one item
     appendices: list[Paper] = field(default_factory=list)
 
     @cached_property
@@ -110,15 +113,14 @@ def attach_documents(
             continue
         if cover and _may_follow(cover.paper, paper):
             item = cover.paper.agenda_item
-            is_lone_report = not agenda.titles and cover.paper is first  # such a file is the papers of one item
-            is_in_item = paper.agenda_item is not None or is_lone_report or _leaves_no_gap(item, papers[at:], agenda)
+            is_in_item = paper.agenda_item is not None or cover.is_alone or _leaves_no_gap(item, papers[at:], agenda)
             if ctx.fresh().guarded(_is_attached, paper, cover, structures, is_in_item):
                 reason = "the report before it attaches it"
                 found.append(replace(paper, kind="appendix", kind_reason=reason, agenda_item=item, parent=cover.paper))
                 cover.appendices.append(paper)
                 continue
         if paper.kind == "report":
-            cover = _Cover(paper, agenda.titles.get(paper.agenda_item or "", ""))
+            cover = _Cover(paper, agenda.titles.get(paper.agenda_item or "", ""), not agenda.titles and paper is first)
         elif cover and paper.agenda_item != cover.paper.agenda_item:
             cover = None
         found.append(paper)
@@ -196,9 +198,16 @@ def _is_attached_report(
         return False
     if _is_listed(paper, own.title_block, report):
         return True
+    if cover.is_alone and cover.appendices and not _asks_committee(own):
+        return True  # an appendix may be many documents, so the report's list does not count them
     if _is_separate_report(paper, own, report, cover.item_title):
         return False
     return _is_attached_by_position(own, report, position)
+
+
+def _asks_committee(report: ReportStructure) -> bool:
+    """Whether a paper recommends something to a committee, and not to one member or to nobody."""
+    return bool(report.recommendations) and is_committee(title_case(report.title_block.committee or ""))
 
 
 def _is_separate_report(paper: Paper, own: ReportStructure, cover: ReportStructure, item_title: str) -> bool:
