@@ -99,7 +99,7 @@ def test_what_a_lone_report_encloses_is_no_report(enclosure):
 @pytest.mark.parametrize(
     ("later", "kind"),
     [
-        (f"Subject: Lights\nAuthor: Bo Elm\nWards: Quay\nKey decision: Yes\n# Summary\n{SENTENCE}", "appendix"),
+        (f"Subject: Lights\nFrom: Head of Parks\nTo: All staff\nWards: Quay\n# Summary\n{SENTENCE}", "appendix"),
         (f"To: Audit Committee\nSubject: Lamp Posts\nFrom: Town Clerk\nMeeting date: 2 July 2030\n{ASKS}", "report"),
     ],
 )

@@ -47,3 +47,8 @@ def test_a_list_in_the_body_is_no_part_of_the_recommendations(entry):
     asked = "Recommendations | (a) To manage the pier; and | (b) To agree that the scale of mooring fees be raised."
     body = f"Background | The options are these: | A. use of the reserve | B. cuts to the ferry | C. {entry}"
     assert messages(agendaparse.parse_text(f"{TITLE_BLOCK} | {asked} | {body}".replace(" | ", "\n\n"))) == []
+
+
+def test_a_numbered_lead_in_is_no_lost_clause():
+    asked = "2. Recommendations | 2.1 That Council, for these reasons; | 2.1.1 agree the fees; | 2.1.2 note the plan."
+    assert messages(agendaparse.parse_text(f"{TITLE_BLOCK} | {asked}".replace(" | ", "\n\n"))) == []

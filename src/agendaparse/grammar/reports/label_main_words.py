@@ -35,7 +35,6 @@ _MAIN_WORDS: tuple[tuple[Field, str, str], ...] = (
     ("title", "title subject", "report paper item"),
     ("committee", "maker taker body", "decision"),
     ("portfolio_holder", "member holder", "cabinet executive portfolio"),
-    ("status", "category type status", "decision"),
     ("classification", "classification class", ""),
     ("classification", "access", "information"),
     ("appendices", "appendix appendices attachment enclosure", ""),

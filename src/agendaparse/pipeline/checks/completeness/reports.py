@@ -186,7 +186,7 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
 
 def _check_clauses(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report a clause that the recommendations lack: directly beside one of theirs, or further down their series."""
-    texts = (recommendation.text for recommendation in report.recommendations)
+    texts = (recommendation.full_text for recommendation in report.recommendations)
     if clause := _entry_left_out(texts, blocks, partial(_is_recommended, report.recommendations)):
         yield lost_clause(clause)
     else:
