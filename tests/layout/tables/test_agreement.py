@@ -207,3 +207,13 @@ def test_a_first_row_is_no_header_if_it_looks_like_the_next(first, second, is_bo
         header.role = "TH"
         run.style = BOLD if is_bold else run.style
     assert [found.header for found in items_of(canvas, [tag])[0].rows[0]] == [is_header] * 2
+
+
+@pytest.mark.parametrize("is_ruled", [True, False])
+def test_one_paragraph_over_cells_of_words_is_a_table_only_if_they_are_ruled(is_ruled):
+    canvas = Canvas()
+    for row, column in [(0, 0), (1, 1), (2, 0), (0, 2)]:
+        canvas.area(XS[column], YS[row], XS[column + 1], YS[row + 1], 0xFFFF00)
+    tagger = Tagger(canvas.grid() if is_ruled else canvas)
+    (item,) = items_of(canvas, [Tag("P", tagger.table([["Ash", "Elm", "Oak"]] * 3).leaves())])
+    assert isinstance(item, Table) == is_ruled

@@ -160,3 +160,19 @@ def test_a_grid_that_is_read_or_has_no_figures_is_not_reported():
     assert "table-not-read" not in [d.code for d in parse_pages([Canvas().grid().fill(FEES)]).diagnostics]
     page = Canvas().grid().fill().page
     assert not list(unread_grids(page, GridCache().on(page)[0], []))
+
+
+def test_columns_without_a_rule_between_them_are_parted_where_their_headers_are():
+    canvas = Canvas().grid([50, 150, 450])
+    canvas.fill([["Berth"], ["Inner"], ["Outer"]])
+    for y, day, week in [
+        (113, "Day", "Fee for a week in the summer season"),
+        (143, "12.50", "60.00"),
+        (173, "10.50", "48.00"),
+    ]:
+        canvas.write(230 - 5 * len(day), y, day)
+        canvas.write(440 - 5 * len(week), y, week)
+    assert tables_of(parse_pages([canvas]))[0][:2] == [
+        "Berth|Day|Fee for a week in the summer season",
+        "Inner|12.50|60.00",
+    ]

@@ -174,15 +174,19 @@ def untagged_tables(page: DrawnPage, blocks: Iterable[Block], tagged: Sequence[B
     for grid in grids:
         cells = group_pairs((index, run) for run, index in runs_in_cells(grid, runs))
         rows = group_pairs((grid.regions[index].row, cells[index]) for index in sorted(cells))
-        if sum(_is_table_row(row, owners) for row in rows.values()) >= MIN_ROWS:
+        # Without rules, one tag for several cells is more often a paragraph with highlighted words.
+        if sum(_has_figure(row) or (grid.ruled and _shares_tag(row, owners)) for row in rows.values()) >= MIN_ROWS:
             found.append(grid.box)
     return found
 
 
-def _is_table_row(cells: Sequence[Sequence[Run]], owners: Mapping[int, Block]) -> bool:
-    """Whether several drawn cells have text, with a single tag for two or a figure in one. A form has neither."""
-    shares_tag = len({id(owners[id(runs[0])]) for runs in cells}) < len(cells)
-    return shares_tag or (len(cells) > 1 and any(is_figure(text_of(runs)) for runs in cells[1:]))
+def _has_figure(cells: Sequence[Sequence[Run]]) -> bool:
+    """Whether a drawn row has a figure after its first text. A form or a title block has few."""
+    return any(is_figure(text_of(runs)) for runs in cells[1:])
+
+
+def _shares_tag(cells: Sequence[Sequence[Run]], owners: Mapping[int, Block]) -> bool:
+    return len({id(owners[id(runs[0])]) for runs in cells}) < len(cells)
 
 
 def has_columns_of_figures(block: Block) -> bool:

@@ -8,6 +8,7 @@ from agendaparse.document import Box, Run
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import (
+    Interval,
     columns_in_line,
     extent,
     find_gaps,
@@ -75,11 +76,20 @@ def _with_column_edges(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run
         divided = list(filter(None, map(columns_in_line, column)))
         if len(divided) > 1 and 2 * len(divided) >= len(column):
             gaps = find_gaps((interval for line in divided for interval in line), len(divided))
-            xs += [(start + end) / 2 for start, end in gaps if not any(start < x < end for x in (*grid.xs, *xs))]
+            undrawn = [(start, end) for start, end in gaps if not any(start < x < end for x in (*grid.xs, *xs))]
+            xs += [_clear_middle(gap, [run for _, runs in cells for run in runs]) for gap in undrawn]
     if not xs:
         return grid
     added = vertical_edges([run for _, runs in cells for run in runs], xs, grid.ys)
     return replace(grid, xs=sorted([*grid.xs, *xs]), vertical=sorted([*grid.vertical, *added]))
+
+
+def _clear_middle(gap: Interval, runs: Sequence[Run]) -> float:
+    """The middle of a gap between figures, or of the widest part of it that wider headers leave free."""
+    start, end = gap
+    filled = merge_intervals([(start, start), (end, end), *overlapping(map(extent, runs), start, end)], GAP_OVERLAP)
+    free = [(left[1], right[0]) for left, right in pairwise(filled)]
+    return sum(max(free, key=lambda part: part[1] - part[0], default=gap)) / 2
 
 
 def _with_row_edges(grid: RuledGrid, ys: Sequence[float]) -> RuledGrid:
