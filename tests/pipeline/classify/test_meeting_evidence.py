@@ -5,12 +5,14 @@ import pytest
 import agendaparse
 from agendaparse.pipeline.classify.kinds import resolve_kinds
 from tests.extractors.front_sheets import context, paper_of
+from tests.support.limits import known_limit
 
 COUNCIL = "# Ambry Parish Council"
 WHEN = "Friday 20 June 2031, 7.30 pm, Mill Hall"
 DAY = "20 June 2031"
 PROSE = "Cars may be left behind the school, where stewards will show drivers the way."
 EVENTS = "1. Duck race\n2. Tug of war\n3. Barn dance"
+UNANNOUNCED = "A list that nothing calls an agenda, and that has no usual item, is not told from a letter's points."
 
 
 def kind_of(text, kind="front_sheet", following=(), properties=None):
@@ -48,10 +50,10 @@ def test_a_publication_is_no_front_sheet(text):
     [
         WHEN,
         f"{WHEN}\n{PROSE}",
-        f"# Allotments\n{WHEN}\n{PROSE}\n{EVENTS}",
-        f"# Pier Working Party\n20 June 2031\n{PROSE}\n{EVENTS}",
+        known_limit(f"# Allotments\n{WHEN}\n{PROSE}\n{EVENTS}", reason=UNANNOUNCED),
+        known_limit(f"# Pier Working Party\n20 June 2031\n{PROSE}\n{EVENTS}", reason=UNANNOUNCED),
         f"Your attendance is requested on {WHEN} for the following.\n{EVENTS}",
-        f"{WHEN}\nReview Financial Regulations\n{EVENTS}",
+        known_limit(f"{WHEN}\nReview Financial Regulations\n{EVENTS}", reason=UNANNOUNCED),
         "20 June 2031\nApologies\nDeclarations of interest\nNewsletter\nAny other business",
         f"Old Forge, Smithy Lane, Little Ashby, ZZ1 2ZZ\nContact: Mrs Ann Mary Ash, weekday mornings\n{WHEN}",
         f"{WHEN}\nChairman: Cllr Bo Elm\nVice-Chairman: Cllr Ann Mary Ash\nPublished: 12 June 2031",
@@ -70,9 +72,9 @@ def test_a_publication_is_no_front_sheet(text):
         f"{DAY}\nMembers: Councillors Ann Ash, Bo Elm and Cy Oak\n{PROSE}",
         f"{DAY}\n{PROSE}\n1. Apologies\n2. Newsletter\n3. Pier",
         f"{DAY}\n{PROSE}\n1. Standing Orders\n2. To approve the accounts\n3. Pier",
-        f"{DAY}\n{PROSE}\nAnybody may film the meeting.\n{EVENTS}",
+        known_limit(f"{DAY}\n{PROSE}\nAnybody may film the meeting.\n{EVENTS}", reason=UNANNOUNCED),
         f"{DAY}\n{PROSE}\nItems for decision\n{EVENTS}",
-        f"# Joint workshop with harbour users\n{DAY}\n{EVENTS}",
+        known_limit(f"# Joint workshop with harbour users\n{DAY}\n{EVENTS}", reason=UNANNOUNCED),
         f"Newsletter\n{WHEN}\n{PROSE}\n# Agenda\n{EVENTS}",
     ],
 )
@@ -115,3 +117,17 @@ def test_a_newsletter_keeps_its_text_and_says_why_it_has_no_meeting():
     assert (pack.meeting, len(pack.agenda)) == (None, 0)
     assert "Tug of war" in pack.sections[0].text
     assert any("neither calls nor records" in note.message for note in pack.diagnostics)
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "Question about the lamps\nMon, Dec 23, 2030 at 3:22 PM\nTo: Quarley Borough Council",
+        "Quarley Borough Council\n23 December 2030\nAfter our meeting, I still have these questions.",
+    ],
+)
+def test_a_letter_with_numbered_points_is_no_agenda(opening):
+    points = ["Has the list been found?", "Who has my request?", "When will I hear?", "Is there a fee?", "Why so slow?"]
+    numbered = "\n".join(f"{number}. {point}" for number, point in enumerate([*points, "Any other business"], 1))
+    pack = agendaparse.parse_text(f"{opening}\n\nDear Sir or Madam,\n\n{numbered}\n\nKind regards,\n\nAnn Ash\n")
+    assert (pack.meeting, pack.agenda) == (None, ())

@@ -22,6 +22,7 @@ from agendaparse.split.pages.minutes_pages import is_minutes_title, states_adopt
 
 PARAGRAPH_WORDS = 12
 TOP_PARAGRAPHS = 4  # within which a notice has said that it calls a meeting
+OPENING_ITEMS = 5  # in a longer list of any kind, some point is worded like business
 MAX_LABEL_CHARS = 20
 MAX_OTHER_WORDS = 4  # in a bare heading, besides the body, the date, the venue and the contacts
 
@@ -58,7 +59,7 @@ def calls_meeting(paper: Paper, sheet: FrontSheet) -> bool:
     if sheet.members:
         return True
     if sheet.agenda.listed:
-        return _lists_business(sheet) or _may_introduce_items(texts, found)
+        return _lists_business(sheet)
     if found is None:
         return False
     return _is_of_meeting(found) or _is_bare_heading(heading, found) or _opens_without_title(heading, found)
@@ -116,16 +117,9 @@ def _names_committee(found: Announcement) -> bool:
     return is_committee(body) and not is_full_council(body)
 
 
-def _may_introduce_items(texts: list[str], found: Announcement | None) -> bool:
-    """Whether the text above a list has a committee, a meeting or a starting time, or else has no prose."""
-    if (found is not None and _names_committee(found)) or any(map(mentions_meeting, texts)):
-        return True
-    return any(map(_is_line_with_time, _at_top(texts))) or not any(map(_is_paragraph, texts))
-
-
 def _lists_business(sheet: FrontSheet) -> bool:
-    """Whether an item is worded as on an agenda: "Apologies", "To approve the accounts"."""
-    titles = (item.title or "" for item in sheet.agenda.listed)
+    """Whether one of the first items is worded as on an agenda: "Apologies", "To approve the accounts"."""
+    titles = (item.title or "" for item in sheet.agenda.listed[:OPENING_ITEMS])
     return any(is_standing_title(title) or has_cue(title, "agenda verbs") for title in titles)
 
 
