@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.agenda.paragraphs import MIN_WRAP_CHARS, starts_description
+from agendaparse.extractors.agenda.paragraphs import MIN_WRAP_CHARS, is_next_line, starts_description
 from agendaparse.extractors.common.wrapped_lines import line_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import needs_next_word, starts_field, starts_with_year
@@ -14,6 +14,8 @@ from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, parse_role
 from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.sentences import ends_clause, without_brackets
+
+COLUMN_GAP_PT = 18.0  # the space, at most, that text leaves before the next column
 
 _TITLE_END = regex.compile(
     r"""(?! (?i: .* \b(?: verbal | oral | attached | enclosed | appendix | items? | part | to | for )\b ) )
@@ -61,6 +63,21 @@ def is_wrapped_title(item: Block, block: Block, below: Block | None, longest: in
         return False
     ends_item = below is None or below.label is not None or ends_agenda(below.text)
     return ends_item and _TITLE_END.fullmatch(text) is not None and not (_is_heading(text) or _is_presenter(text))
+
+
+def wraps_in_column(item: Block, block: Block, between: Sequence[Block]) -> bool:
+    """Whether a paragraph is the next line of a title, although the cells to the right were read between them."""
+    if block.label is not None or not (between and item.lines and block.lines):
+        return False
+    last = item.lines[-1].box
+    line = block.lines[0]
+    if not is_next_line(item, block.excerpt(line.text, [line])):
+        return False
+    column_end = min(cell.left for cell in between)
+    if column_end < max(last.x1, line.box.x1) or not _has_title_words(block.text):
+        return False
+    word_width = line.box.width * (len(line.text.partition(" ")[0]) + 1) / max(len(line.text), 1)
+    return needs_next_word(item.text) or last.x1 + word_width > column_end - COLUMN_GAP_PT
 
 
 def is_before_pages(block: Block, below: Block | None) -> bool:

@@ -176,6 +176,14 @@ def without_page_range(text: str) -> str:
     return " ".join(f"{text[: found.start]} {text[found.end :]}".split())
 
 
+def without_to_follow(title: str) -> str:
+    """Remove "(To follow)" from the end of a title. "(Verbal Report)" says what the item is, and stays."""
+    found = _TO_FOLLOW.search(title) if title.endswith((")", "]")) else None
+    if found is None or found.end() < len(title) or contains_any(found.group().lower(), ("verbal", "oral")):
+        return title
+    return title[: found.start()].rstrip() or title
+
+
 def parse_pages_cell(text: str) -> PageRangeText | None:
     """Read a cell of a column headed "Pages": "1 - 4", "(Pages 1 - 4)", "12", "To Follow"."""
     return find_page_range(text) or _range(_COLUMN.fullmatch(text))
