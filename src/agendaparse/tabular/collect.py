@@ -181,7 +181,7 @@ class RowNode:
         if "table_cells" not in self.rows:
             return
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
-        row_evidence = _evidence_by_row(table, block) or _pages_by_row(table, block)
+        row_evidence = _evidence_by_row(table, block) or _pages_by_row(table, block, self.printed)
         headers = dict(enumerate(table.columns))
         money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
         title = table.title or self.title
@@ -208,10 +208,12 @@ def table_text(rows: Iterable[Sequence[str]]) -> str:
     return "\n".join(" | ".join(filter(None, row)) for row in rows if any(row))
 
 
-def _pages_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:
+def _pages_by_row(
+    table: models.Table, block: models.SectionBlock | None, printed: PrintedText
+) -> list[Sequence[models.Where]]:
     """For each row, the part of its table that is on its page; the whole table if that page is unknown."""
     if block is None or len(block.row_pages) != len(table.rows):
-        return [table.where] * len(table.rows)
+        return printed.locate_rows(table.rows, table.where)
     return [[where for where in table.where if where.page == page] or table.where for page in block.row_pages]
 
 

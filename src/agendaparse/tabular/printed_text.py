@@ -43,6 +43,23 @@ class PrintedText:
             {"offset": at, "page": where.page, "label": where.label, "bbox": where.bbox} for at, where in found
         ] or None
 
+    def locate_rows(self, rows: Sequence[Sequence[str]], evidence: Sequence[Where]) -> list[Sequence[Where]]:
+        """Return the evidence of each row of a table that was read from lines: that on the first page with its cells.
+
+        A row that is on no one page has all of the table's.
+        """
+        pages = sorted({where.page for where in evidence if where.page is not None})
+        if len(pages) < 2:
+            return [evidence] * len(rows)
+        texts = {page: " ".join(span.text for span in self._spans[page]) for page in pages}
+        found: list[Sequence[Where]] = []
+        for row in rows:
+            page = next((page for page in pages if all(cell in texts[page] for cell in row)), None)
+            found.append([where for where in evidence if where.page == page] or evidence)
+            if page is not None:
+                pages = pages[pages.index(page) :]  # a payment may be repeated further down
+        return found
+
     def is_wrapped(self, word: str, evidence: Sequence[Where]) -> bool:
         """Whether the cited pages print a word only in pieces, as a narrow column does."""
         texts = [span.text for page in {where.page for where in evidence} for span in self._spans[page]]
