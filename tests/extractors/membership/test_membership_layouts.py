@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.extractors.front_sheets import context, read_membership
+from tests.extractors.front_sheets import context, printed, read_membership
 from tests.extractors.membership.sheets import front_sheet
 from tests.extractors.minutes.attendance.build import expected
 
@@ -31,3 +31,13 @@ def test_members_and_their_roles(name):
 )
 def test_only_lists_of_people_are_members(diagram, names):
     assert [member.person.name for member in read_membership([front_sheet(diagram)], context())] == names
+
+
+@pytest.mark.parametrize(("page", "names"), [(0, ["Di Fir", "Ed Yew"]), (1, [])])
+def test_a_list_resumes_only_on_its_own_page(page, names):
+    first = ["72 70 **Parks Committee", "72 100 **Members:", "72 114 Councillor Ann Ash", "72 128 Councillor Bo Elm"]
+    first += ["72 142 Councillor Cy Oak", "72 180 The quorum for this meeting is three, and it is open to the public."]
+    pages = [first, ["72 70 Papers are published five days before the meeting, and may be read at the library."]]
+    pages[page] += ["72 300 **Substitutes:", "72 314 Councillor Di Fir", "72 328 Councillor Ed Yew"]
+    found = read_membership([printed(*pages)], context())
+    assert [member.person.name for member in found] == ["Ann Ash", "Bo Elm", "Cy Oak", *names]
