@@ -152,7 +152,7 @@ class Membership:
         if not visits or not is_local_council(visits[0]["council"] or ""):
             return False
         days = {row["meeting_date"] for row in self._votes[visits[0]["person_id"]]}
-        if any(row["meeting_date"] in days for row in visits):
+        if any(row["meeting_date"] in days for row in in_year):
             return True
         seats, all_visits = self._seats_and_visits(at_body)
         year = body_and_year(visits[0])[1] or 0

@@ -13,10 +13,12 @@ from agendaparse.grammar.text import contains_any, lower_case_words
 from agendaparse.grammar.vocabulary import cached
 
 _SERVICE = f"(?:{regex.any_of(sorted(SERVICE_WORDS - {'and'}))})"
-_DETERMINER = r"(?:[Tt]he\s)? (?: (?: relevant | appropriate | acting | interim | [Cc]ouncil['’]s ) \s )?"
+_QUALIFIER = r"(?: (?: relevant | appropriate | responsible | respective | acting | interim | [Cc]ouncil['’]s ) \s )?"
+_DETERMINER = rf"(?:[Tt]he\s)? {_QUALIFIER}"
 
 LOWER_CASE_POST = rf"""(?:
-    \b [Tt]he \s (?: (?i:{RANK}) \s | (?: {_SERVICE} | case | chief | licensing | monitoring | scrutiny ) \s ){{0,3}}
+    \b [Tt]he \s {_QUALIFIER}
+    (?: (?i:{RANK}) \s | (?: {_SERVICE} | case | chief | licensing | monitoring | scrutiny ) \s ){{0,3}}
     (?i: {SERVICE_POST} | {CABINET_MEMBER} | head(?=\sof) | leader | chief\sexecutive )
     (?: \s (?:of|for) (?: ,?\s (?:and\s)? {_SERVICE} ){{1,4}} )?
   | \b {_SERVICE} \s officers )"""

@@ -26,7 +26,8 @@ from agendaparse.grammar.sentences import starts_in_brackets
 _NAMES_LAST = regex.compile(  # as many words as may be names and posts
     rf"""(?r) (?:
       (?: \b (?: {LOWER_CASE_POST} | \p{{Lu}}[\p{{L}}\d.'’-]* | the | and | of | for | to(?=\sthe\s\p{{Lu}}) | 151
-               | an(?=\sofficer) | relevant | appropriate | council['’]s | with \s (?i:responsibility|portfolio)
+               | an(?=\sofficer) | relevant | appropriate | responsible | respective | council['’]s
+               | with \s (?i:responsibility|portfolio)
                | (?<=Consultant\s)in | parish | town | acting | interim | deputy | assistant | vice | {POST}
                | {regex.any_of(PARTICLES)} | (?i:{ANY_CLLR}) ) (?!\p{{L}})
         | \( [^()]{{1,60}} \) )

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED, LOST, LOST_WORDS
-from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -36,6 +36,14 @@ _DEFEAT = regex.compile(
 _PLAIN_ENDING = regex.compile(  # after "was lost": nothing, a count or a second clause, but not "by Cllr Ash"
     r"$|\s?[^\w\s]|\s(?:and|as|because)\b|\s(?:by\s)?\d|[\w\s'’]{1,40}\b(?:votes?|against)\b"
 )
+_DEFEATED_LIST = regex.compile(
+    rf"""(?: (?:on|upon|following|after)\s[\w\s]{{1,20}}\svote,?\s )? (?:the\s|these\s)? (?:\w+\s)? (?:{_NOUN}|motion)\b
+    (?P<subject> .{{0,120}}? ) \s (?:was|were)\s (?:put\sto\s\w+\svote\sand\s)? (?:{LOST}) \b [^;]{{0,60}}""",
+    regex.IX,
+)
+_PASSED = regex.compile(r"\b(?:was|were)\b")  # a second verb: "Part 1 was carried and part 2 was lost"
+_NAMED_LABEL = regex.compile(r"(?<![\w.£])(?:\d{1,2}(?:\.\d{1,2})?(?!\w)|(?<=\()[a-z]{1,4}(?=\)))")
+_LABEL_RANGE = regex.compile(r"(?<![\d.])(\d{1,2})(?:\sto\s|\s?[-–]\s?)(\d{1,2})\b")
 _KEY_WORDS = ("not supported", *(f"not {word}" for word in CARRIED_WORDS), *LOST_WORDS)  # a cheap test for `_DEFEAT`
 _SINGLES_OUT = regex.compile(r"\b(?:one of|the (?:following|first|second|third|last))\b", regex.IGNORECASE)
 _REJECTS = regex.compile(rf"\b(?:{LOST}|fell|withdrawn|w(?:as|ere)\snot)\b", regex.IX)
@@ -78,6 +86,23 @@ def find_defeats(text: str) -> Iterator[Defeat]:
 def find_defeat(text: str) -> Defeat | None:
     """Return the first note on a defeat in a text."""
     return next(find_defeats(text), None)
+
+
+def defeated_labels(paragraph: str) -> frozenset[str] | None:
+    """Return the labels that a paragraph's last sentence says did not pass; None if it says no such thing.
+
+    There are none in "The following recommendations were not approved:", which means all those below it.
+    """
+    if not contains_any(paragraph.lower(), _KEY_WORDS):
+        return None
+    sentence = last_sentence(paragraph)
+    match = _DEFEATED_LIST.fullmatch(sentence)
+    if match is None or _PASSED.search(match["subject"]):
+        return None
+    labels = {label.lower() for label in _NAMED_LABEL.findall(match["subject"])}
+    for first, last in _LABEL_RANGE.findall(match["subject"]):
+        labels.update(map(str, range(int(first), int(last))))
+    return frozenset(labels) if labels or "following" in sentence or sentence.endswith((":", ":-")) else None
 
 
 def may_reject_clauses(line: str) -> bool:

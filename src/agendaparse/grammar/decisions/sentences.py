@@ -53,6 +53,7 @@ _PHRASE_END = regex.compile(
     """,
     regex.VERBOSE,
 )
+_WE = regex.compile(r"\bwe(?: all)?$", regex.IGNORECASE)
 _NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", regex.IX)
 _MINUTES = regex.compile(rf"{_HEAD}minutes\b", regex.IX)
 _TRUE_RECORD = regex.compile(
@@ -363,12 +364,18 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
             verdict = Objection.OTHER_AGENT
         if isinstance(verdict, Evidence) and (
             _is_elsewhere(predicate, reworded, before)
+            or _is_speakers_own(predicate)
             or _is_opposition_of_others(predicate, before, context)
             or context.is_subordinate(predicate.body or "")
             or (reworded != sentence and _may_be_reported_refusal(predicate, before, context))
         ):
             verdict = Evidence.DOUBTFUL
         yield reworded[predicate.start : predicate.end], verdict
+
+
+def _is_speakers_own(verb: Predicate) -> bool:
+    """Whether the subject is "we". Minutes quote reports by a club or a school, in which that is not the meeting."""
+    return verb.agent == "members" and _WE.search(verb.subject) is not None
 
 
 def _may_be_reported_refusal(verb: Predicate, before: str, context: ItemContext) -> bool:

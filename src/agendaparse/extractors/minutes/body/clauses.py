@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.document.texts import text_of_blocks
@@ -78,14 +79,29 @@ def _group_by_clause(blocks: Sequence[Block], first: Label) -> list[tuple[Label,
     """Return the label and blocks of each clause. A subheading between two clauses is only in the decision's text."""
     groups: list[tuple[Label, list[Block]]] = []
     clause: list[Block] = []
+    sub_clauses = _roman_sub_clauses(blocks) if first.kind == "letter" else set()
     for block in blocks:
-        if block.number is not None and block.label is not None and _is_same_level(first, block.number):
+        label = block.number if block.label is not None else None
+        last = groups[-1][0] if groups else None
+        if label is not None and _is_same_level(first, label, last) and id(block) not in sub_clauses:
             clause[:] = _without_introduction(clause, block)
             clause = [block]
-            groups.append((block.number, clause))
+            groups.append((label, clause))
         else:
             clause.append(block)
     return groups
+
+
+def _roman_sub_clauses(blocks: Sequence[Block]) -> set[int]:
+    """Return the ids of the blocks whose label may be a letter, but is in a run of numerals: "(i)" above "(ii)"."""
+    labelled = [(block, block.number.value.lower()) for block in blocks if block.number is not None]
+    found = set()
+    for (upper, above), (lower, below) in pairwise(labelled):
+        if (above, below) == ("i", "ii"):
+            found.add(id(upper))
+        elif (above, below) in (("iv", "v"), ("ix", "x")):
+            found.add(id(lower))
+    return found
 
 
 def _without_introduction(clause: Sequence[Block], next_clause: Block) -> list[Block]:
@@ -110,12 +126,17 @@ def _is_short_lead_in(block: Block) -> bool:
     return may_be_subheading(block) and is_lead_in(block.text) and " be " not in block.text
 
 
-def _is_same_level(first: Label, label: Label) -> bool:
-    """Return whether a label is in the series of the first clause: "(b)" after "(a)", but not "i." or "1.1" below."""
+def _is_same_level(first: Label, label: Label, last: Label | None) -> bool:
+    """Return whether a label is in the series of the first clause: "(b)" after "(a)", but not "i." or "1.1" below.
+
+    "(i)" and "(v)" may be letters or numerals. They are letters only after `last`, the letter before them.
+    """
     if first.style != label.style:
         return False
     if first.kind == label.kind:
         return first.kind != "decimal" or first.depth == label.depth
     if (first.kind, label.kind) == ("roman", "letter"):  # "(v)" after "(iv)"
         return label.value.lower() in ("v", "x")
-    return (first.kind, label.kind) == ("letter", "roman") and len(label.value) == 1  # "(i)" after "(h)"
+    if (first.kind, label.kind) != ("letter", "roman") or last is None:
+        return False
+    return len(label.value) == len(last.value) == 1 and ord(label.value) == ord(last.value) + 1
