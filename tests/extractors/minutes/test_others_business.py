@@ -102,3 +102,9 @@ def test_numerals_under_a_letter_are_sub_clauses(labels, outer):
 def test_an_edition_is_not_part_of_the_committees_name(mark, rest):
     head = HEAD.replace("Cabinet", f"Harbour Committee {mark}")
     assert minutes_with("Nothing.", head=head).committee == f"Harbour Committee{rest}"
+
+
+def test_a_guest_who_seconds_a_motion_stays_a_guest():
+    present = "Parish Councillors Ann Ash, Bo Elm, Cy Yew, Di Oak; District Councillors Ed Box and Flo Lime; Ivor Fern (School Governor)"
+    text = "It was proposed by Bo Elm and seconded by Ivor Fern that the minutes were a true record. All in favour."
+    assert minutes_with(text, present).attendance[-1].status == "also_present"

@@ -63,6 +63,16 @@ def test_content_that_looks_like_them_stays(page):
     assert "Ferry Fares" in parsed(page).sections[0].text
 
 
+def test_a_row_of_one_cell_belongs_to_the_item_below():
+    posts = ["Leader of the Council", "Chief Executive", "Part 2 - Exempt Business"]
+    rows = "".join(f'<tr><td colspan="2">{post}</td></tr><tr><td>{at + 1}</td><td>{TITLES[at]} <a href="p.asp">View Papers</a></td></tr>' for at, post in enumerate(posts))  # fmt: skip
+    pack = parsed(
+        f"<h4>Harbour Committee Agenda - 4 June 2030</h4><table><tr><th>Number</th><th>Item</th></tr>{rows}</table>"
+    )
+    assert [item.title for item in pack.agenda] == TITLES
+    assert [item.description or item.group for item in pack.agenda] == posts
+
+
 def test_without_a_notice_what_is_hidden_from_screen_readers_stays_out():
     assert "Quigley" not in parsed(f'{AGENDA}<div aria-hidden="true">Quigley</div>').to_json()
 
@@ -118,6 +128,7 @@ def test_the_tabs_of_the_agenda_and_of_interests_are_read():
         ("", '<p>Page 2 of 2 <a href="#">Previous</a></p>', True),
         ('<a href="#">1</a> Page 1 of 1, items 1 to 5 of 5.', "", False),
         ("", "<p>Page 1 of 3</p>", False),
+        ("", "<p>See rules 1 to 3 of 12</p>", False),
     ],
 )
 def test_one_page_of_a_list_is_flagged(pager, after, is_incomplete):

@@ -221,10 +221,13 @@ def _with_commas_restored(people: Sequence[PersonText], attending: Sequence[Pers
 
 
 def _run_together(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
-    """Split the names of two or more people who attend that close columns have joined: "Ann Ash Ben Elm"."""
+    """Split the names of two or more people who attend that close columns have joined: "Ann Ash Ben Elm".
+
+    They must be printed as in the attendance, so "Ash Elm" is two people only if that lists surnames alone.
+    """
     if "," in text:
         return []
-    names = sorted((person.name for person in attending if " " in person.name), key=len, reverse=True)
+    names = sorted((person.name for person in attending), key=len, reverse=True)
     rest = text.strip(" .")
     found = []
     while name := next((name for name in names if f"{rest} ".replace(";", " ").startswith(f"{name} ")), None):

@@ -24,11 +24,13 @@ SKIPPED_TAGS = frozenset({
 })  # fmt: skip
 
 _PAGE_BREAK_COMMENT = regex.compile(r"^\s*(?:new ?page|page[-_ ]?break|end (?:of )?page\b.*)\s*$", regex.IGNORECASE)
-_TOOL_LINK = regex.compile(r"\s*(?:view (?:directions|map)|print(?:er friendly| this page)?|back to top)\s*", regex.I)
+_TOOL_LINK = regex.compile(
+    r"\s*(?:view (?:directions|map|papers?|details)|print(?:er friendly| this page)?|back to top)\s*", regex.IGNORECASE
+)
 _SITE_CLASS = regex.compile(
     r"""(?:^|[\s_-]) (?<!(?:has|no|with|without)[_-])         # "has-sidebar" is the page itself
     (?: breadcrumbs? | navbar | navigation | menu | skip-link | pager | rgPager | pagination
-      | site-header | site-footer | page-footer | dnn_header | dnn_footer | masthead | colophon
+      | site-header | site-footer | page-footer | dnn_header | dnn_footer | masthead | colophon | copyright
       | widget-area | sidebar | related-posts | comments-area | comment-respond
       | sharedaddy | share | sharing | social[_-](?:bar|buttons?|icons?|links?|media)
       | entry-meta | entry-footer | posted-on | byline

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.readers.html.links import document_links
 from agendaparse.readers.html.tables import cell_text, rows_of
 from agendaparse.readers.meeting_page.rows import ItemRow, split_row
@@ -44,6 +45,8 @@ def read_item_table(table: HtmlElement, read_cell: CellReader) -> list[ItemRow]:
     body = [row for row in rows if not all(cell.tag == "th" for cell in row[:2]) or len(row) == 1]
     if is_named_table(table):
         return _read_named_table(body, read_cell)
+    if has_header and _has_captions(body):
+        return _with_captions_below(_read_named_table(body, read_cell))
     if has_header and _MINUTES_HEADER.fullmatch(header[-1]):
         return _read_minutes_table([row for row in body if len(row) == len(header)], read_cell)
     return _read_unnamed_table([row for row in body if len(row) == 2], read_cell, has_header)
@@ -52,6 +55,26 @@ def read_item_table(table: HtmlElement, read_cell: CellReader) -> list[ItemRow]:
 def is_named_table(table: HtmlElement) -> bool:
     """Whether Modern.gov names a table as its table of items."""
     return "mgitem" in f"{table.get('class')} {table.get('id')}".lower()
+
+
+def _has_captions(rows: Sequence[Sequence[HtmlElement]]) -> bool:
+    """Whether rows of one cell head the numbered rows, from the first on, and these link to their papers."""
+    items = [row for row in rows if len(row) == 2]
+    has_links = any(row[1].find(".//a[@href]") is not None for row in items)
+    return has_links and bool(_numbers(items)) and len(rows[0]) == 1 and all(len(row) <= 2 for row in rows)
+
+
+def _with_captions_below(rows: Sequence[ItemRow]) -> list[ItemRow]:
+    """Move a caption such as "Chief Executive" into the description of the item below. "Part 2" stays a row."""
+    items: list[ItemRow] = []
+    for row in rows:
+        above = items[-1] if items and row.number else None
+        caption = above.title if above is not None and above.number is None and not above.description else None
+        if caption is not None and len(caption.text) < MAX_TITLE_CHARS and group_heading(caption.text) is None:
+            items[-1] = replace(row, description=[replace(caption, kind="paragraph", bold=False), *row.description])
+        else:
+            items.append(row)
+    return items
 
 
 def _read_named_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellReader) -> list[ItemRow]:

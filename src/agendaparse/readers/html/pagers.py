@@ -16,7 +16,11 @@ MAX_NEIGHBOURS = 2  # elements after a table or its wrapper: "Showing 1 to 10 of
 MAX_PAGER_CHARS = 200
 
 _PAGE_OF = regex.compile(r"\bpage\s\d{1,3}\s(?:of|/)\s(?P<pages>\d{1,3})\b", regex.IGNORECASE)
-_ROWS_OF = regex.compile(r"\b(?P<first>\d{1,4})\s?(?:to|[-–])\s?(?P<last>\d{1,4})\sof\s(?P<total>\d{1,4})\b")
+_ROWS_OF = regex.compile(  # "Showing 1 to 25 of 57", but not "paragraphs 1 to 3 of 12"
+    r"""(?: ^ | \b(?:showing|displaying|items|results|rows|records|entries):?\s )
+    (?P<first>\d{1,4}) \s?(?:to|[-–])\s? (?P<last>\d{1,4}) \sof\s (?P<total>\d{1,4}) \b""",
+    regex.IX,
+)
 _PAGE_LINKS = regex.compile(r"(?:(?:first|prev\w*|[<«‹]+)\s)*1\s2(?:\s(?:\d+|\.{3}|…|next|last|[>»›]+))*", regex.I)
 
 

@@ -144,3 +144,8 @@ def test_an_attendee_whose_surname_is_a_word_is_read_like_the_others(name, at):
 def test_other_words_among_the_attendees_are_nobody(other):
     names = ["Ann Ash", "Bo Elm", "Cy Yew", "Di Fir", "Ed Oak", "Fay Lime", other, "Gil Box", "Ivy Alder", "Jo Birch"]
     assert other not in [entry.name for entry in printed(present=names).minutes[0].attendance]
+
+
+def test_surnames_that_typed_columns_run_together_are_separated():
+    item, _ = typed_minute(f"{MOTION}For (4):\nAsh Elm Pine\nTeak\nAgainst:\nFir Oak")
+    assert voters(item.motions[0]) == [["Ash", "Elm", "Pine", "Teak"], ["Fir", "Oak"]]
