@@ -33,6 +33,7 @@ _MIN_IMPLICATION_ROWS = 3
 _MOST = 0.6  # share of the rows
 _MIN_NUMERIC_SHARE = 0.25  # of the cells of a data table, without its first column
 
+_AMOUNT = regex.compile(r"[-(]*(?:£ ?\d[\d,.]*[kmbn]*|\d{1,3}(?:,\d{3})+(?:\.\d+)?)\)?")  # unlike a page or a section
 _CHECKBOX = regex.compile(r"[☐☑☒□■✓✔✗✘]")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|[a-zA-Z]|[ivx]{1,5})[.)]?|[•●▪o]")
 _SIGNATURE_FIELD = regex.compile(r"[\W_]*(?:sign(?:ed|ature)|dated?|name)?[\W_]*", regex.IGNORECASE)
@@ -57,6 +58,13 @@ def is_data_table(table: Table) -> bool:
     return grid_kind(table) is None and len(filled_rows(table.rows)) > 1
 
 
+def holds_amounts(table: Table) -> bool:
+    """Whether most rows have an amount after their first cell, so that a table is data however it is labelled."""
+    rows = filled_rows(table.rows)
+    count = sum(any(_AMOUNT.fullmatch(cell.text) for cell in row[1:]) for row in rows)
+    return count >= max(2, _MOST * len(rows))
+
+
 def _grid_kind(table: Table) -> GridKind | None:
     rows = filled_rows(table.rows)
     if _is_blank_for_signing(rows):
@@ -65,6 +73,8 @@ def _grid_kind(table: Table) -> GridKind | None:
         return None
     if _is_label_grid(rows) or _is_closing_grid(rows):
         return None if _rates_rows(rows) else "labels"
+    if holds_amounts(table):
+        return None
     if _has_paragraph_numbers(rows):
         return "text"
     if list_kind(table) is not None:
