@@ -24,6 +24,7 @@ from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.person_names import name_sources, with_person_names
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Readers
+from agendaparse.archive.query.shared_texts import table_of
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.table_notes import note_on_table
@@ -478,7 +479,7 @@ def _view(name: str, tables: Tables) -> pa.Table:
         file = files.get(row["pack"], PackFile())
         needs_review = row.get("needs_review") or file.needs_review
         row.update(file=file.name_for(row), url=file.url, needs_review=needs_review)
-    return with_paper_flags(pa.Table.from_pylist(rows, TABLES[name].schema), tables, files)
+    return with_paper_flags(table_of(rows, TABLES[name].schema), tables, files)
 
 
 def _interests(readers: Readers) -> pa.Table:
