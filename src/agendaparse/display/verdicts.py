@@ -7,6 +7,7 @@ from agendaparse.display.wording import counted, joined, page_name
 from agendaparse.models import ClauseVerdict, ItemPapers
 
 MAX_CLAUSE_CHARS = 300  # of a clause or its evidence, at the start of a meeting's view
+CONTEXT_CHARS = 80  # of a quotation, before the words that were changed
 _NO_VERDICT = "No verdict on any clause. Compare the recommendation with the minutes."
 
 
@@ -40,9 +41,18 @@ def _label(clause: ClauseVerdict) -> str:
     return f"({clause.label})" if _is_numbered(clause) else ""
 
 
+def _excerpt(text: str, changed: Sequence[str], max_chars: int) -> str:
+    """Cut a long text around the first of the phrases that were changed, if its start does not show that."""
+    start = text.find(changed[0]) if changed else -1
+    if start < 0 or start + len(changed[0]) <= max_chars:
+        return shortened(text, max_chars)
+    first_word = text.rfind(" ", 0, max(start - CONTEXT_CHARS, 0)) + 1
+    return ("… " if first_word else "") + shortened(text[first_word:], max_chars)
+
+
 def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
-    def quoted(text: str, cue: str) -> Outline:
-        lines = shortened(text, max_chars).splitlines() if max_chars else text.splitlines()
+    def quoted(text: str, cue: str, changed: Sequence[str]) -> Outline:
+        lines = _excerpt(text, changed, max_chars).splitlines() if max_chars else text.splitlines()
         return Outline([OutlineLine(line) for line in lines], cue, style="decided" if cue == "Minutes" else "")
 
     has_vote = clause.verdict == "rejected" and (clause.ayes is not None or clause.noes is not None)
@@ -51,8 +61,8 @@ def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
     changes = (("Dropped", clause.dropped), ("Added", clause.added))
     body = [
         Line(joined(f"{name}: “{'”, “'.join(phrases)}”" for name, phrases in changes if phrases), "strong"),
-        quoted(clause.clause, "Recommended"),
-        quoted(clause.evidence, "Minutes") if clause.evidence else None,
+        quoted(clause.clause, "Recommended", clause.dropped),
+        quoted(clause.evidence, "Minutes", clause.added) if clause.evidence else None,
         Line(", ".join(filter(None, (clause.decision_file, page_name(clause.decision_page, None)))), "faint"),
     ]
     return Entry(joined((title, vote)), body, style="nested")

@@ -1,8 +1,11 @@
 """The verdict on each clause of a recommendation, from the papers to the view."""
 
+import pyarrow as pa
 import pytest
 
-from agendaparse.display.verdicts import verdict_lines
+from agendaparse.archive.query.shared_texts import table_of
+from agendaparse.display.verdicts import departures, verdict_lines
+from agendaparse.display.view import Outline
 from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
 from tests.archive.papers import archive_of, minutes, report, saved_page
 from tests.matching.verdicts.cases import CASES, VERDICTS
@@ -71,3 +74,83 @@ def test_an_amended_clause_does_not_show_the_vote_on_the_whole_decision():
 
 def test_a_meeting_that_did_as_recommended_has_no_such_part(tmp_path):
     assert "Not as recommended" not in words(meeting_of(tmp_path, "Tenancy Policy"))
+
+
+def asking(title, recommendation, **options):
+    return report(title, **options).replace("That the Cabinet support the scheme.", recommendation)
+
+
+def outcomes(folder, papers, *columns):
+    with archive_of(folder, papers) as archive:
+        return [tuple(row.values()) for row in archive.tables.recommendation_outcomes.rows(*columns)]
+
+
+def test_the_conditions_of_a_planning_recommendation_are_no_clauses(tmp_path):
+    title = "30/00412/FUL - Land at Gull Lane"
+    asked = "APPROVE subject to the following conditions:\n\n1. Standard time limit\n\n2. Materials to be submitted"
+    papers = {"report.md": asking(title, asked), "minutes.md": minutes((title, "RESOLVED that it be deferred."))}
+    assert outcomes(tmp_path, papers, "clause_label", "verdict") == [(None, "deferred")]
+
+
+def test_the_parts_of_a_numbered_paragraph_are_no_clauses(tmp_path):
+    asked = (
+        "1.1 That Cabinet approves the pier plan.\n\n1.2 That Cabinet recommends to Council to:\n\n"
+        "a) Spend £9,000 on the pier.\n\nb) Borrow the money."
+    )
+    assert len(outcomes(tmp_path, {"report.md": asking("Pier", asked)}, "clause")) == 2
+
+
+def test_a_clause_that_is_printed_three_times_has_one_row(tmp_path):
+    short = "(a) Note the overspend. See Section 3\n\n(b) Approve the transfers. See Section 4"
+    full = "(a) Note the overspend and its causes.\n\n(b) Approve the transfers."
+    papers = {
+        "june/summary.md": asking("Budget", short),
+        "june/report.md": asking("Budget", full, text=f"## 9. Recommendation\n\n{short}"),
+        "june/minutes.md": minutes(("Budget", "RESOLVED that the recommendations be approved.")),
+    }
+    assert outcomes(tmp_path, papers, "clause", "verdict") == [
+        ("Note the overspend and its causes.", "adopted"),
+        ("Approve the transfers.", "adopted"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("later_item", "has_own_copy", "expected"),
+    [
+        ("Budget Scrutiny", False, [("06-04", "adopted")]),
+        ("Budget Scrutiny", True, [("06-04", "adopted")]),
+        ("Call-in of the Pier Lease", False, [("07-02", None)]),
+    ],
+)
+def test_a_reprinted_report_keeps_the_verdicts_of_its_own_meeting(tmp_path, later_item, has_own_copy, expected):
+    papers = {
+        "cabinet/minutes.md": minutes(("Pier Lease", "RESOLVED that the pier be let.")),
+        "july/page.html": saved_page(("Apologies", ""), (later_item, ""), date="Tuesday, 2nd July, 2030"),
+        "july/paper-35.md": asking("Pier Lease", "That the pier be let.", text="## 2. Background\n\nIt is empty."),
+    }
+    if has_own_copy:
+        papers["june/paper-7.md"] = asking("Pier Lease", "That the pier be let.")
+    found = outcomes(tmp_path, papers, "meeting_date", "verdict")
+    assert sorted((f"{date:%m-%d}", verdict) for date, verdict in found) == expected
+
+
+def test_a_long_quotation_is_cut_around_the_changed_words():
+    filler = "the terms that the surveyor has advised, " * 10
+    clause = ClauseVerdict(
+        None,
+        f"Let the pier on {filler}for £9.",
+        "amended",
+        f"to let it on {filler}for £7.",
+        dropped=("£9",),
+        added=("£7",),
+    )
+    (entry,) = departures([("Pier", [clause])]).body
+    quoted = [part.lines[0].text for part in entry.body[0].body if isinstance(part, Outline)]
+    assert [(text[0], text[-7:]) for text in quoted] == [("…", "for £9."), ("…", "for £7.")]
+
+
+def test_the_clauses_of_a_long_recommendation_share_its_text():
+    rows = [{"text": "short"}, *[{"text": "long " * 20_000}] * 100, {}]
+    table = table_of(rows, pa.schema([("text", pa.string())]))
+    assert table.to_pylist() == [*rows[:-1], {"text": None}]
+    assert table.get_total_buffer_size() < 200_000

@@ -4,7 +4,8 @@ import pytest
 
 from agendaparse.matching.verdicts.changed_words import changed_words
 from agendaparse.matching.verdicts.judge import judge
-from tests.matching.verdicts.cases import CASES, VERDICTS
+from agendaparse.matching.verdicts.records import AskedClause, DecidedClause, MinutedItem, MinutedText
+from tests.matching.verdicts.cases import CASES, VERDICTS, minuted
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.title)
@@ -55,3 +56,45 @@ def test_the_verdict_on_each_clause(case):
 )
 def test_the_changed_words_are_those_that_differ(clause, decided, dropped, added):
     assert changed_words(clause, decided) == (tuple(dropped), tuple(added))
+
+
+def names(clauses, minute):
+    return [verdict and verdict.name for verdict in judge(clauses, minuted("Pier", minute)).verdicts]
+
+
+def test_letters_in_the_minutes_name_numbered_paragraphs_by_their_places():
+    clauses = [AskedClause("Paint the pier.", "2.1"), AskedClause("Sell the crane.", "2.2")]
+    minute = "RESOLVED that recommendation (a) be approved and recommendation (b) be deferred."
+    assert names(clauses, minute) == ["adopted", "deferred"]
+
+
+@pytest.mark.parametrize(
+    ("debate", "added"),
+    [
+        ('Councillor Oak moved an amendment to add "that the Leader write to the Minister". It was carried.', ["2"]),
+        ("Councillor Oak asked for a letter.", []),
+    ],
+)
+def test_a_clause_that_an_amendment_added_changes_no_verdict(debate, added):
+    minute = f"{debate}\nRESOLVED that\n1. the pier be painted; and\n2. the Leader write to the Minister."
+    judgement = judge([AskedClause("That the pier be painted.")], minuted("Pier", minute))
+    assert [verdict.name for verdict in judgement.verdicts] == ["adopted"]
+    assert [clause.label for clause, _ in judgement.added] == added
+
+
+def test_a_lost_part_is_what_an_amended_clause_drops():
+    clause = AskedClause("Approve new lockers on the quay; and approve the removal of the free showers.")
+    minute = (
+        "Councillor Ash moved, seconded by Councillor Elm, that the removal of the free showers be approved. "
+        "The motion was lost.\nRESOLVED that new lockers on the quay be approved."
+    )
+    (verdict,) = judge([clause], minuted("Pier", minute)).verdicts
+    assert (verdict.name, verdict.dropped) == ("amended", ("that the removal of the free showers be approved",))
+
+
+def test_each_clause_of_a_long_list_finds_its_own_passage():
+    texts = [f"That hut {number} be let for £{number % 7 + 1}00" for number in range(1, 101)]
+    decided = [DecidedClause("•", text, "resolved") for text in reversed(texts[1:])]
+    decision = MinutedText("decision", " ".join(f"• {clause.text}" for clause in decided), clauses=decided)
+    verdicts = judge([AskedClause(text, "•") for text in texts], MinutedItem(decisions=[decision])).verdicts
+    assert [verdict and verdict.evidence for verdict in verdicts] == [None, *texts[1:]]

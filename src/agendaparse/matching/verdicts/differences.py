@@ -263,8 +263,10 @@ def _may_change_the_meaning(difference: Difference) -> bool:
     if difference.replaces("name", *FIGURES) or difference.adds("contrast", "exception", "amendment"):
         return True
     extra = difference.extra - difference.request.understood - difference.new.inside("reason")
-    if (difference.lost | extra) & words.CONTRASTS or "if" in extra or difference.new.lists(difference.added):
+    if (difference.lost | extra) & words.CONTRASTS or extra & words.PROVISOS:
         return True
+    if difference.new.lists(difference.added) or ("all" in difference.lost and difference.added):
+        return True  # its scope may be wider or narrower
     numbers = difference.lost & difference.old.having("number")
     if difference.old.neighbours(numbers) & words.PERIODS & difference.new.terms:
         return True  # "every three years" has become "every year"

@@ -15,7 +15,8 @@ from agendaparse.matching.verdicts.wording import Wording, wording_of
 
 _ACT = r"""(?: (?: approv | agre | authoris | delegat | not | endors | refus | declin | postpon | receiv ) e[sd]?
              | (?: adopt | accept | reject | instruct | ask | request | award | appoint | recommend | thank ) (?:s|ed)?
-             | defer(?:s|red)? | refer(?:s|red)? | report\ back | bring | write ) \b"""
+             | defer(?:s|red)? | refer(?:s|red)? | report\ back | bring | write
+             | support(?:s|ed)\ the ) \b"""
 _BREAK = re.compile(
     rf""";\s+ (?:and\s)? | (?<=\.) \s (?= \(? \w{{1,3}} \) \s )   # before "b)"
     | ,?\s (?=but\s(?!not\ limited))

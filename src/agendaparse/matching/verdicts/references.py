@@ -120,8 +120,9 @@ _NOT_TODAY = regex.compile(
         | be ) \b"""
 )
 _AS_RECOMMENDED = regex.compile(
-    r"""(?ix) \W* (?: (?: approved | agreed ) ,?\  )?
-    as\ (?: recommended | (?: set\ out | detailed )\ in\ the\ (?:\w+\ )? report ) \W*"""
+    r"""(?ix) \W* (?: (?: decision | resolved ) \W+ )? (?: approved | agreed ) \W*
+    | \W* (?: (?: approved | agreed ) ,?\  )?
+      as\ (?: recommended | (?: set\ out | detailed )\ in\ the\ (?:\w+\ )? report ) \W*"""
 )
 _OPENS_AN_ACT = regex.compile(
     rf"""(?ix) (?: (?: (?:up)?on | after | following | having | when ) \b [^,]{{0,80}}

@@ -105,9 +105,11 @@ _ENDING = _stems(
     "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
 )
 _PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility pause delay suspend")
-_DEGREES = _stems("before after until all some more less over minimum permanent free without off half part least")
+_DEGREES = _stems("before until some more less over minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
+PROVISOS: Final = _stems("if after")
+"""Words that change a decision if it adds them. A clerk often drops them."""
 CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
 FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate under")
