@@ -16,7 +16,8 @@ TITLE = "Review of Polling Districts and Polling Places"
 )
 def test_papers_to_follow_are_not_part_of_the_title(note, rest):
     text = f"Agenda\n\n1. Minutes (Pages 1 - 4)\n2. Parking Review {note}\n3. Work Plan (Pages 5 - 6)"
-    assert agendaparse.extract_agenda(text=text)[1].title == f"Parking Review{rest}"
+    item = agendaparse.extract_agenda(text=text)[1]
+    assert (item.title, item.description) == (f"Parking Review{rest}", None if rest else note)
 
 
 def second_item(lines, pages_left):

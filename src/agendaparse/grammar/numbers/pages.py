@@ -176,12 +176,12 @@ def without_page_range(text: str) -> str:
     return " ".join(f"{text[: found.start]} {text[found.end :]}".split())
 
 
-def without_to_follow(title: str) -> str:
-    """Remove "(To follow)" from the end of a title. "(Verbal Report)" says what the item is, and stays."""
-    found = _TO_FOLLOW.search(title) if title.endswith((")", "]")) else None
+def split_to_follow(title: str) -> tuple[str, str]:
+    """Split "(To follow)" from the end of a title. "(Verbal Report)" says what the item is, and stays."""
+    found = _TO_FOLLOW.search(title, 1) if title.endswith((")", "]")) else None
     if found is None or found.end() < len(title) or contains_any(found.group().lower(), ("verbal", "oral")):
-        return title
-    return title[: found.start()].rstrip() or title
+        return title, ""
+    return title[: found.start()].rstrip(), found.group()
 
 
 def parse_pages_cell(text: str) -> PageRangeText | None:

@@ -136,7 +136,7 @@ def _read_details(listed: ListedItem, margin: float, ctx: Context) -> _Details:
         if not used:
             _read_paragraph(under[0], details, ctx)
         under = under[used or 1 :]
-    details.description = join_description(details.paragraphs, margin) or None
+    details.description = f"{listed.note} {join_description(details.paragraphs, margin)}".strip() or None
     if contacts := [block for entry in listed.entries for block in entry.attached(RoleName.CONTACT)]:
         details.contacts.extend(read_contacts(contacts, ctx, is_column=True))
     return details
