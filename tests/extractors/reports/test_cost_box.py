@@ -48,3 +48,9 @@ def test_a_box_under_the_financial_implications_is_part_of_them():
     assert [(one.kind, one.text[-17:]) for one in found.implications] == [
         ("Financial Implications", "It is affordable.")
     ]
+
+
+@pytest.mark.parametrize(("advice", "count"), [("It costs £1,500,000.", 1), ("The toll raises £80,000.", 2)])
+def test_a_box_is_no_implication_if_the_advice_has_its_sums(advice, count):
+    found = report(f"{HEAD}{ROWS.format('£0', '£1.5m')}# Finance Advice\n{advice}")
+    assert len(found.implications) == count

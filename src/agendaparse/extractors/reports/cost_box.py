@@ -7,6 +7,7 @@ from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.extractors.reports.structure import LabelledText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.grammar.reports.main_words import adviser_of
 
 KIND = "Financial summary"
 """The kind of its implication. The box has no heading."""
@@ -45,3 +46,10 @@ def read_cost_box(items: Sequence[Item]) -> list[LabelledText]:
     above_zero = [cost for cost in costs if any(sums_in(cost))]
     sources = [source for item in items for source in (item.cells if isinstance(item, Table) else sources_of([item]))]
     return [LabelledText(KIND, "; ".join(above_zero or costs), sources)]
+
+
+def without_repeated_costs(implications: Sequence[LabelledText]) -> list[LabelledText]:
+    """Leave out a box if the finance officer's advice gives each of its sums, and so says more about them."""
+    advice = (other.text for other in implications if other.label != KIND and adviser_of(other.label) == "finance")
+    advised = {amount for text in advice for amount in sums_in(text)}
+    return [found for found in implications if found.label != KIND or not advised.issuperset(sums_in(found.text))]
